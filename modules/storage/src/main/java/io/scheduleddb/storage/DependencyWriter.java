@@ -26,9 +26,6 @@ final class DependencyWriter implements DependencyStore.Writer {
         OR EXISTS (SELECT 1 FROM dependent_run) OR EXISTS (SELECT 1 FROM outcome_signal)\
       """;
 
-  private static final String LABELED =
-      "SELECT job FROM job_label WHERE key = ? AND value = ? AND job > ? ORDER BY job LIMIT ?";
-
   private final Session session;
   private final DependencyTable graph;
   private final DependentRunTable runs;
@@ -196,10 +193,5 @@ final class DependencyWriter implements DependencyStore.Writer {
   @Override
   public @Nullable String lastResponse(long job, Instant due) {
     return history.lastResponse(job, due);
-  }
-
-  @Override
-  public List<Long> labeled(String key, String value, long after, int limit) {
-    return session.sql(LABELED).text(key).text(value).number(after).number(limit).all(Row::number);
   }
 }

@@ -27,6 +27,7 @@ import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
+import io.scheduleddb.api.store.StepOperationStore;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.api.store.UniqueKeyStore;
 import io.scheduleddb.storage.sqlite.Session;
@@ -57,6 +58,7 @@ import io.scheduleddb.storage.table.RollupTable;
 import io.scheduleddb.storage.table.SecretTable;
 import io.scheduleddb.storage.table.SlotTable;
 import io.scheduleddb.storage.table.StatusCountTable;
+import io.scheduleddb.storage.table.StepOperationTable;
 import io.scheduleddb.storage.table.UniqueKeyTable;
 import io.scheduleddb.storage.table.UsageTable;
 import io.scheduleddb.storage.table.ZoneDataTable;
@@ -463,6 +465,11 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public NoteStore.Writer notes() {
     return inputs;
+  }
+
+  @Override
+  public StepOperationStore stepOperations() {
+    return new StepOperationTable(session, dependencies);
   }
 
   @Override

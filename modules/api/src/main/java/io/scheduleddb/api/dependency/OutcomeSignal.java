@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// A job's outcome or status change that hasn't reached all of its dependents yet. A signal is
 /// identified by `graph`, `due` and `job`, so a newer outcome replaces an older one.
 ///
-/// @param graph as in [DependentRun]; negative if the signal is for an execution's children or
-///   steps
+/// @param graph as in [DependentRun]; negative if the signal encodes a `StepOperation`
 /// @param due as in [DependentRun]
 /// @param index the log index at which it was raised
 /// @param cursor the number of the last dependent job that has received it; 0 at first

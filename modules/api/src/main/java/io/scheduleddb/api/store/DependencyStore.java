@@ -86,9 +86,6 @@ public interface DependencyStore {
 
     void removeResult(long job, Instant due, String name);
 
-    /// Returns up to `limit` numbers above `after` of the jobs that have a label, in order.
-    List<Long> labeled(String key, String value, long after, int limit);
-
     /// Returns the scheduled time of the job's execution that ended last, or null.
     @Nullable Instant lastEnded(long job);
 

@@ -188,6 +188,8 @@ public interface JobStore extends AutoCloseable {
 
     NoteStore.Writer notes();
 
+    StepOperationStore stepOperations();
+
     /// Returns the recorded attempts of an execution, in order.
     default List<Attempt> attempts(long job, Instant due) {
       return lastAttempts(job, due, Integer.MAX_VALUE);

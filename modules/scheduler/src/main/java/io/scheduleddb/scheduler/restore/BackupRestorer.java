@@ -15,6 +15,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
+import io.scheduleddb.api.step.StepOperation;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
@@ -23,7 +24,6 @@ import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
 import io.scheduleddb.scheduler.statemachine.queue.QueuePromoter;
-import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,7 +118,7 @@ public final class BackupRestorer {
   private void markDependents() {
     RestoredDependents dependents = new RestoredDependents(store.reader(), now);
     store.write(BackupRestorer::signals).stream()
-        .filter(signal -> StepSweep.of(signal) == null)
+        .filter(signal -> StepOperation.of(signal) == null)
         .forEach(signal -> mark(dependents.of(signal.job())));
     while (store.reader().dependencies().firstSignal() != null) {
       apply(List.of(new DependencyCommand.UnblockDependents()));

@@ -14,7 +14,6 @@ import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
-import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
@@ -63,8 +62,7 @@ public final class EarlyPurgeTransitions {
         && context.entry(job, due) == null
         // A purge would delete the records of all its children at once.
         && Stream.ofNullable(context.steps(job.number(), due))
-            .noneMatch(
-                records -> Sweeps.isPending(StepSweep.Kind.DELETE_RECORDS, records, null, context));
+            .noneMatch(records -> StepOperations.isDeletingObsoleteSteps(records, context));
   }
 
   private static void remove(Job job, HistoryCommand.Recorded execution, ApplyContext context) {

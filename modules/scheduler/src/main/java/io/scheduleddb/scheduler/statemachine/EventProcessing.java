@@ -22,7 +22,7 @@ final class EventProcessing {
 
   /// Returns the events of a new log entry.
   static ExecutionEvents beginEntry() {
-    return new ExecutionEvents(SUBSCRIBERS, SignalTransitions.STEPS_PER_ENTRY);
+    return new ExecutionEvents(SUBSCRIBERS, SignalTransitions.UNITS_PER_ENTRY);
   }
 
   /// Publishes the remaining events of a command, and frees queue capacity.

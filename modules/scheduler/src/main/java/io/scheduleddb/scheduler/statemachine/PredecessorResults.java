@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param due as in [DependentRun]
 record PredecessorResults(Job job, Instant due, ApplyContext context) {
-  /// How many predecessors count as one step of [SignalTransitions].
-  private static final int PREDECESSORS_PER_STEP = 4;
+  /// How many predecessors count as one unit of [SignalTransitions].
+  private static final int PREDECESSORS_PER_UNIT = 4;
 
-  private static final int COPIED_BYTES_PER_STEP = 8 << 10;
+  private static final int COPIED_BYTES_PER_UNIT = 8 << 10;
 
   /// Copies the outcomes that the predecessors have now, and counts them. This is for outcomes that
   /// sent the job no signal, because they are older than the dependency.
@@ -75,7 +75,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
                 .filter(other -> !other.name().equals(result.name()))
                 .mapToInt(other -> ExecutionInputs.largeBytes(other.result()))
                 .sum();
-    context.events().steps -= total / COPIED_BYTES_PER_STEP;
+    context.events().workUnits -= total / COPIED_BYTES_PER_UNIT;
     if (total > ExecutionInputs.MAX_LARGE_RESULT_BYTES
         || !context.hasRoom(job.id().namespace(), bytes)) {
       return new PredecessorResult(result.name(), result.outcome(), AttemptOutput.OMITTED);
@@ -177,7 +177,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
 
   private List<Dependency> edges() {
     List<Dependency> edges = context.dependencies().predecessors(job.number());
-    context.events().steps -= edges.size() / PREDECESSORS_PER_STEP;
+    context.events().workUnits -= edges.size() / PREDECESSORS_PER_UNIT;
     return edges;
   }
 }

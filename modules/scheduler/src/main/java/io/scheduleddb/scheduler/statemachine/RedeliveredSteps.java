@@ -9,15 +9,14 @@ import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
-import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What a redelivery does to the steps and children of an execution.
 final class RedeliveredSteps {
-  /// How many stored steps count as one step of [SignalTransitions] when they are read.
-  private static final int READS_PER_STEP = 16;
+  /// How many stored steps count as one unit of [SignalTransitions] when they are read.
+  private static final int READS_PER_UNIT = 16;
 
   private RedeliveredSteps() {}
 
@@ -79,14 +78,14 @@ final class RedeliveredSteps {
     after.state().restarts = before.state().restarts + 1;
     after.state().handler = Objects.toString(JobSchema.HANDLER.of(job.spec()), "");
     after.save(context.notes());
-    Sweeps.stopRedelivering(after, context);
-    Sweeps.begin(StepSweep.Kind.DELETE_RECORDS, job, after, null, context);
+    StepOperations.stopRedeliveringChildren(after, context);
+    StepOperations.deleteObsoleteSteps(job, after, context);
   }
 
   /// Returns the last group that has, or ended with, children that didn't complete; null if none
   /// has.
   static @Nullable StoredStep incompleteGroup(StepRecords records, ApplyContext context) {
-    context.events().steps -= records.state().steps / READS_PER_STEP;
+    context.events().workUnits -= records.state().steps / READS_PER_UNIT;
     return records.steps().reversed().stream()
         .filter(step -> step.group().counts().unsuccessful() > 0 || step.group().timedOut())
         .findFirst()
@@ -102,7 +101,7 @@ final class RedeliveredSteps {
       if (group.isDone() && !records.state().isCompleted) {
         records.putStep(context.notes(), group.reopened());
       }
-      Sweeps.begin(StepSweep.Kind.REDELIVER, job, records, group, context);
+      StepOperations.redeliverChildren(job, records, group, context);
     }
   }
 
@@ -137,8 +136,8 @@ final class RedeliveredSteps {
               .formatted(open));
     }
     boolean isCancelling =
-        Sweeps.isPending(StepSweep.Kind.CANCEL, records, null, context)
-            || Sweeps.isPending(StepSweep.Kind.CANCEL, records, group, context);
+        StepOperations.isCancellingChildren(records, null, context)
+            || StepOperations.isCancellingChildren(records, group, context);
     return isCancelling
         ? Problem.of(
             Problem.Kind.UNAVAILABLE, "the children are still being cancelled; nothing was changed")

@@ -8,10 +8,10 @@ import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.step.StepOperation;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
-import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Instant;
 import java.util.Deque;
 import java.util.Objects;
@@ -21,25 +21,25 @@ import java.util.Objects;
 /// A signal is stored in the transaction of its outcome, and its cursor advances in the
 /// transactions that unblock its dependents. So every dependent receives it exactly once, whichever
 /// node leads. A command passes on its own signals as far as the limit allows, and the leader sends
-/// [DependencyCommand.UnblockDependents] for the rest.
+/// [DependencyCommand.UnblockDependents] for the rest. [StepOperation]s share that order and limit.
 final class SignalTransitions {
-  /// The work that the commands of one log entry share. A step is about one dependent job.
-  static final int STEPS_PER_ENTRY = 128;
+  /// The work that the commands of one log entry share. A unit is about one dependent job or child.
+  static final int UNITS_PER_ENTRY = 128;
 
   /// The work that any command may do, so that a simple chain never needs another command.
-  private static final int MIN_STEPS_PER_COMMAND = 4;
+  private static final int MIN_UNITS_PER_COMMAND = 4;
 
   private SignalTransitions() {}
 
   /// Called before each command.
   static void begin(ApplyContext context) {
-    context.events().steps = Math.max(context.events().steps, MIN_STEPS_PER_COMMAND);
+    context.events().workUnits = Math.max(context.events().workUnits, MIN_UNITS_PER_COMMAND);
   }
 
   /// Passes on the signals that the current command has raised.
   static void passRaised(ApplyContext context) {
     Deque<OutcomeSignal> raised = context.events().signals;
-    while (!raised.isEmpty() && context.events().steps > 0) {
+    while (!raised.isEmpty() && context.events().workUnits > 0) {
       OutcomeSignal signal = context.dependencies().current(raised.element());
       if (signal == null || advance(signal, context)) {
         raised.remove();
@@ -54,7 +54,7 @@ final class SignalTransitions {
   /// Passes on the oldest signals.
   static Reply unblock(ApplyContext context) {
     OutcomeSignal signal = context.dependencies().firstSignal();
-    while (signal != null && context.events().steps > 0) {
+    while (signal != null && context.events().workUnits > 0) {
       var _ = advance(signal, context);
       signal = context.dependencies().firstSignal();
     }
@@ -63,24 +63,24 @@ final class SignalTransitions {
 
   /// Passes a signal to further dependents, and returns whether it has reached all of them.
   private static boolean advance(OutcomeSignal signal, ApplyContext context) {
-    StepSweep sweep = StepSweep.of(signal);
-    if (sweep != null) {
-      return SweepTransitions.advance(signal, sweep, context);
+    StepOperation operation = StepOperation.of(signal);
+    if (operation != null) {
+      return StepOperationTransitions.advance(operation, context);
     }
     DependencyStore.Writer store = context.dependencies();
     GraphNode sender = store.node(signal.job());
     long cursor = signal.cursor();
-    for (Dependency edge : store.dependents(signal.job(), cursor, context.events().steps + 1)) {
-      if (context.events().steps <= 0) {
+    for (Dependency edge : store.dependents(signal.job(), cursor, context.events().workUnits + 1)) {
+      if (context.events().workUnits <= 0) {
         store.put(signal.after(cursor));
         return false;
       }
-      context.events().steps--;
+      context.events().workUnits--;
       receive(edge, signal, sender == null || sender.status().isFinal(), context);
       context.events().publish(context);
       cursor = edge.job();
     }
-    context.events().steps--;
+    context.events().workUnits--;
     store.remove(signal);
     if (!signal.due().equals(DependentRun.ONCE)) {
       settle(signal.graph(), signal.due(), context);

@@ -12,7 +12,6 @@ import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
-import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +54,9 @@ final class StepTransitions {
     state.isCompleted = outcome == Outcome.COMPLETED;
     records.save(context.notes());
     if (state.isCompleted && state.valueBytes + state.children > 0) {
-      Sweeps.begin(StepSweep.Kind.DELETE_RECORDS, job, records, null, context);
+      StepOperations.deleteObsoleteSteps(job, records, context);
     } else if (outcome == Outcome.CANCELLED && state.children > 0) {
-      Sweeps.begin(StepSweep.Kind.CANCEL, job, records, null, context);
+      StepOperations.cancelChildren(job, records, null, context);
     }
   }
 

@@ -17,7 +17,6 @@ import io.scheduleddb.scheduler.statemachine.core.Leases;
 import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
-import io.scheduleddb.scheduler.step.StepSweep;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +109,7 @@ final class Suspensions {
     if (step != null
         && step.kind() == StoredStep.Kind.CHILDREN
         && step.group().current().open() == 0
-        && !Sweeps.isPending(StepSweep.Kind.REDELIVER, records, null, context)) {
+        && !StepOperations.isRedeliveringChildren(records, context)) {
       SlotEntry entry = context.writer().entry(records.job(), records.due());
       if (entry != null) {
         wake(Objects.requireNonNull(context.writer().job(entry.job())), entry, context);
@@ -146,7 +145,7 @@ final class Suspensions {
     if (step != null && !step.isDone()) {
       records.putStep(context.notes(), step.ended(context.now()));
       if (step.group().current().open() > 0) {
-        Sweeps.begin(StepSweep.Kind.CANCEL, job, records, step, context);
+        StepOperations.cancelChildren(job, records, step, context);
       }
     }
     records.state().awaitsLastStep = false;

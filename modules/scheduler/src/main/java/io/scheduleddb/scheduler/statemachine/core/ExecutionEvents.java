@@ -51,15 +51,15 @@ public final class ExecutionEvents {
   private final List<BiConsumer<Ended, ApplyContext>> subscribers;
   private boolean publishing;
 
-  /// The signals that were raised for dependent jobs.
+  /// The signals that were raised for dependent jobs, and the step operations that have begun.
   public final Deque<OutcomeSignal> signals = new ArrayDeque<>();
 
-  /// How much more work the log entry may do for dependent jobs.
-  public int steps;
+  /// How much more work the log entry may do for dependent jobs and step operations.
+  public int workUnits;
 
-  public ExecutionEvents(List<BiConsumer<Ended, ApplyContext>> subscribers, int steps) {
+  public ExecutionEvents(List<BiConsumer<Ended, ApplyContext>> subscribers, int workUnits) {
     this.subscribers = subscribers;
-    this.steps = steps;
+    this.workUnits = workUnits;
   }
 
   /// Returns the earliest time that was passed to [#expiresAt], or [Instant#MAX].

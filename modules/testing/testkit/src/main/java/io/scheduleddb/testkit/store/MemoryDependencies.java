@@ -6,7 +6,6 @@ import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.dependency.PredecessorResult;
-import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.testkit.store.DependencyTables.Content;
@@ -209,14 +208,5 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
   public @Nullable String lastResponse(long job, Instant due) {
     Map.Entry<Tables.Try, Attempt> last = tables.attempts(job, due, due).lastEntry();
     return last == null ? null : last.getValue().result().excerpt();
-  }
-
-  @Override
-  public List<Long> labeled(String key, String value, long after, int limit) {
-    return tables.jobs.tailMap(after, false).values().stream()
-        .filter(job -> value.equals(job.spec().labels().get(key)))
-        .map(Job::number)
-        .limit(limit)
-        .toList();
   }
 }

@@ -25,6 +25,7 @@ import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
+import io.scheduleddb.api.store.StepOperationStore;
 import io.scheduleddb.api.store.UniqueKeyStore;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
@@ -378,6 +379,11 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public NoteStore.Writer notes() {
     return new MemoryNotes(tables().dependencies, this);
+  }
+
+  @Override
+  public StepOperationStore stepOperations() {
+    return new MemoryStepOperations(tables(), dependencies());
   }
 
   @Override

@@ -1,0 +1,99 @@
+package io.scheduleddb.api.step;
+
+import io.scheduleddb.api.codec.ProtoFields;
+import io.scheduleddb.api.codec.ProtoReader;
+import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.OutcomeSignal;
+import io.scheduleddb.api.job.Outcome;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Work on the children or steps of an execution that may not fit into one log entry. It is stored
+/// until it has finished, and so continues under any leader.
+///
+/// Operations are stored as [OutcomeSignal]s, and take turns with the signals for dependent jobs.
+/// That encoding is a storage format: a negative `graph` holds the kind and group, and the result
+/// of a placeholder outcome holds the [Scope].
+///
+/// @param index the log index at which it was last stored. The lowest continues first
+/// @param cursor the number of the last child that it has visited; 0 at first
+public record StepOperation(Key key, Scope scope, long index, long cursor) {
+  /// What an operation does.
+  public enum Kind {
+    DELETE_OBSOLETE_STEPS(-1),
+    REDELIVER_CHILDREN(-2),
+    CANCEL_CHILDREN(-3);
+
+    private final long graph;
+
+    Kind(long graph) {
+      this.graph = graph;
+    }
+  }
+
+  /// Identifies an operation. An execution has at most one of each kind, and one further
+  /// cancellation for each group.
+  ///
+  /// @param group the number of the group that a cancellation is limited to, and otherwise 0
+  public record Key(Kind kind, long job, Instant due, long group) {
+    /// Returns a signal with this identity and no content.
+    public OutcomeSignal asSignal() {
+      return new OutcomeSignal(kind.graph - group, due, job, 0, 0, null);
+    }
+  }
+
+  /// The children that an operation applies to.
+  ///
+  /// @param parent the execution's `webhook_id`
+  /// @param group the name of the group, or null for all children
+  /// @param beganAt the log index at which it began. A child that was opened later isn't affected
+  public record Scope(String parent, long generation, @Nullable String group, long beganAt) {}
+
+  /// Returns the operation that a signal encodes, or null if the signal is for dependent jobs.
+  public static @Nullable StepOperation of(OutcomeSignal signal) {
+    if (signal.graph() >= 0) {
+      return null;
+    }
+    Kind kind =
+        Stream.of(Kind.values())
+            .filter(each -> each.graph == signal.graph())
+            .findFirst()
+            .orElse(Kind.CANCEL_CHILDREN);
+    String text = Objects.requireNonNull(Objects.requireNonNull(signal.ending()).result());
+    ProtoFields in = new ProtoReader(Base64.getDecoder().decode(text)).fields();
+    return new StepOperation(
+        new Key(kind, signal.job(), signal.due(), kind.graph - signal.graph()),
+        new Scope(in.text(1), in.number(2), in.maybeText(3), in.number(4)),
+        signal.index(),
+        signal.cursor());
+  }
+
+  /// Returns the signal that encodes this operation.
+  public OutcomeSignal asSignal() {
+    ProtoWriter out = new ProtoWriter();
+    out.text(1, scope.parent);
+    out.number(2, scope.generation);
+    out.maybeText(3, scope.group);
+    out.number(4, scope.beganAt);
+    String text = Base64.getEncoder().withoutPadding().encodeToString(out.toBytes());
+    return new OutcomeSignal(
+        key.asSignal().graph(),
+        key.due,
+        key.job,
+        index,
+        cursor,
+        new OutcomeSignal.Ending(Outcome.CANCELLED, text, SlotEntry.Origin.SCHEDULED, false));
+  }
+
+  /// Returns whether it applies to the child with this link.
+  public boolean covers(ParentLink link) {
+    return link.job() == key.job
+        && link.generation() == scope.generation
+        && (scope.group == null || scope.group.equals(link.group()))
+        && link.openedAt() <= scope.beganAt;
+  }
+}

@@ -1,0 +1,33 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.step.StepOperation;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Instant;
+import java.util.List;
+
+/// Cancels the children of an execution that was cancelled, or of a group that timed out.
+///
+/// [StepOperations#cancelChildren] begins the cancellation, and [StepOperationTransitions] passes
+/// each child to this class. An open child that ends as cancelled begins the cancellation of its
+/// own children ([StepTransitions#ended]).
+final class ChildCancellation {
+  private static final String PARENT_CANCELLED = "its parent was cancelled";
+  private static final String GROUP_TIMED_OUT = "its group timed out";
+
+  private ChildCancellation() {}
+
+  /// Cancels a child or, if it has finished, its descendants.
+  static void cancel(Job child, Instant due, StepOperation operation, ApplyContext context) {
+    StepRecords own = context.steps(child.number(), due);
+    if (!child.status().isFinal()) {
+      String reason = operation.scope().group() == null ? PARENT_CANCELLED : GROUP_TIMED_OUT;
+      context.putNote(child.number(), due, ExecutionNote.ABANDONED, "");
+      var _ = JobTransitions.cancel(child, reason, null, List.of(), context);
+    } else if (own != null && own.state().children > 0) {
+      StepOperations.cancelChildren(child, own, null, context);
+    }
+  }
+}

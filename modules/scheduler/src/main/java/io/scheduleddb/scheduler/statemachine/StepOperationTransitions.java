@@ -1,0 +1,89 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.step.StepOperation;
+import io.scheduleddb.api.store.StepOperationStore;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Carries out [StepOperation]s, within the limit that [SignalTransitions] sets for a log entry.
+final class StepOperationTransitions {
+  /// The records that count as one unit of work. Each is read, and may be large.
+  private static final int RECORDS_PER_UNIT = 8;
+
+  private StepOperationTransitions() {}
+
+  /// Continues an operation, and returns whether it has finished.
+  static boolean advance(StepOperation operation, ApplyContext context) {
+    StepOperationStore store = context.writer().stepOperations();
+    StepOperation.Key key = operation.key();
+    long cursor = operation.cursor();
+    while (context.events().workUnits > 0) {
+      context.events().workUnits--;
+      Long next =
+          key.kind() == StepOperation.Kind.DELETE_OBSOLETE_STEPS
+              ? deleteObsoleteSteps(operation, context)
+              : visitChild(operation, cursor, context);
+      if (next == null) {
+        store.remove(key);
+        StepRecords records = context.steps(key.job(), key.due());
+        if (records != null) {
+          Suspensions.wakeIfChildrenEnded(records, context);
+        }
+        return true;
+      }
+      cursor = next;
+    }
+    // With the current index, it continues after the work of other jobs.
+    store.put(new StepOperation(key, operation.scope(), context.position().index(), cursor));
+    return false;
+  }
+
+  /// Returns the next cursor, or null if no obsolete record is left.
+  private static @Nullable Long deleteObsoleteSteps(StepOperation operation, ApplyContext context) {
+    long job = operation.key().job();
+    Instant due = operation.key().due();
+    StepRecords records = context.steps(job, due);
+    Set<String> keys =
+        records == null
+            ? Set.of()
+            : context
+                .notes()
+                .range(job, due, StepRecords.FIRST_KEY, records.obsoleteBefore(), RECORDS_PER_UNIT)
+                .keySet();
+    keys.forEach(key -> context.putNote(job, due, new ExecutionNote(key), null));
+    return keys.size() < RECORDS_PER_UNIT ? null : operation.cursor();
+  }
+
+  /// Handles the child after `cursor`, and returns its number, or null if there is none.
+  private static @Nullable Long visitChild(
+      StepOperation operation, long cursor, ApplyContext context) {
+    Long next =
+        context
+            .writer()
+            .stepOperations()
+            .nextChild(operation.scope().parent(), Math.max(cursor, operation.key().job()));
+    if (next == null) {
+      return null;
+    }
+    Job child = Objects.requireNonNull(context.writer().job(next));
+    ParentLink link = StepRecords.parentOf(context.notes(), child);
+    if (link != null && operation.covers(link)) {
+      Instant due = ((Schedule.Once) child.spec().schedule()).due();
+      if (operation.key().kind() == StepOperation.Kind.CANCEL_CHILDREN) {
+        ChildCancellation.cancel(child, due, operation, context);
+      } else {
+        ChildRedelivery.redeliver(child, due, context);
+      }
+      context.events().publish(context);
+    }
+    return next;
+  }
+}
