@@ -477,6 +477,10 @@
           <version>3.5.6</version>
           <configuration>
             <argLine>${test.jvm} ${test.locale}</argLine>
+            <environmentVariables>
+              <!-- Selects the language of the C library's error messages. -->
+              <LANGUAGE>en</LANGUAGE>
+            </environmentVariables>
             <groups>${test.system.tags}</groups>
           </configuration>
         </plugin>
@@ -488,6 +492,10 @@
             <systemPropertyVariables>
               <java.util.logging.config.file>${test.logging}</java.util.logging.config.file>
             </systemPropertyVariables>
+            <environmentVariables>
+              <!-- Selects the language of the C library's error messages. -->
+              <LANGUAGE>en</LANGUAGE>
+            </environmentVariables>
             <groups>${test.unit.tags}</groups>
             <!-- The default order depends on the file system, and so differs between clones. -->
             <runOrder>alphabetical</runOrder>

@@ -4,6 +4,7 @@ import static io.scheduleddb.storage.StoreSamples.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
@@ -24,6 +25,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -107,8 +109,10 @@ class SqliteSnapshotsTest {
   }
 
   @Test
+  @Tag("extended")
   @EnabledOnOs(OS.LINUX)
   void aCopySucceedsEvenIfTheDiskFillsWhileItIsMade() throws IOException {
+    assumeTrue(Files.isWritable(Path.of("/dev")), "needs root, for a journal beside /dev/full");
     SqliteSnapshots shelf = shelf(() -> at(0));
     Files.createSymbolicLink(copies.resolve("copy-1.db"), Path.of("/dev/full"));
     try (Snapshots.Copy copy = shelf.open()) {

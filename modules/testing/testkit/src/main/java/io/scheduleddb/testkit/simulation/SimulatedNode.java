@@ -13,6 +13,7 @@ import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,8 @@ public final class SimulatedNode implements AutoCloseable {
 
   /// Installs a snapshot of another node, as a node does when it lags too far behind.
   public void install(SimulatedNode other) {
-    Path copy = Path.of(other.id());
+    // A SQLite store renames the copy, so it must be on the file system of the tests' stores.
+    Path copy = Path.of(System.getProperty("java.io.tmpdir"), "snapshot-" + UUID.randomUUID());
     other.store.copyTo(copy);
     stateMachine.replaceWith(copy);
     replica.failCoveredCommands();
