@@ -113,7 +113,7 @@ final class AttemptTransitions {
             ? " or more executions in a row have failed"
             : " or more occurrences in a row have failed";
     return command.verdict() instanceof Verdict.Final(Outcome outcome, _)
-            && NotificationTransitions.isLastFailure(job, command.entry(), outcome, context)
+            && NotificationTransitions.isLastFailure(job, command.entry(), outcome)
         ? job.spec().policies().pauseAfterFailures() + failed
         : null;
   }

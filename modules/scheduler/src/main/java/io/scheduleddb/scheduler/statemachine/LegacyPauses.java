@@ -69,8 +69,7 @@ final class LegacyPauses {
   /// @param inFlight the due times of the calls in flight, or null if they are unknown
   private static void missUnblocked(
       Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
-    if (!context.has(LogFeature.PAUSE_SKIPS_ADMITTED)
-        || !(job.spec().schedule() instanceof Schedule.After after && after.recurring())) {
+    if (!(job.spec().schedule() instanceof Schedule.After after && after.recurring())) {
       return;
     }
     for (SlotEntry open : context.entries(job)) {

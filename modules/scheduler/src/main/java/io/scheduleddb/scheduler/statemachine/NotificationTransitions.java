@@ -106,19 +106,16 @@ final class NotificationTransitions {
     Streak streak = job.streak();
     Outcome outcome = Objects.requireNonNullElse(streak.last(), Outcome.FAILED);
     JobEvent pause = new JobEvent(Kind.PAUSED, job, due, outcome, streak.failures());
-    if (context.has(LogFeature.NOTIFICATIONS)
-        && add(rules(job, context), pause, context)
-        && !streak.notified()) {
+    if (add(rules(job, context), pause, context) && !streak.notified()) {
       context.writer().update(job, job.withStreak(streak.asNotified()));
     }
   }
 
   /// Returns whether this outcome makes the job reach its `pause_after_failures`.
-  static boolean isLastFailure(Job job, SlotEntry entry, Outcome outcome, ApplyContext context) {
+  static boolean isLastFailure(Job job, SlotEntry entry, Outcome outcome) {
     int most = job.spec().policies().pauseAfterFailures();
     Streak after = job.streak().then(outcome, entry.cause().origin().isRedeliveryOrBackfill());
-    return context.has(LogFeature.NOTIFICATIONS)
-        && most > 0
+    return most > 0
         && after.failures() >= most
         && after.failures() > job.streak().failures()
         && job.spec().schedule().recurring()

@@ -2,7 +2,6 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.HistoryCommand;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.NamespaceStore;
@@ -38,7 +37,7 @@ final class QuotaPurge {
 
   /// Purges at most `limit` rows; returns how many.
   static int run(int limit, ApplyContext context) {
-    if (limit <= 0 || !context.has(LogFeature.STORAGE_QUOTAS)) {
+    if (limit <= 0) {
       return 0;
     }
     NamespaceStore.Writer store = context.writer().namespaces();

@@ -215,7 +215,7 @@ final class ReplacementTransitions {
     ParkedExecutions.unpark(after, context);
     if (isRunning(job)) {
       settleOverdue(job, after, replace, context);
-    } else if (job.status() == JobStatus.PAUSED && context.has(LogFeature.PAUSE_OUTCOMES)) {
+    } else if (job.status() == JobStatus.PAUSED) {
       settlePaused(job, replace, context);
     }
     return after;

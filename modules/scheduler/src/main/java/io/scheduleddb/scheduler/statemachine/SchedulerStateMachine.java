@@ -354,11 +354,9 @@ public final class SchedulerStateMachine implements StateMachine {
     JobStore.Purged purged =
         context.writer().purge(command.before(), command.keysBefore(), command.limit());
     telemetry.purged(purged.jobs());
-    if (context.has(LogFeature.RECEIVER_THROTTLING)) {
-      context.writer().queues().forgetHolds(context.now());
-    }
+    context.writer().queues().forgetHolds(context.now());
     int rows = purged.rows();
-    if (command.auditBefore() != null && context.has(LogFeature.AUDIT_LOG)) {
+    if (command.auditBefore() != null) {
       rows += context.writer().audit().purge(command.auditBefore(), command.limit() - rows);
     }
     rows +=

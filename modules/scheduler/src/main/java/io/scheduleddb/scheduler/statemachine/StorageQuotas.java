@@ -45,20 +45,19 @@ final class StorageQuotas {
   /// null. Doesn't change the store.
   static Reply.@Nullable Refused rejectionReason(StoringCommand command, ApplyContext context) {
     JobStore.Writer writer = context.writer();
-    boolean limited = context.has(LogFeature.STORAGE_QUOTAS);
     return switch (command) {
-      case JobCommand.CreateJob create -> limited ? newJobs(List.of(create), context) : null;
+      case JobCommand.CreateJob create -> newJobs(List.of(create), context);
       case JobCommand.CreateJobs create -> {
         Reply.Refused tooLarge = UniqueJobs.tooLargeHolders(create, context);
-        yield tooLarge == null && limited ? newJobs(create.jobs(), context) : tooLarge;
+        yield tooLarge == null ? newJobs(create.jobs(), context) : tooLarge;
       }
       case JobCommand.CreateChildren _ -> null; // Only its transition knows which are new.
       case JobCommand.ReplaceJob replace ->
-          limited && !IdempotencyTransitions.isUsed(replace.key(), context)
-              ? growth(replace.id().namespace(), command, context)
-              : null;
+          IdempotencyTransitions.isUsed(replace.key(), context)
+              ? null
+              : growth(replace.id().namespace(), command, context);
       case ManualRunCommand.BackfillJob backfill ->
-          limited ? growth(backfill.id().namespace(), command, context) : null;
+          growth(backfill.id().namespace(), command, context);
       case ManualRunCommand.TriggerJob trigger ->
           trigger.payload() == null ? null : growth(trigger.id().namespace(), command, context);
       case CalendarCommand.PutCalendar put ->

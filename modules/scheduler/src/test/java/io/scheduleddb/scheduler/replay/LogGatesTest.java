@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler.replay;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.log.LogFeature;
@@ -23,24 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// requires that a released log no longer replays, or that a test in [GateDetector] fails.
 @Tag("extended")
 class LogGatesTest {
-  /// The use sites at which the gate makes no difference.
-  private static final Set<String> REDUNDANT =
-      Set.of(
-          // Older formats lack the command or job field that creates the state behind these gates.
-          "AUDIT_LOG in SchedulerStateMachine.purge",
-          "NOTIFICATIONS in NotificationTransitions.isLastFailure",
-          "NOTIFICATIONS in NotificationTransitions.paused",
-          "PAUSE_SKIPS_ADMITTED in LegacyPauses.missUnblocked",
-          "RECEIVER_THROTTLING in QueueTransitions.pause",
-          "RECEIVER_THROTTLING in SchedulerStateMachine.purge",
-          "STORAGE_QUOTAS in QuotaPurge.run",
-          "STORAGE_QUOTAS in StorageQuotas.rejectionReason",
-          // Older formats lack the commands that evaluate these gates.
-          "PAUSE_OUTCOMES in QueueTicketTransitions.wasFreeToStart",
-          "PAUSE_OUTCOMES in ReplacementTransitions.switchSchedule",
-          // This reads a job again, which older formats can't have changed in between.
-          "MISSED_NOT_COUNTED in QueueTicketTransitions.enqueue");
-
   private static Set<String> sites;
   private static Predicate<String> isDetected;
 
@@ -75,7 +56,7 @@ class LogGatesTest {
   }
 
   static Stream<String> sites() {
-    return sites.stream().filter(site -> !REDUNDANT.contains(site));
+    return sites.stream();
   }
 
   @ParameterizedTest
@@ -83,21 +64,15 @@ class LogGatesTest {
   void removingAGateFailsATest(String site) {
     assertTrue(
         isDetected.test(site),
-        "no test depends on " + site + "; add a log with scripts/record-logs");
+        "no test depends on "
+            + site
+            + "; add a log with scripts/record-logs, or delete the gate if it makes no difference");
   }
 
   @Test
   void everyFeatureHasAGateThatIsTested() {
     for (LogFeature feature : LogFeature.values()) {
       assertTrue(sites().anyMatch(site -> site.startsWith(feature.name() + " ")), feature.name());
-    }
-  }
-
-  @Test
-  void theRedundantGatesExistAndMakeNoDifference() {
-    for (String site : REDUNDANT) {
-      assertTrue(sites.contains(site), site + " no longer exists");
-      assertFalse(isDetected.test(site), site + " isn't redundant");
     }
   }
 }

@@ -63,8 +63,7 @@ public final class QueueTicketTransitions {
       return new Reply.Done();
     }
     QueueTicket before = context.ticket(entry);
-    boolean tried =
-        GrantTransitions.mayHaveStarted(entry, context) && wasFreeToStart(job, before, context);
+    boolean tried = GrantTransitions.mayHaveStarted(entry, context) && wasFreeToStart(job, before);
     QueueTicket ticket =
         place(
             ticketFor(job, entry, before, tried).with(WaitingWork.work(job, entry, context)),
@@ -79,10 +78,8 @@ public final class QueueTicketTransitions {
     if (after != null && after.state() == QUEUED) {
       // Read the job again, because removing tickets may have ended another of its executions as
       // too old.
-      Job current =
-          context.has(LogFeature.MISSED_NOT_COUNTED) ? context.writer().job(entry.job()) : job;
-      ExecutionTransitions.advance(
-          Objects.requireNonNull(current), entry.due(), 0, enqueue.nextDue(), context);
+      Job current = Objects.requireNonNull(context.writer().job(entry.job()));
+      ExecutionTransitions.advance(current, entry.due(), 0, enqueue.nextDue(), context);
     }
     return new Reply.Done();
   }
@@ -130,11 +127,8 @@ public final class QueueTicketTransitions {
 
   /// Returns whether an attempt was free to start: it had been admitted, or its queue had no limits
   /// yet.
-  private static boolean wasFreeToStart(
-      Job job, @Nullable QueueTicket before, ApplyContext context) {
-    return before == null
-        ? context.has(LogFeature.PAUSE_OUTCOMES) && job.spec().placement().key() == null
-        : before.stage() == Stage.ADMITTED;
+  private static boolean wasFreeToStart(Job job, @Nullable QueueTicket before) {
+    return before == null ? job.spec().placement().key() == null : before.stage() == Stage.ADMITTED;
   }
 
   /// Returns the ticket for an attempt. The position in the queue depends on when the execution was

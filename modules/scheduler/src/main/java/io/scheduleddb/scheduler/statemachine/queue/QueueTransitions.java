@@ -33,7 +33,7 @@ public final class QueueTransitions {
   public static Reply pause(QueueCommand.PauseQueue pause, ApplyContext context) {
     Queue before = context.writer().queues().queue(pause.name());
     Queue known = Objects.requireNonNullElse(before, Queue.unlimited(pause.name()));
-    if (!pause.paused() && context.has(LogFeature.RECEIVER_THROTTLING)) {
+    if (!pause.paused()) {
       // An explicit resume overrides a receiver's `Retry-After`.
       context.writer().queues().hold(pause.name(), null);
       KeyRates.resume(pause.name(), context);
