@@ -203,7 +203,7 @@ class SimulateTest {
     MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
     Queue.Rate weekly = new Queue.Rate(1, Duration.ofDays(7));
     store.write(writer -> {
-      writer.queues().put(new Queue("mail", weekly, 0, 1, false, null));
+      writer.queues().settings().put(new Queue("mail", weekly, 0, 1, false, null));
       return true;
     });
     JobSimulation played =

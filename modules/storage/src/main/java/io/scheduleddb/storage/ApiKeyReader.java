@@ -17,13 +17,11 @@ record ApiKeyReader(SqliteJobStore store) implements ApiKeyStore.Reader {
 
   @Override
   public List<ApiKey> keys(String after, int limit) {
-    return store.read(
-        open -> open.readers().ask(session -> new ApiKeyTable(session).keys(after, limit)));
+    return store.ask(session -> new ApiKeyTable(session).keys(after, limit));
   }
 
   @Override
   public List<ApiKey> keys(NamespaceName owner, String after, int limit) {
-    return store.read(
-        open -> open.readers().ask(session -> new ApiKeyTable(session).keys(owner, after, limit)));
+    return store.ask(session -> new ApiKeyTable(session).keys(owner, after, limit));
   }
 }

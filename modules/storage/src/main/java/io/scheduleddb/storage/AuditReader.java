@@ -13,11 +13,11 @@ record AuditReader(SqliteJobStore store) implements AuditStore.Reader {
 
   @Override
   public long count() {
-    return store.read(open -> open.readers().read(session -> new AuditTable(session).count()));
+    return store.query(session -> new AuditTable(session).count());
   }
 
   @Override
   public AuditStore.Settings settings() {
-    return store.read(open -> open.readers().read(session -> new AuditTable(session).settings()));
+    return store.query(session -> new AuditTable(session).settings());
   }
 }

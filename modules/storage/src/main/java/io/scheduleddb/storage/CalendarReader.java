@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 record CalendarReader(SqliteJobStore store) implements CalendarStore.Reader {
 
   private <T extends @Nullable Object> T read(Function<CalendarTable, T> query) {
-    return store.read(open -> open.readers().read(s -> query.apply(new CalendarTable(s))));
+    return store.query(s -> query.apply(new CalendarTable(s)));
   }
 
   @Override

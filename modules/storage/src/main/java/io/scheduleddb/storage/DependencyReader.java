@@ -7,66 +7,60 @@ import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.store.DependencyStore;
-import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.DependencyTable;
 import io.scheduleddb.storage.table.DependentRunTable;
 import io.scheduleddb.storage.table.ExecutionInputTable;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Reads dependencies through the reader pool. Each call is one statement.
 record DependencyReader(SqliteJobStore store) implements DependencyStore.Reader {
-  private <T extends @Nullable Object> T ask(Function<Session, T> query) {
-    return store.read(open -> open.readers().ask(query));
-  }
-
   @Override
   public @Nullable GraphNode node(JobId id) {
-    return this.<@Nullable GraphNode>ask(session -> new DependencyTable(session).node(id));
+    return store.<@Nullable GraphNode>ask(session -> new DependencyTable(session).node(id));
   }
 
   @Override
   public @Nullable GraphNode node(long job) {
-    return this.<@Nullable GraphNode>ask(session -> new DependencyTable(session).node(job));
+    return store.<@Nullable GraphNode>ask(session -> new DependencyTable(session).node(job));
   }
 
   @Override
   public List<Dependency> predecessors(long job) {
-    return ask(session -> new DependencyTable(session).predecessors(job));
+    return store.ask(session -> new DependencyTable(session).predecessors(job));
   }
 
   @Override
   public List<Dependency> dependents(long predecessor, long after, int limit) {
-    return ask(session -> new DependencyTable(session).dependents(predecessor, after, limit));
+    return store.ask(session -> new DependencyTable(session).dependents(predecessor, after, limit));
   }
 
   @Override
   public @Nullable DependentRun run(long job, Instant due) {
-    return this.<@Nullable DependentRun>ask(
+    return store.<@Nullable DependentRun>ask(
         session -> new DependentRunTable(session).run(job, due));
   }
 
   @Override
   public List<DependentRun> openRuns(long job, int limit) {
-    return ask(session -> new DependentRunTable(session).openRuns(job, limit));
+    return store.ask(session -> new DependentRunTable(session).openRuns(job, limit));
   }
 
   @Override
   public @Nullable DependentRun firstRun(long graph, Instant due, DependentRun.State state) {
-    return this.<@Nullable DependentRun>ask(
+    return store.<@Nullable DependentRun>ask(
         session -> new DependentRunTable(session).firstRun(graph, due, state));
   }
 
   @Override
   public List<PredecessorResult> results(long job, Instant due) {
-    return ask(session -> ExecutionInputTable.results(session, job, due));
+    return store.ask(session -> ExecutionInputTable.results(session, job, due));
   }
 
   @Override
   public @Nullable OutcomeSignal firstSignal() {
-    return this.<@Nullable OutcomeSignal>ask(
+    return store.<@Nullable OutcomeSignal>ask(
         session -> new DependentRunTable(session).firstSignal());
   }
 }

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads the state of early purging through the reader pool.
 record EarlyPurgeReader(SqliteJobStore store) implements EarlyPurgeStore.Reader {
   private <T extends @Nullable Object> T read(Function<EarlyPurgeTable, T> query) {
-    return store.read(
-        open -> open.readers().read(session -> query.apply(new EarlyPurgeTable(session))));
+    return store.query(session -> query.apply(new EarlyPurgeTable(session)));
   }
 
   @Override

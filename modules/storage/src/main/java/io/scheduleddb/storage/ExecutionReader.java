@@ -59,17 +59,13 @@ record ExecutionReader(SqliteJobStore store)
 
   @Override
   public PastSpecStore.@Nullable Used usedBy(long job, long fence) {
-    return store.<PastSpecStore.@Nullable Used>read(open ->
-        open.readers()
-            .<PastSpecStore.@Nullable Used>read(
-                session -> PastSpecTable.usedBy(session, job, fence)));
+    return store.<PastSpecStore.@Nullable Used>query(
+        session -> PastSpecTable.usedBy(session, job, fence));
   }
 
   @Override
   public @Nullable SlotEntry entry(long job, Instant due) {
-    return store.<@Nullable SlotEntry>read(open ->
-        open.readers()
-            .<@Nullable SlotEntry>ask(session -> new ExecutionRows(session).entry(job, due)));
+    return store.<@Nullable SlotEntry>ask(session -> new ExecutionRows(session).entry(job, due));
   }
 
   @Override

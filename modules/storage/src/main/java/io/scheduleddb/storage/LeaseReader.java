@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads leases. Each call is one read transaction.
 record LeaseReader(SqliteJobStore store) implements LeaseStore.Reader {
   private <T extends @Nullable Object> T read(Function<LeaseTable, T> query) {
-    return store.read(open -> open.readers().read(session -> query.apply(new LeaseTable(session))));
+    return store.query(session -> query.apply(new LeaseTable(session)));
   }
 
   @Override

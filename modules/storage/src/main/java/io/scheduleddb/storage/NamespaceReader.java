@@ -15,15 +15,12 @@ import org.jspecify.annotations.Nullable;
 record NamespaceReader(SqliteJobStore store) implements NamespaceStore.Reader {
   @Override
   public @Nullable Namespace namespace(NamespaceName name) {
-    return store.<@Nullable Namespace>read(open ->
-        open.readers()
-            .<@Nullable Namespace>ask(session -> NamespaceTable.namespace(session, name)));
+    return store.<@Nullable Namespace>ask(session -> NamespaceTable.namespace(session, name));
   }
 
   @Override
   public List<Namespace> namespaces(String after, int limit) {
-    return store.read(
-        open -> open.readers().ask(session -> NamespaceTable.namespaces(session, after, limit)));
+    return store.ask(session -> NamespaceTable.namespaces(session, after, limit));
   }
 
   @Override
@@ -34,14 +31,12 @@ record NamespaceReader(SqliteJobStore store) implements NamespaceStore.Reader {
 
   @Override
   public Usage usage(NamespaceName name) {
-    return store.read(open ->
-        open.readers()
-            .read(session -> new UsageTable(session).usage(NamespaceTable.number(session, name))));
+    return store.query(
+        session -> new UsageTable(session).usage(NamespaceTable.number(session, name)));
   }
 
   @Override
   public List<NamespaceName> largest(Usage.@Nullable Kind kind, int limit) {
-    return store.read(
-        open -> open.readers().ask(session -> new UsageTable(session).largest(kind, limit)));
+    return store.ask(session -> new UsageTable(session).largest(kind, limit));
   }
 }

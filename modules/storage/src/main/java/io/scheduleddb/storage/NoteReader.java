@@ -11,16 +11,13 @@ import org.jspecify.annotations.Nullable;
 record NoteReader(SqliteJobStore store) implements NoteStore.Reader {
   @Override
   public @Nullable String note(long job, Instant due, ExecutionNote note) {
-    return store.<@Nullable String>read(open ->
-        open.readers()
-            .<@Nullable String>ask(session -> ExecutionInputTable.note(session, job, due, note)));
+    return store.<@Nullable String>ask(
+        session -> ExecutionInputTable.note(session, job, due, note));
   }
 
   @Override
   public SequencedMap<String, String> range(
       long job, Instant due, String after, String before, int limit) {
-    return store.read(open ->
-        open.readers()
-            .ask(session -> ExecutionInputTable.range(session, job, due, after, before, limit)));
+    return store.ask(session -> ExecutionInputTable.range(session, job, due, after, before, limit));
   }
 }

@@ -31,7 +31,6 @@ record NotificationReader(SqliteJobStore store) implements NotificationStore.Rea
   }
 
   private <T> T ask(Function<NotificationTable, T> query) {
-    return store.read(
-        open -> open.readers().read(session -> query.apply(new NotificationTable(session))));
+    return store.query(session -> query.apply(new NotificationTable(session)));
   }
 }

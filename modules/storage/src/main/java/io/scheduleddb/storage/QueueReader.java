@@ -8,7 +8,6 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.store.QueueDemand;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.storage.search.QueueBacklogQuery;
-import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.LeaseTable;
 import io.scheduleddb.storage.table.QueueTable;
 import io.scheduleddb.storage.table.QueueTicketTable;
@@ -18,22 +17,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads queues and their tickets. Each call is one read transaction.
-final class QueueReader implements QueueStore.Reader {
-  private final SqliteJobStore store;
-
-  QueueReader(SqliteJobStore store) {
-    this.store = store;
-  }
-
-  private <T extends @Nullable Object> T read(Function<Session, T> query) {
-    return store.read(open -> open.readers().read(query));
-  }
-
+record QueueReader(SqliteJobStore store) implements QueueStore.Reader {
   @Override
   public @Nullable Queue queue(String name) {
     return store.<@Nullable Queue>read(
@@ -42,13 +30,13 @@ final class QueueReader implements QueueStore.Reader {
 
   @Override
   public List<Queue> queues(String after, int limit) {
-    return read(session -> new QueueTable(session).queues(after, limit));
+    return store.query(session -> new QueueTable(session).queues(after, limit));
   }
 
   @Override
   public QueueStore.Standing standing(QueuePlacement placement, long job, Instant due) {
     String name = placement.name();
-    return read(session -> {
+    return store.query(session -> {
       QueueTable queues = new QueueTable(session);
       Queue queue = Objects.requireNonNullElse(queues.queue(name), Queue.unlimited(name));
       QueueTicketTable tickets = new QueueTicketTable(session);
@@ -68,13 +56,13 @@ final class QueueReader implements QueueStore.Reader {
   @Override
   public @Nullable QueueTicket first(String queue, String key, Stage stage) {
     List<QueueTicket> first =
-        read(session -> new QueueTicketTable(session).first(queue, key, stage, 1));
+        store.query(session -> new QueueTicketTable(session).first(queue, key, stage, 1));
     return first.isEmpty() ? null : first.getFirst();
   }
 
   @Override
   public QueueStore.Load load(String queue) {
-    return read(session -> {
+    return store.query(session -> {
       QueueTicketTable tickets = new QueueTicketTable(session);
       int max = QueueStore.Load.MOST;
       int waiting =
@@ -90,13 +78,13 @@ final class QueueReader implements QueueStore.Reader {
 
   @Override
   public boolean hasAdmitted(String queue, int minCount) {
-    return read(session ->
+    return store.query(session ->
         new QueueTicketTable(session).count(queue, Stage.ADMITTED, minCount) >= minCount);
   }
 
   @Override
   public List<String> waiting() {
-    return read(session -> {
+    return store.query(session -> {
       QueueTicketTable tickets = new QueueTicketTable(session);
       SortedSet<String> waiting = new TreeSet<>(tickets.in(Stage.QUEUE, Integer.MAX_VALUE));
       waiting.addAll(tickets.in(Stage.READY, Integer.MAX_VALUE));
@@ -107,7 +95,7 @@ final class QueueReader implements QueueStore.Reader {
 
   @Override
   public List<Queue> monitored(int limit) {
-    return read(session -> {
+    return store.query(session -> {
       QueueTable queues = new QueueTable(session);
       QueueTicketTable tickets = new QueueTicketTable(session);
       SortedSet<String> waiting = new TreeSet<>();

@@ -16,7 +16,6 @@ record SecretReader(SqliteJobStore store) implements SecretStore.Reader {
 
   @Override
   public List<Secret> secrets(String after, int limit) {
-    return store.read(
-        open -> open.readers().ask(session -> new SecretTable(session).secrets(after, limit)));
+    return store.ask(session -> new SecretTable(session).secrets(after, limit));
   }
 }

@@ -88,7 +88,17 @@ public final class SqliteJobStore implements JobStore {
   ///
   /// @param namespace the namespace to search, or null for all
   <T> T search(@Nullable NamespaceName namespace, Function<Session, T> step) {
-    return searches.step(namespace, () -> read(open -> open.readers().read(step)));
+    return searches.step(namespace, () -> query(step));
+  }
+
+  /// Runs a single statement in a session of the reader pool.
+  <T extends @Nullable Object> T ask(Function<Session, T> statement) {
+    return read(open -> open.readers().ask(statement));
+  }
+
+  /// Runs statements in one read transaction of the reader pool.
+  <T extends @Nullable Object> T query(Function<Session, T> statements) {
+    return read(open -> open.readers().read(statements));
   }
 
   /// Runs `query` on the open database, which can't be replaced during the call.

@@ -34,7 +34,6 @@ import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.store.UniqueKeyStore;
 import io.scheduleddb.storage.search.HistorySearch;
 import io.scheduleddb.storage.search.JobSearch;
-import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.GrantTable;
 import io.scheduleddb.storage.table.HistoryTable;
@@ -49,28 +48,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The read side of the store. Each call borrows a session and sees a consistent state.
 /// Thread-safe; blocks while all sessions are in use.
-final class SqliteReader implements JobStore.Reader {
-  private final SqliteJobStore store;
-
-  SqliteReader(SqliteJobStore store) {
-    this.store = store;
-  }
-
-  /// Runs a single statement.
-  private <T extends @Nullable Object> T ask(Function<Session, T> query) {
-    return store.read(open -> open.readers().ask(query));
-  }
-
-  /// Runs several statements in one read transaction.
-  private <T extends @Nullable Object> T read(Function<Session, T> query) {
-    return store.read(open -> open.readers().read(query));
-  }
-
+record SqliteReader(SqliteJobStore store) implements JobStore.Reader {
   @Override
   public CalendarStore.Reader calendars() {
     return new CalendarReader(store);
@@ -94,14 +76,14 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public UniqueKeyStore.Reader uniqueKeys() {
     return (namespace, key) ->
-        this.<@Nullable Long>read(
+        store.<@Nullable Long>query(
             session -> new UniqueKeyTable(session).lastHolder(namespace, key));
   }
 
   @Override
   public RecordUsageStore.Reader recordUsage() {
     return namespace ->
-        this.<@Nullable Long>read(session -> new RecordUsageTable(session).bytes(namespace));
+        store.<@Nullable Long>query(session -> new RecordUsageTable(session).bytes(namespace));
   }
 
   @Override
@@ -141,17 +123,17 @@ final class SqliteReader implements JobStore.Reader {
 
   @Override
   public @Nullable Job job(JobId id) {
-    return ask(session -> new JobTable(session).job(id));
+    return store.ask(session -> new JobTable(session).job(id));
   }
 
   @Override
   public @Nullable Job job(long number) {
-    return ask(session -> new JobTable(session).job(number));
+    return store.ask(session -> new JobTable(session).job(number));
   }
 
   @Override
   public JobStore.@Nullable KeyUse idempotencyKey(String key) {
-    return ask(session -> new IdempotencyKeyTable(session).use(key));
+    return store.ask(session -> new IdempotencyKeyTable(session).use(key));
   }
 
   @Override
@@ -175,17 +157,17 @@ final class SqliteReader implements JobStore.Reader {
 
   @Override
   public boolean hasCompletedSince(long job, Instant due) {
-    return ask(session -> RedeliveryTable.hasCompletedSince(session, job, due));
+    return store.ask(session -> RedeliveryTable.hasCompletedSince(session, job, due));
   }
 
   @Override
   public PartialPage<Job, Long> jobs(List<Long> numbers, long maxBytes) {
-    return read(session -> new JobTable(session).jobs(numbers, maxBytes));
+    return store.query(session -> new JobTable(session).jobs(numbers, maxBytes));
   }
 
   @Override
   public List<JobStore.ZonedJob> zoned(long after, long last, int limit) {
-    return read(session -> ZoneDataTable.zoned(session, after, last, limit));
+    return store.query(session -> ZoneDataTable.zoned(session, after, last, limit));
   }
 
   @Override
@@ -196,17 +178,18 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public PartialPage<Execution, Instant> executions(
       long job, @Nullable Instant before, int limit, long maxBytes) {
-    return read(session -> new HistoryTable(session).executions(job, before, limit, maxBytes));
+    return store.query(
+        session -> new HistoryTable(session).executions(job, before, limit, maxBytes));
   }
 
   @Override
   public List<Attempt> lastAttempts(long job, Instant due, int limit) {
-    return read(session -> new HistoryTable(session).lastAttempts(job, due, limit));
+    return store.query(session -> new HistoryTable(session).lastAttempts(job, due, limit));
   }
 
   @Override
   public List<JobStore.PauseEnd> pauseEnds(int limit) {
-    return read(session -> new JobTable(session).pauseEnds(limit));
+    return store.query(session -> new JobTable(session).pauseEnds(limit));
   }
 
   @Override
@@ -219,48 +202,48 @@ final class SqliteReader implements JobStore.Reader {
 
   @Override
   public List<JobStore.DueJob> due(long slot, @Nullable SlotEntry after, int limit, long maxBytes) {
-    return ask(session -> new SlotTable(session).due(slot, after, limit, maxBytes));
+    return store.ask(session -> new SlotTable(session).due(slot, after, limit, maxBytes));
   }
 
   @Override
   public DeliveryState deliveryState() {
-    return ask(session -> new DeliveryStateTable(session).load());
+    return store.ask(session -> new DeliveryStateTable(session).load());
   }
 
   @Override
   public @Nullable SlotEntry nextRetry(long job) {
-    return this.<@Nullable SlotEntry>ask(session -> new SlotTable(session).nextRetry(job));
+    return store.<@Nullable SlotEntry>ask(session -> new SlotTable(session).nextRetry(job));
   }
 
   @Override
   public List<SlotEntry> entries(long job, OpenExecutions.Filter filter, int limit) {
-    return ask(session -> new SlotTable(session).entries(job, filter, limit));
+    return store.ask(session -> new SlotTable(session).entries(job, filter, limit));
   }
 
   @Override
   public List<SlotEntry> entries(long job) {
-    return ask(session -> new SlotTable(session).entries(job));
+    return store.ask(session -> new SlotTable(session).entries(job));
   }
 
   @Override
   public @Nullable Outcome outcome(long job, Instant due) {
-    return this.<@Nullable Outcome>ask(session -> new HistoryTable(session).outcome(job, due));
+    return store.<@Nullable Outcome>ask(session -> new HistoryTable(session).outcome(job, due));
   }
 
   @Override
   public boolean hasOpenExecutionBefore(long job, Instant due) {
-    return ask(session -> new SlotTable(session).hasOpenExecutionBefore(job, due));
+    return store.ask(session -> new SlotTable(session).hasOpenExecutionBefore(job, due));
   }
 
   @Override
   public boolean hasOpenExecutionsBefore(long job, Instant due, int count) {
     // Several statements run only near the limit, where an entry more or less doesn't matter.
-    return ask(session -> new SlotTable(session).hasOpenExecutions(job, due, count));
+    return store.ask(session -> new SlotTable(session).hasOpenExecutions(job, due, count));
   }
 
   @Override
   public boolean hasPrecedence(long job, Instant due, Instant now) {
-    return ask(session -> new SlotTable(session).hasPrecedence(job, due, now));
+    return store.ask(session -> new SlotTable(session).hasPrecedence(job, due, now));
   }
 
   @Override
@@ -300,27 +283,27 @@ final class SqliteReader implements JobStore.Reader {
 
   @Override
   public List<JobStore.DueJob> upcomingEntries(SlotEntry after, int limit, long maxBytes) {
-    return ask(session -> new SlotTable(session).upcomingEntries(after, limit, maxBytes));
+    return store.ask(session -> new SlotTable(session).upcomingEntries(after, limit, maxBytes));
   }
 
   @Override
   public List<JobStore.SlotLoad> slots(long from, long to, int limit) {
-    return ask(session -> new SlotTable(session).loads(from, to, limit));
+    return store.ask(session -> new SlotTable(session).loads(from, to, limit));
   }
 
   @Override
   public long entries(long from, long to, int limit) {
-    return ask(session -> new SlotTable(session).count(from, to, limit));
+    return store.ask(session -> new SlotTable(session).count(from, to, limit));
   }
 
   @Override
   public @Nullable Long claimFence(SlotEntry entry) {
-    return ask(session -> new GrantTable(session).claimFence(entry));
+    return store.ask(session -> new GrantTable(session).claimFence(entry));
   }
 
   @Override
   public List<Grant> grants() {
-    return ask(session -> new GrantTable(session).all());
+    return store.ask(session -> new GrantTable(session).all());
   }
 
   @Override

@@ -52,6 +52,7 @@ import io.scheduleddb.storage.table.MetaTable;
 import io.scheduleddb.storage.table.NamespaceTable;
 import io.scheduleddb.storage.table.NotificationTable;
 import io.scheduleddb.storage.table.PastSpecTable;
+import io.scheduleddb.storage.table.QueueTicketTable;
 import io.scheduleddb.storage.table.RecordUsageTable;
 import io.scheduleddb.storage.table.RedeliveryTable;
 import io.scheduleddb.storage.table.RollupTable;
@@ -98,7 +99,7 @@ final class SqliteWriter implements JobStore.Writer {
   private final RollupTable rollups;
   private final PastSpecTable pastSpecs;
   private final NamespaceTable namespaces;
-  private final QueueWriter queues;
+  private final QueueTicketTable queues;
   private final LeaseTable leases;
   private final ExecutionInputTable inputs;
   private final DependencyWriter dependencies;
@@ -136,7 +137,7 @@ final class SqliteWriter implements JobStore.Writer {
     zones = new ZoneDataTable(session);
     counts = new StatusCountTable(session);
     namespaces = new NamespaceTable(session, meta, counts, usage, historyRows);
-    queues = new QueueWriter(session, executions);
+    queues = new QueueTicketTable(session, executions);
     leases = new LeaseTable(session, executions);
     earlyPurge = new EarlyPurgeWriter(new EarlyPurgeTable(session), this, meta, historyRows);
     purge = new Purge(session, this, keys, historyRows);

@@ -54,11 +54,11 @@ class CachedRowsTest extends StoreContract {
   void readersSeeEachCommittedChangeOfAQueue() {
     Queue queue = Queue.unlimited("mail");
     assertNull(store.reader().queues().queue("mail"));
-    write(writer -> writer.queues().put(queue));
+    write(writer -> writer.queues().settings().put(queue));
     assertEquals(queue, store.reader().queues().queue("mail"));
-    rollBack(writer -> writer.queues().remove("mail"));
+    rollBack(writer -> writer.queues().settings().remove("mail"));
     assertEquals(queue, store.reader().queues().queue("mail"));
-    write(writer -> writer.queues().remove("mail"));
+    write(writer -> writer.queues().settings().remove("mail"));
     assertNull(store.reader().queues().queue("mail"));
   }
 
@@ -125,9 +125,9 @@ class CachedRowsTest extends StoreContract {
       assertNull(store.reader().queues().queue(i % 2 == 0 ? "other" + i : "mail"));
     }
     write(writer -> {
-      writer.queues().put(queue);
+      writer.queues().settings().put(queue);
       assertNull(store.reader().queues().queue("mail"));
-      assertEquals(queue, writer.queues().queue("mail"));
+      assertEquals(queue, writer.queues().settings().queue("mail"));
     });
     assertEquals(queue, store.reader().queues().queue("mail"));
   }

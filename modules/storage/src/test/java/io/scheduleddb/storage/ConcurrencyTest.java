@@ -96,7 +96,7 @@ class ConcurrencyTest {
         for (int i = 1; i <= 300; i++) {
           Queue queue = Queue.unlimited("q" + i);
           store.write(writer -> {
-            writer.queues().put(queue);
+            writer.queues().settings().put(queue);
             return true;
           });
           committed.set(i);

@@ -166,14 +166,14 @@ class CopyTest {
                   at(2),
                   JobNotifications.NONE));
       writer.secrets().put(new Secret("s", List.of(new Secret.Sealed("x", null)), at(1), at(2)));
-      writer.queues().put(Queue.unlimited("mail"));
+      writer.queues().settings().put(Queue.unlimited("mail"));
       writer.statistics().count(number, at(60), Outcome.FAILED);
       writer
           .statistics()
           .countForHandler(number, new HandlerKey("mail", "send"), at(60), Outcome.FAILED);
       writer.pastSpecs().startAt(1);
       writer.pastSpecs().keep(StoreSamples.once(number), number, at(60), true);
-      writer.queues().hold("mail", at(9));
+      writer.queues().settings().hold("mail", at(9));
       TurnStore turns = writer.queues().turns();
       turns.put(
           "mail", new TurnStore.QueueState(7, 1, TurnStore.Position.before(QueueTicket.Stage.KEY)));

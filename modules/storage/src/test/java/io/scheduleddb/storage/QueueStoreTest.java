@@ -86,14 +86,14 @@ class QueueStoreTest extends StoreContract {
   void keepsQueueSettingsUntilTheyAreRemoved() {
     assertNull(reader().queue("mail"));
     writeQueues(queues -> {
-      queues.put(Queue.unlimited("mail"));
-      queues.put(LIMITED);
+      queues.settings().put(Queue.unlimited("mail"));
+      queues.settings().put(LIMITED);
     });
     assertEquals(LIMITED, reader().queue("mail"));
     writeQueues(queues -> {
-      assertEquals(1, queues.count());
-      assertTrue(queues.remove("mail"));
-      assertFalse(queues.remove("mail"));
+      assertEquals(1, queues.settings().count());
+      assertTrue(queues.settings().remove("mail"));
+      assertFalse(queues.settings().remove("mail"));
     });
     assertNull(reader().queue("mail"));
   }
@@ -101,35 +101,35 @@ class QueueStoreTest extends StoreContract {
   @Test
   void theNextStartSurvivesChangingTheLimitsButNotRemovingThem() {
     writeQueues(queues -> {
-      queues.nextStart("mail", 5);
-      assertEquals(0, queues.nextStart("mail"));
-      queues.put(LIMITED);
-      queues.nextStart("mail", 5);
-      queues.put(Queue.unlimited("mail"));
-      assertEquals(5, queues.nextStart("mail"));
-      queues.remove("mail");
+      queues.settings().nextStart("mail", 5);
+      assertEquals(0, queues.settings().nextStart("mail"));
+      queues.settings().put(LIMITED);
+      queues.settings().nextStart("mail", 5);
+      queues.settings().put(Queue.unlimited("mail"));
+      assertEquals(5, queues.settings().nextStart("mail"));
+      queues.settings().remove("mail");
     });
     writeQueues(queues -> {
-      queues.put(LIMITED);
-      assertEquals(0, queues.nextStart("mail"));
+      queues.settings().put(LIMITED);
+      assertEquals(0, queues.settings().nextStart("mail"));
     });
   }
 
   @Test
   void aQueueWithoutSettingsCanBeHeld() {
     writeQueues(queues -> {
-      queues.hold("mail", at(5));
-      queues.hold("mail", at(9));
-      queues.hold("sms", at(7));
-      assertEquals(at(9), queues.heldUntil("mail"));
+      queues.settings().hold("mail", at(5));
+      queues.settings().hold("mail", at(9));
+      queues.settings().hold("sms", at(7));
+      assertEquals(at(9), queues.settings().heldUntil("mail"));
     });
     assertNull(reader().queue("mail"));
     assertEquals(at(9), reader().load("mail").heldUntil());
     assertEquals(at(9), reader().standing(line(5, null), 1, at(1)).heldUntil());
-    writeQueues(queues -> queues.forgetHolds(at(9)));
+    writeQueues(queues -> queues.settings().forgetHolds(at(9)));
     assertNull(reader().load("sms").heldUntil());
     assertEquals(at(9), reader().load("mail").heldUntil());
-    writeQueues(queues -> queues.hold("mail", null));
+    writeQueues(queues -> queues.settings().hold("mail", null));
     assertNull(reader().load("mail").heldUntil());
   }
 
@@ -140,8 +140,8 @@ class QueueStoreTest extends StoreContract {
     insert(3, QueuePlacement.NONE);
     insert(4, new QueuePlacement("sms", 5, null));
     writeQueues(queues -> {
-      queues.put(LIMITED);
-      queues.put(Queue.unlimited("fax"));
+      queues.settings().put(LIMITED);
+      queues.settings().put(Queue.unlimited("fax"));
     });
     List<Queue> all = List.of(Queue.unlimited("fax"), LIMITED, Queue.unlimited("sms"));
     assertEquals(all, reader().queues("", 9));
@@ -225,9 +225,9 @@ class QueueStoreTest extends StoreContract {
   @Test
   void queuesWithWaitingTicketsAreWatchedFirst() {
     writeQueues(queues -> {
-      queues.put(Queue.unlimited("fax"));
-      queues.put(LIMITED);
-      queues.put(Queue.unlimited("telex"));
+      queues.settings().put(Queue.unlimited("fax"));
+      queues.settings().put(LIMITED);
+      queues.settings().put(Queue.unlimited("telex"));
     });
     insert(1, new QueuePlacement("idle", 5, null));
     put(

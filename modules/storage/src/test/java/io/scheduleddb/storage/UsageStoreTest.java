@@ -202,7 +202,7 @@ class UsageStoreTest {
     switch (random.nextInt(12)) {
       case 0 -> writer.calendars().remove(name);
       case 1 -> writer.secrets().remove(name);
-      case 2 -> writer.queues().remove(name);
+      case 2 -> writer.queues().settings().remove(name);
       case 3 -> writer.apiKeys().remove(name);
       case 4, 5 ->
           writer
@@ -217,6 +217,7 @@ class UsageStoreTest {
       case 8, 9 ->
           writer
               .queues()
+              .settings()
               .put(new Queue(name, null, 0, 1, true, text, text, JobNotifications.NONE, null));
       default ->
           writer

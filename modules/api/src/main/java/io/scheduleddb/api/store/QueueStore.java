@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// The part of a [JobStore] that stores queue settings and the tickets of waiting executions.
 public interface QueueStore {
 
-  /// Write operations, valid only inside [JobStore#write].
-  interface Writer {
+  /// The settings, pacing and holds of queues, valid only inside [JobStore#write].
+  interface Settings {
     /// Returns the settings of a queue, or null if it has none.
     @Nullable Queue queue(String name);
 
@@ -41,7 +41,10 @@ public interface QueueStore {
 
     /// Removes the holds that ended before `now`.
     void forgetHolds(Instant now);
+  }
 
+  /// The tickets, valid only inside [JobStore#write].
+  interface Writer {
     @Nullable QueueTicket ticket(long job, Instant due);
 
     /// Inserts or replaces the ticket of an execution.
@@ -69,6 +72,8 @@ public interface QueueStore {
 
     /// Counts the key's tickets at any of the stages, up to `limit`.
     int count(String queue, String key, List<Stage> stages, int limit);
+
+    Settings settings();
 
     TurnStore turns();
   }

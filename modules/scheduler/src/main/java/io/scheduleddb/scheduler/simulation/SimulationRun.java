@@ -274,7 +274,8 @@ final class SimulationRun {
   /// execution may also wait for a call to end, but that is a separate event.
   private Instant nextQueueStart(long number) {
     Job job = Objects.requireNonNull(store.reader().job(number));
-    long micros = store.write(writer -> writer.queues().nextStart(job.spec().placement().name()));
+    long micros =
+        store.write(writer -> writer.queues().settings().nextStart(job.spec().placement().name()));
     Instant nextQueueStart = Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     return nextQueueStart.isAfter(now) ? nextQueueStart : Instant.MAX;
   }

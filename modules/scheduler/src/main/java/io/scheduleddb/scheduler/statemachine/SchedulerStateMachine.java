@@ -354,7 +354,7 @@ public final class SchedulerStateMachine implements StateMachine {
     JobStore.Purged purged =
         context.writer().purge(command.before(), command.keysBefore(), command.limit());
     telemetry.purged(purged.jobs());
-    context.writer().queues().forgetHolds(context.now());
+    context.writer().queues().settings().forgetHolds(context.now());
     int rows = purged.rows();
     if (command.auditBefore() != null) {
       rows += context.writer().audit().purge(command.auditBefore(), command.limit() - rows);

@@ -53,7 +53,7 @@ record StorageGrowth(
         writer::job,
         writer.calendars()::calendar,
         writer.secrets()::secret,
-        writer.queues()::queue,
+        writer.queues().settings()::queue,
         writer::idempotencyKey,
         writer.leases()::lease);
   }

@@ -116,7 +116,7 @@ final class StorageQuotas {
 
   private static Reply.@Nullable Refused queue(
       String name, StoringCommand command, ApplyContext context) {
-    boolean exists = context.writer().queues().queue(name) != null;
+    boolean exists = context.writer().queues().settings().queue(name) != null;
     return item(NamespaceName.of(name), exists ? null : Usage.Kind.QUEUES, command, context);
   }
 

@@ -164,7 +164,11 @@ public final class WorkerTransitions {
 
   private static void charge(String queue, LeaseLimits limits, int count, ApplyContext context) {
     if (count > 0 && limits.queueRate() != null) {
-      context.writer().queues().nextStart(queue, limits.queueRate().after(count, context.now()));
+      context
+          .writer()
+          .queues()
+          .settings()
+          .nextStart(queue, limits.queueRate().after(count, context.now()));
     }
     if (count > 0 && limits.namespace().rate() != null) {
       context

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.namespace.Usage;
+import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The settings of queues.
-public final class QueueTable {
+public record QueueTable(Session session) implements QueueStore.Settings {
   private static final String BY_NAME = CheckedTables.QUEUE.select() + "WHERE name = ?";
 
   /// An upsert, because `INSERT OR REPLACE` would reset `next_start`.
@@ -52,12 +53,7 @@ public final class QueueTable {
         SELECT min(queue) FROM spec WHERE queue > ?1)\
       """;
 
-  private final Session session;
-
-  public QueueTable(Session session) {
-    this.session = session;
-  }
-
+  @Override
   public @Nullable Queue queue(String name) {
     return session.sql(BY_NAME).text(name).first(QueueTable::read);
   }
@@ -80,6 +76,7 @@ public final class QueueTable {
     return session.sql(NAMES).number(limit).all(Row::text);
   }
 
+  @Override
   public void put(Queue queue) {
     resize(queue.name(), StoredSize.of(queue));
     Queue.Rate rate = queue.rate();
@@ -112,25 +109,30 @@ public final class QueueTable {
     return number == 0 ? null : number;
   }
 
+  @Override
   public boolean remove(String name) {
     resize(name, 0);
     return session.settingsChange(REMOVE).text(name).run() > 0;
   }
 
+  @Override
   public int count() {
     Long count = session.sql(COUNT).first(Row::number);
     return count == null ? 0 : count.intValue();
   }
 
+  @Override
   public long nextStart(String name) {
     Long micros = session.sql(NEXT_START).text(name).first(Row::number);
     return micros == null ? 0 : micros;
   }
 
+  @Override
   public void nextStart(String name, long micros) {
     session.sql(RESERVE).number(micros).text(name).run();
   }
 
+  @Override
   public @Nullable Instant heldUntil(String name) {
     return session
         .sql(HELD)
@@ -138,6 +140,7 @@ public final class QueueTable {
         .first(row -> row.verify(CheckedTables.QUEUE_HOLD).skip(1).instantOrNull());
   }
 
+  @Override
   public void hold(String name, @Nullable Instant until) {
     if (until == null) {
       session.sql(REMOVE_HOLD).text(name).run();
@@ -146,6 +149,7 @@ public final class QueueTable {
     }
   }
 
+  @Override
   public void forgetHolds(Instant now) {
     session.sql(FORGET_HOLDS).instant(now).run();
   }

@@ -3,6 +3,7 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
+import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.TurnStore;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The tickets that record each execution's position in its queue.
-public final class QueueTicketTable {
+public final class QueueTicketTable implements QueueStore.Writer {
   private static final String IN_QUEUE =
       ExecutionRows.SELECT
           + "INDEXED BY ticket_by_stage WHERE queue = ? AND stage = ? ORDER BY level, rank, job, due LIMIT ?";
@@ -76,14 +77,27 @@ public final class QueueTicketTable {
     this.rows = rows;
   }
 
+  @Override
+  public QueueStore.Settings settings() {
+    return new QueueTable(session);
+  }
+
+  @Override
+  public TurnStore turns() {
+    return new TurnTable(session);
+  }
+
+  @Override
   public @Nullable QueueTicket ticket(long job, Instant due) {
     return rows.get(job, due).ticket();
   }
 
+  @Override
   public void put(QueueTicket ticket) {
     rows.change(ticket.job(), ticket.due(), row -> row.withTicket(ticket));
   }
 
+  @Override
   public void remove(QueueTicket ticket) {
     rows.change(ticket.job(), ticket.due(), ExecutionRow::withoutTicket);
   }
@@ -92,10 +106,12 @@ public final class QueueTicketTable {
     return rows.all(query, ExecutionRow::ticket);
   }
 
+  @Override
   public List<QueueTicket> first(String queue, Stage stage, int limit) {
     return all(session.sql(IN_QUEUE).text(queue).number(EnumCodes.STAGE.of(stage)).number(limit));
   }
 
+  @Override
   public List<QueueTicket> first(String queue, String key, Stage stage, int limit) {
     return all(
         session
@@ -106,10 +122,12 @@ public final class QueueTicketTable {
             .number(limit));
   }
 
+  @Override
   public List<QueueTicket> after(String queue, TurnStore.Position position, int limit) {
     return all(TurnTable.bind(session.sql(AFTER).text(queue), position).number(limit));
   }
 
+  @Override
   public @Nullable QueueTicket last(String queue, String key, Stage stage) {
     List<QueueTicket> last =
         all(session.sql(LAST_WITH_KEY).text(queue).text(key).number(EnumCodes.STAGE.of(stage)));
@@ -141,11 +159,13 @@ public final class QueueTicketTable {
     return all(session.sql(DEADLINES).number(limit));
   }
 
+  @Override
   public int count(String queue, Stage stage, int limit) {
     return counted(
         session.sql(COUNT_IN_QUEUE).text(queue).number(EnumCodes.STAGE.of(stage)).number(limit));
   }
 
+  @Override
   public int count(String queue, String key, List<Stage> stages, int limit) {
     String query = COUNTS_WITH_KEY.computeIfAbsent(stages, QueueTicketTable::countWithKey);
     return counted(session.sql(query).text(queue).text(key).number(limit));
@@ -157,6 +177,7 @@ public final class QueueTicketTable {
         .collect(Collectors.joining(" UNION ALL ", "SELECT count(*) FROM (", " LIMIT ?3)"));
   }
 
+  @Override
   public @Nullable String keyAfter(String queue, String key) {
     return session.sql(NEXT_KEY).text(queue).text(key).first(Row::textOrNull);
   }

@@ -22,7 +22,7 @@ public final class QueueCache {
   /// Returns the settings of a queue, or the defaults if it has none.
   public Queue settings(String name) {
     return settings.computeIfAbsent(
-        name, _ -> Objects.requireNonNullElse(store.queue(name), Queue.unlimited(name)));
+        name, _ -> Objects.requireNonNullElse(store.settings().queue(name), Queue.unlimited(name)));
   }
 
   /// Called when the stored settings of a queue have changed.

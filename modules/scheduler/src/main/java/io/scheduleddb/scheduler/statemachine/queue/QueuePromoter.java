@@ -137,7 +137,7 @@ public final class QueuePromoter {
   }
 
   private Instant nextStart(Queue queue) {
-    long micros = queues.nextStart(queue.name());
+    long micros = queues.settings().nextStart(queue.name());
     return RateLimiter.hasBurst(queue.rate())
         ? new LeaseLimits.Pace(Objects.requireNonNull(queue.rate()), micros).opensAt()
         : Instant.EPOCH.plusNanos(micros * MICROS);
@@ -157,7 +157,7 @@ public final class QueuePromoter {
 
   /// Returns the earliest start that the rate limit and any `Retry-After` allow.
   private Instant start(Queue queue) {
-    Instant held = queues.heldUntil(queue.name());
+    Instant held = queues.settings().heldUntil(queue.name());
     Instant from = held == null || held.isBefore(context.now()) ? context.now() : held;
     if (queue.rate() == null) {
       return from;
@@ -182,13 +182,17 @@ public final class QueuePromoter {
     context.executions().remove(entry);
     Queue.Rate rate = queue.rate();
     if (rate != null && RateLimiter.hasBurst(rate)) {
-      queues.nextStart(
-          queue.name(), new LeaseLimits.Pace(rate, queues.nextStart(queue.name())).after(1, start));
+      queues
+          .settings()
+          .nextStart(
+              queue.name(),
+              new LeaseLimits.Pace(rate, queues.settings().nextStart(queue.name()))
+                  .after(1, start));
     } else if (rate != null) {
       Duration gap =
           context.has(LogFeature.RECEIVER_THROTTLING) ? RateLimiter.gap(rate) : rate.gap();
       long micros = Duration.between(Instant.EPOCH, start).plus(gap).toNanos() / MICROS;
-      queues.nextStart(queue.name(), micros);
+      queues.settings().nextStart(queue.name(), micros);
     }
     queues.put(ticket.at(Stage.ADMITTED));
     Instant at = inMillis(start);

@@ -20,7 +20,7 @@ public final class QueueTransitions {
   private QueueTransitions() {}
 
   public static Reply put(QueueCommand.PutQueue put, ApplyContext context) {
-    QueueStore.Writer queues = context.writer().queues();
+    QueueStore.Settings queues = context.writer().queues().settings();
     Queue before = queues.queue(put.queue().name());
     Queue after = put.queue();
     if (put.keepsPause()) {
@@ -31,18 +31,18 @@ public final class QueueTransitions {
   }
 
   public static Reply pause(QueueCommand.PauseQueue pause, ApplyContext context) {
-    Queue before = context.writer().queues().queue(pause.name());
+    Queue before = context.writer().queues().settings().queue(pause.name());
     Queue known = Objects.requireNonNullElse(before, Queue.unlimited(pause.name()));
     if (!pause.paused()) {
       // An explicit resume overrides a receiver's `Retry-After`.
-      context.writer().queues().hold(pause.name(), null);
+      context.writer().queues().settings().hold(pause.name(), null);
       KeyRates.resume(pause.name(), context);
     }
     return set(before, known.paused(pause.paused(), pause.reason()), context);
   }
 
   private static Reply set(@Nullable Queue before, Queue after, ApplyContext context) {
-    QueueStore.Writer queues = context.writer().queues();
+    QueueStore.Settings queues = context.writer().queues().settings();
     if (before == null
         && !context.has(LogFeature.STORAGE_QUOTAS)
         && queues.count() >= MAX_PER_CLUSTER) {
@@ -68,18 +68,18 @@ public final class QueueTransitions {
       KeyRates.hold(queue, hold.key(), hold.until(), context);
       return new Reply.Done();
     }
-    Instant before = context.writer().queues().heldUntil(hold.queue());
+    Instant before = context.writer().queues().settings().heldUntil(hold.queue());
     if (before != null && !hold.until().isAfter(before)) {
       return new Reply.Stale();
     }
-    context.writer().queues().hold(hold.queue(), hold.until());
+    context.writer().queues().settings().hold(hold.queue(), hold.until());
     context.offer(hold.queue());
     return new Reply.Done();
   }
 
   public static Reply delete(QueueCommand.DeleteQueue delete, ApplyContext context) {
     Queue before = context.queues().settings(delete.name());
-    if (!context.writer().queues().remove(delete.name())) {
+    if (!context.writer().queues().settings().remove(delete.name())) {
       return new Reply.Refused(
           Problem.of(Problem.Kind.NOT_FOUND, "queue \"" + delete.name() + "\" has no settings"));
     }

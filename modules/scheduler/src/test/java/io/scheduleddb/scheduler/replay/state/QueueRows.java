@@ -21,8 +21,8 @@ final class QueueRows {
       rows.put(
           "queue_state " + name,
           new Fields()
-              .add("next_start_micros", queues.nextStart(name))
-              .add("held_until", queues.heldUntil(name))
+              .add("next_start_micros", queues.settings().nextStart(name))
+              .add("held_until", queues.settings().heldUntil(name))
               .add("admitted", queues.count(name, QueueTicket.Stage.ADMITTED, Rows.ALL))
               .addAll(
                   "order", queues.first(name, QueueTicket.Stage.QUEUE, Rows.ALL), QueueRows::key));

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The queues and tickets of one transaction.
-final class MemoryQueues implements QueueStore.Writer {
+final class MemoryQueues implements QueueStore.Writer, QueueStore.Settings {
   private static final Comparator<TurnStore.Position> BY_POSITION =
       Comparator.comparingInt(TurnStore.Position::level)
           .thenComparingLong(TurnStore.Position::rank)
@@ -27,6 +27,11 @@ final class MemoryQueues implements QueueStore.Writer {
   MemoryQueues(Tables tables, MemoryWriter writer) {
     this.tables = tables;
     this.writer = writer;
+  }
+
+  @Override
+  public QueueStore.Settings settings() {
+    return this;
   }
 
   @Override
