@@ -77,7 +77,7 @@ class NotificationDestinationTest {
                 null, place(destination.text()), List.of(), false)),
         LogFormat.of(
             new QueueCommand.PutQueue(
-                new Queue("q", null, 0, 1, false, null, null, rules, null), false)));
+                Queue.unlimited("q").copy(it -> it.notifications = rules), false)));
   }
 
   @Test

@@ -159,7 +159,7 @@ public final class Commands {
       case 32 -> new QueueCommand.Proceed(text());
       case 17 -> Envelope.conditional(id(), expected(), replace());
       case 34 -> new CalendarCommand.NoteZoneData(text());
-      case 36 -> new QueueCommand.HoldQueue(text(), time());
+      case 36 -> new QueueCommand.HoldQueue(text(), time(), null);
       case 37 -> new CredentialCommand.CreateKey(apiKey());
       case 38 -> new CredentialCommand.RotateKey(text(), keySecret(), time());
       case 39 -> new CredentialCommand.DeleteKey(text());
@@ -202,7 +202,9 @@ public final class Commands {
           new ManualRunCommand.RetryJob(
               new JobId("j" + random.nextInt(1_000)),
               maybe(() -> new IdempotencyKey(text(), text())),
-              list(this::time, 3));
+              list(this::time, 3),
+              false,
+              List.of());
       case 54 ->
           new ManualRunCommand.CancelExecution(
               new JobId("j" + random.nextInt(1_000)), time(), text(), List.of(time()));
@@ -355,16 +357,16 @@ public final class Commands {
 
   private Queue queue() {
     Queue.Rate rate = new Queue.Rate(1 + random.nextInt(1_000), span().plusMillis(1));
-    return new Queue(
-        text(),
-        random.nextBoolean() ? null : rate,
-        random.nextInt(1_001),
-        1 + random.nextInt(1_000),
-        random.nextBoolean(),
-        maybe(this::text),
-        maybe(this::text),
-        notifications(),
-        null);
+    return Queue.unlimited(text())
+        .copy(it -> {
+          it.rate = random.nextBoolean() ? null : rate;
+          it.concurrency = random.nextInt(1_001);
+          it.keyConcurrency = 1 + random.nextInt(1_000);
+          it.paused = random.nextBoolean();
+          it.reason = maybe(this::text);
+          it.signingSecret = maybe(this::text);
+          it.notifications = notifications();
+        });
   }
 
   private JobNotifications notifications() {

@@ -158,18 +158,10 @@ class LogFormatTest {
       JobCommand.CreateJob create = (JobCommand.CreateJob) LogSamples.all().get(sample);
       JobSpec own = create.spec();
       JobSpec spec =
-          new JobSpec(
-              new JobId("billing/report"),
-              own.schedule(),
-              own.bounds(),
-              own.policies(),
-              own.target(),
-              own.retry(),
-              own.metadata(),
-              own.jitter(),
-              own.exclude(),
-              own.placement(),
-              JobNotifications.NONE);
+          own.copy(it -> {
+            it.id = new JobId("billing/report");
+            it.notifications = JobNotifications.NONE;
+          });
       assertEquals(
           18, LogFormat.of(new JobCommand.CreateJob(spec, Instant.EPOCH, null, null)), sample);
     }

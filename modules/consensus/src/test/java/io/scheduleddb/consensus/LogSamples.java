@@ -131,25 +131,23 @@ public final class LogSamples {
 
   private static JobSpec binary() {
     return full()
-        .with(
-            new Target.Http(
-                TARGET.url(), "PUT", List.of(), "AP8NCg==", Target.Body.BASE64, TARGET.timeout()));
+        .copy(it ->
+            it.target =
+                new Target.Http(
+                    TARGET.url(),
+                    "PUT",
+                    List.of(),
+                    "AP8NCg==",
+                    Target.Body.BASE64,
+                    TARGET.timeout()));
   }
 
   private static JobSpec named() {
     JobSpec spec = full();
-    return new JobSpec(
-        spec.id(),
-        spec.schedule(),
-        spec.bounds(),
-        spec.policies(),
-        spec.target(),
-        spec.retry(),
-        new JobMetadata("Invoices of Malmö", null, spec.labels()),
-        spec.jitter(),
-        spec.exclude(),
-        spec.placement(),
-        JobNotifications.NONE);
+    return spec.copy(it -> {
+      it.metadata = new JobMetadata("Invoices of Malmö", null, spec.labels());
+      it.notifications = JobNotifications.NONE;
+    });
   }
 
   public static SortedMap<String, Command> all() {
@@ -175,28 +173,33 @@ public final class LogSamples {
     all.put(
         "create-job-worker",
         new JobCommand.CreateJob(
-            inLine().with(new Target.Worker("resize", "{}", LEASE)), TIME, null, null));
+            inLine().copy(it -> it.target = new Target.Worker("resize", "{}", LEASE)),
+            TIME,
+            null,
+            null));
     all.put(
         "create-job-callback",
         new JobCommand.CreateJob(
             full()
-                .with(
-                    new Target.Http(
-                        TARGET.url(),
-                        "POST",
-                        List.of(),
-                        null,
-                        Target.Body.ENVELOPE,
-                        TARGET.timeout(),
-                        Target.Proof.NONE,
-                        LEASE)),
+                .copy(it ->
+                    it.target =
+                        new Target.Http(
+                            TARGET.url(),
+                            "POST",
+                            List.of(),
+                            null,
+                            Target.Body.ENVELOPE,
+                            TARGET.timeout(),
+                            Target.Proof.NONE,
+                            LEASE)),
             TIME,
             null,
             null));
     all.put("create-job-binary", new JobCommand.CreateJob(binary(), TIME, null, null));
     all.put(
         "create-job-oauth",
-        new JobCommand.CreateJob(full().with(TARGET.with(oauth(""))), TIME, null, null));
+        new JobCommand.CreateJob(
+            full().copy(it -> it.target = TARGET.with(oauth(""))), TIME, null, null));
     all.put("create-job-name", new JobCommand.CreateJob(named(), TIME, null, null));
     all.put("create-job-line", new JobCommand.CreateJob(inLine(), TIME, null, null));
     all.put(
@@ -350,7 +353,7 @@ public final class LogSamples {
     all.put(
         "retry-job",
         new ManualRunCommand.RetryJob(
-            new JobId("report"), new IdempotencyKey("k", "f"), List.of(TIME)));
+            new JobId("report"), new IdempotencyKey("k", "f"), List.of(TIME), false, List.of()));
     all.put(
         "cancel-occurrence",
         new ManualRunCommand.CancelExecution(new JobId("report"), TIME, "obsolete", List.of(TIME)));
@@ -450,26 +453,15 @@ public final class LogSamples {
     all.put(
         "put-queue-signed",
         new QueueCommand.PutQueue(
-            new Queue("mail", null, 0, 1, false, null, "billing", JobNotifications.NONE, null),
-            false));
+            Queue.unlimited("mail").copy(it -> it.signingSecret = "billing"), false));
     all.put(
         "put-queue-telling",
         new QueueCommand.PutQueue(
-            new Queue("mail", null, 0, 1, false, null, null, notifications, null), false));
+            Queue.unlimited("mail").copy(it -> it.notifications = notifications), false));
     all.put(
         "put-queue-oauth",
         new QueueCommand.PutQueue(
-            new Queue(
-                "mail",
-                null,
-                0,
-                1,
-                false,
-                null,
-                null,
-                JobNotifications.NONE,
-                oauth("https://example.com")),
-            false));
+            Queue.unlimited("mail").copy(it -> it.oauth = oauth("https://example.com")), false));
     Queue.Rate rate = new Queue.Rate(10, Duration.ofSeconds(1), 20);
     all.put(
         "put-queue-fair",
@@ -691,7 +683,7 @@ public final class LogSamples {
     all.put("line-up", new QueueCommand.Enqueue(ENTRY, 4_711, TIME));
     all.put("line-up-least", new QueueCommand.Enqueue(ENTRY, 0, null));
     all.put("proceed", new QueueCommand.Proceed("mail"));
-    all.put("hold-queue", new QueueCommand.HoldQueue("mail", TIME));
+    all.put("hold-queue", new QueueCommand.HoldQueue("mail", TIME, null));
     Attempt waited =
         new Attempt(1, "n1", 7, Duration.ZERO, leastResult(), Duration.ofMillis(90_001));
     all.put(

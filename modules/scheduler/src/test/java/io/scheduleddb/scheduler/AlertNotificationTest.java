@@ -212,7 +212,7 @@ class AlertNotificationTest {
     JobNotifications ofQueue = new JobNotifications(pagerDuty("queue"), null);
     simulation.apply(
         new QueueCommand.PutQueue(
-            new Queue("team/q", null, 0, 1, false, null, null, ofQueue, null), false));
+            Queue.unlimited("team/q").copy(it -> it.notifications = ofQueue), false));
     create(everyMinute("a"));
     create(everyMinute("team/b"));
     create(everyMinute("team/c").with(JobSchema.QUEUE, "team/q"));
@@ -257,7 +257,7 @@ class AlertNotificationTest {
             new NamespaceCommand.PutNamespace(TEAM, Quota.NONE, rules),
             new NotificationCommand.SetDefaultNotifications(rules),
             new QueueCommand.PutQueue(
-                new Queue("q", null, 0, 1, false, null, null, rules, null), false))) {
+                Queue.unlimited("q").copy(it -> it.notifications = rules), false))) {
       assertEquals(LogFormat.VERSION_1_2, LogFormat.of(command));
     }
   }

@@ -286,23 +286,19 @@ class CalendarTest {
 
   /// Replaces the schedule of job "a", with a first execution at 10 s.
   private JobCommand.ReplaceJob replace(Schedule schedule) {
-    JobSpec spec = simulation.job("a").spec().with(schedule);
+    JobSpec spec = simulation.job("a").spec().copy(it -> it.schedule = schedule);
     return replace(new JobCommand.CreateJob(spec, in(10), null, null));
   }
 
   private static JobSpec like(JobSpec spec, String id, Policies policies) {
-    return new JobSpec(
-        new JobId(id),
-        spec.schedule(),
-        spec.bounds(),
-        policies,
-        spec.target(),
-        spec.retry(),
-        new JobMetadata(null, null, spec.labels()),
-        null,
-        spec.exclude(),
-        QueuePlacement.NONE,
-        JobNotifications.NONE);
+    return spec.copy(it -> {
+      it.id = new JobId(id);
+      it.policies = policies;
+      it.metadata = new JobMetadata(null, null, spec.labels());
+      it.jitter = null;
+      it.placement = QueuePlacement.NONE;
+      it.notifications = JobNotifications.NONE;
+    });
   }
 
   @Test

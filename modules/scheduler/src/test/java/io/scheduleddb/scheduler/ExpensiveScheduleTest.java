@@ -101,18 +101,10 @@ class ExpensiveScheduleTest {
   private void store(String id, Duration interval, Instant first, List<String> calendars) {
     JobSpec plain = JobSamples.every(id, interval, first).spec();
     JobSpec spec =
-        new JobSpec(
-            plain.id(),
-            plain.schedule(),
-            plain.bounds(),
-            plain.policies(),
-            plain.target(),
-            plain.retry(),
-            plain.metadata(),
-            plain.jitter(),
-            new JobExclusions(calendars, null),
-            plain.placement(),
-            JobNotifications.NONE);
+        plain.copy(it -> {
+          it.exclude = new JobExclusions(calendars, null);
+          it.notifications = JobNotifications.NONE;
+        });
     Reply reply = simulation.apply(new JobCommand.CreateJob(spec, first, null, null));
     assertInstanceOf(Reply.Stored.class, reply);
   }

@@ -58,18 +58,13 @@ class JitterTest {
   private static JobCommand.CreateJob spread(JobCommand.CreateJob create) {
     JobSpec spec = create.spec();
     return new JobCommand.CreateJob(
-        new JobSpec(
-            spec.id(),
-            spec.schedule(),
-            spec.bounds(),
-            spec.policies(),
-            spec.target(),
-            spec.retry(),
-            new JobMetadata(null, null, spec.labels()),
-            JITTER,
-            JobExclusions.NOTHING,
-            QueuePlacement.NONE,
-            JobNotifications.NONE),
+        spec.copy(it -> {
+          it.metadata = new JobMetadata(null, null, spec.labels());
+          it.jitter = JITTER;
+          it.exclude = JobExclusions.NOTHING;
+          it.placement = QueuePlacement.NONE;
+          it.notifications = JobNotifications.NONE;
+        }),
         create.firstDue(),
         null,
         null);

@@ -84,18 +84,10 @@ final class JobSamples {
   static JobCommand.CreateJob in(QueuePlacement placement, JobCommand.CreateJob create) {
     JobSpec spec = create.spec();
     JobSpec inLine =
-        new JobSpec(
-            spec.id(),
-            spec.schedule(),
-            spec.bounds(),
-            spec.policies(),
-            spec.target(),
-            spec.retry(),
-            spec.metadata(),
-            spec.jitter(),
-            spec.exclude(),
-            placement,
-            JobNotifications.NONE);
+        spec.copy(it -> {
+          it.placement = placement;
+          it.notifications = JobNotifications.NONE;
+        });
     return new JobCommand.CreateJob(inLine, create.firstDue(), null, null);
   }
 
@@ -105,18 +97,10 @@ final class JobSamples {
     Target before = spec.target();
     Target nobody = new Target.None(null, before.timeout(), Target.Proof.NONE);
     JobSpec uncalled =
-        new JobSpec(
-            spec.id(),
-            spec.schedule(),
-            spec.bounds(),
-            spec.policies(),
-            nobody,
-            spec.retry(),
-            spec.metadata(),
-            spec.jitter(),
-            spec.exclude(),
-            spec.placement(),
-            JobNotifications.NONE);
+        spec.copy(it -> {
+          it.target = nobody;
+          it.notifications = JobNotifications.NONE;
+        });
     return new JobCommand.CreateJob(uncalled, create.firstDue(), null, null);
   }
 

@@ -33,18 +33,11 @@ record LeaseFixture(Simulation simulation) {
       Target target, QueuePlacement placement, JobCommand.CreateJob create) {
     JobSpec spec = create.spec();
     JobSpec changed =
-        new JobSpec(
-            spec.id(),
-            spec.schedule(),
-            spec.bounds(),
-            spec.policies(),
-            target,
-            RETRY,
-            spec.metadata(),
-            spec.jitter(),
-            spec.exclude(),
-            placement,
-            spec.notifications());
+        spec.copy(it -> {
+          it.target = target;
+          it.retry = RETRY;
+          it.placement = placement;
+        });
     return new JobCommand.CreateJob(changed, create.firstDue(), null, null);
   }
 

@@ -187,7 +187,7 @@ class NotificationTest {
     failWhile(_ -> true);
     JobNotifications ofQueue = new JobNotifications(new NotificationRule(ALARMS, 2), null);
     simulation.askServices(services ->
-        services.queues().put(new Queue("q", null, 0, 1, false, null, null, ofQueue, null), null));
+        services.queues().put(Queue.unlimited("q").copy(it -> it.notifications = ofQueue), null));
     simulation.apply(
         new NotificationCommand.SetDefaultNotifications(
             new JobNotifications(new NotificationRule(DONE), null)));

@@ -239,18 +239,13 @@ class PauseTest {
     JobCommand.CreateJob plain = JobSamples.every("r", Duration.ofMinutes(10), in(0));
     JobSpec spec = plain.spec();
     JobSpec spread =
-        new JobSpec(
-            spec.id(),
-            spec.schedule(),
-            spec.bounds(),
-            spec.policies(),
-            spec.target(),
-            spec.retry(),
-            new JobMetadata(null, null, spec.labels()),
-            Duration.ofMinutes(5),
-            JobExclusions.NOTHING,
-            QueuePlacement.NONE,
-            JobNotifications.NONE);
+        spec.copy(it -> {
+          it.metadata = new JobMetadata(null, null, spec.labels());
+          it.jitter = Duration.ofMinutes(5);
+          it.exclude = JobExclusions.NOTHING;
+          it.placement = QueuePlacement.NONE;
+          it.notifications = JobNotifications.NONE;
+        });
     simulation.apply(new JobCommand.CreateJob(spread, in(600), null, null));
     advance(600);
     pause(null, null);

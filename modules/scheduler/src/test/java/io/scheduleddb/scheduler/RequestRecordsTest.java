@@ -78,9 +78,10 @@ class RequestRecordsTest {
                 new QueuePlacement(NamespaceName.of(id).qualify("q"), 5, null),
                 create(id, origin, null))
             .spec()
-            .with(
-                new Target.Worker(
-                    "h", null, new LeaseTerms(Duration.ofHours(1), Duration.ofMinutes(1))));
+            .copy(it ->
+                it.target =
+                    new Target.Worker(
+                        "h", null, new LeaseTerms(Duration.ofHours(1), Duration.ofMinutes(1))));
     return simulation.apply(Envelope.audited(SHOP, create(id, origin, null).with(spec)));
   }
 

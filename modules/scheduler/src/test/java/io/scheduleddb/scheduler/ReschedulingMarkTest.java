@@ -75,7 +75,7 @@ class ReschedulingMarkTest {
   void aNewScheduleRemovesTheMark() {
     long job = createBelowLimit("a", NO_CALENDAR);
     Schedule hourly = new Schedule.Every(Duration.ofHours(1), in(0));
-    replace(spec("a", NO_CALENDAR, "first").with(hourly), in(3_600));
+    replace(spec("a", NO_CALENDAR, "first").copy(it -> it.schedule = hourly), in(3_600));
     assertFalse(isMarked(job));
   }
 
@@ -145,17 +145,13 @@ class ReschedulingMarkTest {
 
   private static JobSpec spec(String id, JobExclusions exclusions, String name) {
     JobSpec plain = JobSamples.every(id, Duration.ofSeconds(10), in(0)).spec();
-    return new JobSpec(
-        plain.id(),
-        plain.schedule(),
-        new Bounds(null, null, 3),
-        plain.policies(),
-        plain.target(),
-        plain.retry(),
-        new JobMetadata(name, null, plain.labels()),
-        null,
-        exclusions,
-        QueuePlacement.NONE,
-        JobNotifications.NONE);
+    return plain.copy(it -> {
+      it.bounds = new Bounds(null, null, 3);
+      it.metadata = new JobMetadata(name, null, plain.labels());
+      it.jitter = null;
+      it.exclude = exclusions;
+      it.placement = QueuePlacement.NONE;
+      it.notifications = JobNotifications.NONE;
+    });
   }
 }

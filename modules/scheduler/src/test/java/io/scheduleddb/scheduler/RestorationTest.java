@@ -123,9 +123,10 @@ class RestorationTest {
         second.with(
             second
                 .spec()
-                .with(
-                    new Schedule.After(
-                        List.of("first"), AfterOutcome.COMPLETED, Duration.ZERO, null))));
+                .copy(it ->
+                    it.schedule =
+                        new Schedule.After(
+                            List.of("first"), AfterOutcome.COMPLETED, Duration.ZERO, null))));
     backUpAndLose();
     assertEquals(1, dues(old, "second").size());
 

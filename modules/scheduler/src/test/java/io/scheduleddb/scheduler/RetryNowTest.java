@@ -152,7 +152,8 @@ class RetryNowTest {
     simulation.advance(Duration.between(simulation.now(), due.minusMillis(100)));
     simulation.receiver = _ -> new Response(200, Duration.ofSeconds(3));
     simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(500));
-    simulation.post(new ManualRunCommand.RetryJob(new JobId("a"), null, List.of()));
+    simulation.post(
+        new ManualRunCommand.RetryJob(new JobId("a"), null, List.of(), false, List.of()));
     advance(60);
     assertEquals(List.of(1, 2), attempts());
   }

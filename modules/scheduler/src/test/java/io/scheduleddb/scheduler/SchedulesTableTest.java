@@ -121,18 +121,14 @@ class SchedulesTableTest {
     for (List<String> row : rows) {
       JobSpec any = JobSamples.once(row.getFirst(), Simulation.START).spec();
       JobSpec spec =
-          new JobSpec(
-              new JobId(row.getFirst()),
-              any.schedule(),
-              any.bounds(),
-              any.policies(),
-              any.target(),
-              any.retry(),
-              new JobMetadata(null, null, any.labels()),
-              Duration.parse(row.get(1)),
-              JobExclusions.NOTHING,
-              QueuePlacement.NONE,
-              JobNotifications.NONE);
+          any.copy(it -> {
+            it.id = new JobId(row.getFirst());
+            it.metadata = new JobMetadata(null, null, any.labels());
+            it.jitter = Duration.parse(row.get(1));
+            it.exclude = JobExclusions.NOTHING;
+            it.placement = QueuePlacement.NONE;
+            it.notifications = JobNotifications.NONE;
+          });
       assertEquals(row.get(3), spec.startOf(Instant.parse(row.get(2))).toString());
     }
   }

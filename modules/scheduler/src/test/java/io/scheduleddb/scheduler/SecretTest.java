@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallSender;
-import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
@@ -117,7 +116,7 @@ class SecretTest {
   void aQueueSignsTheCallsOfJobsThatNameNoSecret() {
     put("own", "1", Duration.ZERO);
     put("common", "2", Duration.ZERO);
-    Queue queue = new Queue("mail", null, 0, 1, false, null, "common", JobNotifications.NONE, null);
+    Queue queue = Queue.unlimited("mail").copy(it -> it.signingSecret = "common");
     simulation.askServices(services -> services.queues().put(queue, null));
     JobDraft draft = JobSamples.draft("a", in(5)).with(JobSchema.QUEUE, "mail");
     simulation.ask(jobs -> jobs.create(draft));
@@ -143,9 +142,7 @@ class SecretTest {
 
   private void putQueueWithOAuth() {
     put("client", "value", Duration.ZERO);
-    Queue queue =
-        new Queue(
-            "mail", null, 0, 1, false, null, null, JobNotifications.NONE, oauth("http://a.test"));
+    Queue queue = Queue.unlimited("mail").copy(it -> it.oauth = oauth("http://a.test"));
     simulation.askServices(services -> services.queues().put(queue, null));
   }
 

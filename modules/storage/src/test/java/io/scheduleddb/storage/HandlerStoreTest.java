@@ -49,18 +49,10 @@ final class HandlerStoreTest extends StoreContract {
             new LeaseTerms(Duration.ofHours(1), Duration.ofMinutes(1)));
     return StoreSamples.job(
         number,
-        new JobSpec(
-            spec.id(),
-            spec.schedule(),
-            spec.bounds(),
-            spec.policies(),
-            target,
-            spec.retry(),
-            spec.metadata(),
-            spec.jitter(),
-            spec.exclude(),
-            new QueuePlacement("shop", 5, null),
-            spec.notifications()));
+        spec.copy(it -> {
+          it.target = target;
+          it.placement = new QueuePlacement("shop", 5, null);
+        }));
   }
 
   /// Scans with time for only one step per request.

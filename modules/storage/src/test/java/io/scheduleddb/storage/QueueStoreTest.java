@@ -64,18 +64,13 @@ class QueueStoreTest extends StoreContract {
   private void insert(long number, QueuePlacement placement) {
     JobSpec spec = StoreSamples.once(number).spec();
     JobSpec inLine =
-        new JobSpec(
-            spec.id(),
-            spec.schedule(),
-            spec.bounds(),
-            spec.policies(),
-            spec.target(),
-            spec.retry(),
-            new JobMetadata(null, null, spec.labels()),
-            null,
-            JobExclusions.NOTHING,
-            placement,
-            JobNotifications.NONE);
+        spec.copy(it -> {
+          it.metadata = new JobMetadata(null, null, spec.labels());
+          it.jitter = null;
+          it.exclude = JobExclusions.NOTHING;
+          it.placement = placement;
+          it.notifications = JobNotifications.NONE;
+        });
     store.write(writer -> {
       writer.insert(StoreSamples.job(number, inLine), null);
       return true;

@@ -43,18 +43,13 @@ class SearchStepsTest {
       labels.put("odd", "yes");
     }
     JobSpec spec =
-        new JobSpec(
-            sample.id(),
-            sample.schedule(),
-            sample.bounds(),
-            sample.policies(),
-            sample.target(),
-            sample.retry(),
-            new JobMetadata(name, null, labels),
-            null,
-            JobExclusions.NOTHING,
-            QueuePlacement.NONE,
-            JobNotifications.NONE);
+        sample.copy(it -> {
+          it.metadata = new JobMetadata(name, null, labels);
+          it.jitter = null;
+          it.exclude = JobExclusions.NOTHING;
+          it.placement = QueuePlacement.NONE;
+          it.notifications = JobNotifications.NONE;
+        });
     return new Job(
         number, spec, JobStatus.PENDING, at(0), 1, at(0), at(0), 1, null, null, null, Streak.NONE);
   }

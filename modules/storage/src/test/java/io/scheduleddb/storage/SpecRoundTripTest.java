@@ -89,18 +89,10 @@ class SpecRoundTripTest {
   void searchColumnsAreStoredWithTheBytes() throws SQLException {
     JobSpec queued = SpecSamples.policies().get(1);
     JobSpec named =
-        new JobSpec(
-            queued.id(),
-            queued.schedule(),
-            queued.bounds(),
-            queued.policies(),
-            queued.target(),
-            queued.retry(),
-            new JobMetadata("Invoices", null, queued.labels()),
-            queued.jitter(),
-            queued.exclude(),
-            queued.placement(),
-            JobNotifications.NONE);
+        queued.copy(it -> {
+          it.metadata = new JobMetadata("Invoices", null, queued.labels());
+          it.notifications = JobNotifications.NONE;
+        });
     assertComeBack(List.of(named, SpecSamples.targets().get(1)));
     assertEquals(
         "UTC|mail|Invoices|https://example.com/hook\nnull|null|null|null\n",

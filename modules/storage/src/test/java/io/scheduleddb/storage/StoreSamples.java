@@ -149,18 +149,13 @@ public final class StoreSamples {
     JobSpec spec = hourly(number).spec();
     return job(
         number,
-        new JobSpec(
-            spec.id(),
-            spec.schedule(),
-            spec.bounds(),
-            spec.policies(),
-            spec.target(),
-            spec.retry(),
-            new JobMetadata(null, null, spec.labels()),
-            null,
-            new JobExclusions(List.of(calendars), EXCLUSIONS),
-            QueuePlacement.NONE,
-            JobNotifications.NONE));
+        spec.copy(it -> {
+          it.metadata = new JobMetadata(null, null, spec.labels());
+          it.jitter = null;
+          it.exclude = new JobExclusions(List.of(calendars), EXCLUSIONS);
+          it.placement = QueuePlacement.NONE;
+          it.notifications = JobNotifications.NONE;
+        }));
   }
 
   static Job labelled(long number, Map<String, String> labels) {

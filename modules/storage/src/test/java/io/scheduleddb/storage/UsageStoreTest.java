@@ -145,18 +145,14 @@ class UsageStoreTest {
     JobId id = new JobId(name.qualify("j" + random.nextInt(5)));
     JobSpec sample = StoreSamples.once(1).spec();
     JobSpec spec =
-        new JobSpec(
-            id,
-            sample.schedule(),
-            sample.bounds(),
-            sample.policies(),
-            sample.target(),
-            sample.retry(),
-            new JobMetadata("n" + text(random), null, new TreeMap<>()),
-            null,
-            JobExclusions.NOTHING,
-            QueuePlacement.NONE,
-            JobNotifications.NONE);
+        sample.copy(it -> {
+          it.id = id;
+          it.metadata = new JobMetadata("n" + text(random), null, new TreeMap<>());
+          it.jitter = null;
+          it.exclude = JobExclusions.NOTHING;
+          it.placement = QueuePlacement.NONE;
+          it.notifications = JobNotifications.NONE;
+        });
     Job job = writer.job(id);
     if (job == null) {
       writer.insert(
@@ -218,7 +214,13 @@ class UsageStoreTest {
           writer
               .queues()
               .settings()
-              .put(new Queue(name, null, 0, 1, true, text, text, JobNotifications.NONE, null));
+              .put(
+                  Queue.unlimited(name)
+                      .copy(it -> {
+                        it.paused = true;
+                        it.reason = text;
+                        it.signingSecret = text;
+                      }));
       default ->
           writer
               .apiKeys()

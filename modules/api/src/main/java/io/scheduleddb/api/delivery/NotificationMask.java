@@ -39,20 +39,13 @@ public final class NotificationMask {
     if (spec.notifications().equals(JobNotifications.NONE) && !spec.id().isNotification()) {
       return spec;
     }
-    return new JobSpec(
-        spec.id(),
-        spec.schedule(),
-        spec.bounds(),
-        spec.policies(),
-        spec.id().isNotification() && spec.target() instanceof Target.Http http
-            ? of(http)
-            : spec.target(),
-        spec.retry(),
-        spec.metadata(),
-        spec.jitter(),
-        spec.exclude(),
-        spec.placement(),
-        of(spec.notifications()));
+    return spec.copy(it -> {
+      it.target =
+          spec.id().isNotification() && spec.target() instanceof Target.Http http
+              ? of(http)
+              : spec.target();
+      it.notifications = of(spec.notifications());
+    });
   }
 
   /// Masks the responses in an execution of `job`, if that job delivers a notification.
@@ -85,19 +78,7 @@ public final class NotificationMask {
   }
 
   public static Queue of(Queue queue) {
-    return new Queue(
-        queue.name(),
-        queue.rate(),
-        queue.concurrency(),
-        queue.keyConcurrency(),
-        queue.paused(),
-        queue.reason(),
-        queue.signingSecret(),
-        of(queue.notifications()),
-        queue.oauth(),
-        queue.order(),
-        queue.keyRate(),
-        queue.keepCompleted());
+    return queue.copy(it -> it.notifications = of(queue.notifications()));
   }
 
   public static JobNotifications of(JobNotifications notifications) {

@@ -3,6 +3,7 @@ package io.scheduleddb.api.job;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.Policies.Misfire;
 import java.time.Instant;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A stored job.
@@ -61,35 +62,30 @@ public record Job(
   /// Returns a copy with the revision incremented.
   private Job changed(
       JobSpec spec, JobStatus status, @Nullable Instant nextDue, long executions, Instant now) {
-    return new Job(
-        number,
-        spec,
-        status,
-        nextDue,
-        executions,
-        createdAt,
-        now,
-        revision + 1,
-        reason,
-        trace,
-        pause,
-        streak);
+    return copy(it -> {
+      it.spec = spec;
+      it.status = status;
+      it.nextDue = nextDue;
+      it.executions = executions;
+      it.updatedAt = now;
+      it.revision++;
+    });
   }
 
   /// Returns a copy with the given reason for its status.
   public Job because(@Nullable String reason) {
-    return amended(status, nextDue, reason, pause);
+    return copy(it -> it.reason = reason);
   }
 
   /// Returns a copy with the given pause.
   public Job with(@Nullable Pause pause) {
-    return amended(status, nextDue, reason, pause);
+    return copy(it -> it.pause = pause);
   }
 
   /// Returns a copy with the given streak. The revision stays the same, so that a finished
   /// execution doesn't invalidate a client's conditional update.
   public Job withStreak(Streak streak) {
-    return with(spec, streak);
+    return copy(it -> it.streak = streak);
   }
 
   /// Returns the outcome of the last execution that was neither skipped nor cancelled, or null if
@@ -102,7 +98,7 @@ public record Job(
   /// Returns a copy with a different `nextDue` and the same revision. Used to reposition a paused
   /// job in its schedule.
   public Job standing(Instant nextDue) {
-    return amended(status, nextDue, reason, pause);
+    return copy(it -> it.nextDue = nextDue);
   }
 
   /// Returns the pause's misfire policy if `due` fell within a pause that has ended. Otherwise
@@ -115,23 +111,7 @@ public record Job(
 
   /// Returns a copy with the given spec and the same revision.
   public Job withSpec(JobSpec spec) {
-    return with(spec, streak);
-  }
-
-  private Job with(JobSpec spec, Streak streak) {
-    return new Job(
-        number,
-        spec,
-        status,
-        nextDue,
-        executions,
-        createdAt,
-        updatedAt,
-        revision,
-        reason,
-        trace,
-        pause,
-        streak);
+    return copy(it -> it.spec = spec);
   }
 
   /// Returns a copy without the payload, headers and metadata. Those fields are needed only for
@@ -143,24 +123,38 @@ public record Job(
   /// Returns a copy with a different status and the same revision, either as part of a larger
   /// change or as readers see the job while an attempt is in flight.
   public Job as(JobStatus status) {
-    return amended(status, nextDue, reason, pause);
+    return copy(it -> it.status = status);
   }
 
-  /// Returns a copy with the same revision.
-  private Job amended(
-      JobStatus status, @Nullable Instant nextDue, @Nullable String reason, @Nullable Pause pause) {
+  /// The mutable fields of a copy; see [#copy].
+  private final class Changes {
+    JobSpec spec = Job.this.spec;
+    JobStatus status = Job.this.status;
+    @Nullable Instant nextDue = Job.this.nextDue;
+    long executions = Job.this.executions;
+    Instant updatedAt = Job.this.updatedAt;
+    long revision = Job.this.revision;
+    @Nullable String reason = Job.this.reason;
+    @Nullable Pause pause = Job.this.pause;
+    Streak streak = Job.this.streak;
+  }
+
+  /// Returns a copy with the fields that `change` assigns. All other fields keep their values.
+  private Job copy(Consumer<Changes> change) {
+    Changes it = new Changes();
+    change.accept(it);
     return new Job(
         number,
-        spec,
-        status,
-        nextDue,
-        executions,
+        it.spec,
+        it.status,
+        it.nextDue,
+        it.executions,
         createdAt,
-        updatedAt,
-        revision,
-        reason,
+        it.updatedAt,
+        it.revision,
+        it.reason,
         trace,
-        pause,
-        streak);
+        it.pause,
+        it.streak);
   }
 }

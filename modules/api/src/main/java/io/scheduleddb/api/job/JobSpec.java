@@ -8,6 +8,7 @@ import io.scheduleddb.api.schedule.Schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The complete definition of a job, with defaults filled in and relative times resolved. A stored
@@ -78,58 +79,10 @@ public record JobSpec(
     return metadata.labels();
   }
 
-  /// Returns a copy with a different schedule.
-  public JobSpec with(Schedule schedule) {
-    return new JobSpec(
-        id,
-        schedule,
-        bounds,
-        policies,
-        target,
-        retry,
-        metadata,
-        jitter,
-        exclude,
-        placement,
-        notifications);
-  }
-
   /// Returns the jitter delay. It is the same for every execution, which preserves the intervals of
   /// the schedule.
   public Duration offset() {
     return jitter == null ? Duration.ZERO : JitterOffset.of(id, jitter);
-  }
-
-  /// Returns a copy with different policies.
-  public JobSpec with(Policies other) {
-    return new JobSpec(
-        id,
-        schedule,
-        bounds,
-        other,
-        target,
-        retry,
-        metadata,
-        jitter,
-        exclude,
-        placement,
-        notifications);
-  }
-
-  /// Returns a copy with a different target.
-  public JobSpec with(Target other) {
-    return new JobSpec(
-        id,
-        schedule,
-        bounds,
-        policies,
-        other,
-        retry,
-        metadata,
-        jitter,
-        exclude,
-        placement,
-        notifications);
   }
 
   /// Returns the planned start of the execution scheduled for `due`, at most [#LAST_START].
@@ -168,35 +121,57 @@ public record JobSpec(
   /// Returns a copy without the payload, headers and metadata. Those fields are needed only for
   /// calls and API responses, so the copy is still sufficient for computing scheduled times.
   public JobSpec bare() {
-    return new JobSpec(
-        id,
-        schedule,
-        bounds,
-        policies,
-        target.bare(),
-        retry,
-        JobMetadata.NONE,
-        jitter,
-        exclude,
-        placement,
-        notifications);
+    return copy(it -> {
+      it.target = target.bare();
+      it.metadata = JobMetadata.NONE;
+    });
   }
 
   /// Returns this spec if it is small, and otherwise a copy without the fields that can be large.
   public JobSpec summary() {
-    return length() <= MAX_SUMMARY_CHARS
-        ? this
-        : new JobSpec(
-            id,
-            schedule,
-            bounds,
-            policies,
-            new Target.None(null, Duration.ofSeconds(1), Target.Proof.NONE),
-            retry,
-            JobMetadata.NONE,
-            jitter,
-            new JobExclusions(exclude.calendars(), null),
-            placement,
-            JobNotifications.NONE);
+    if (length() <= MAX_SUMMARY_CHARS) {
+      return this;
+    }
+    return copy(it -> {
+      it.target = new Target.None(null, Duration.ofSeconds(1), Target.Proof.NONE);
+      it.metadata = JobMetadata.NONE;
+      it.exclude = new JobExclusions(exclude.calendars(), null);
+      it.notifications = JobNotifications.NONE;
+    });
+  }
+
+  /// The mutable fields of a copy; see [#copy].
+  public final class Changes {
+    public JobId id = JobSpec.this.id;
+    public Schedule schedule = JobSpec.this.schedule;
+    public Bounds bounds = JobSpec.this.bounds;
+    public Policies policies = JobSpec.this.policies;
+    public Target target = JobSpec.this.target;
+    public RetryPolicy retry = JobSpec.this.retry;
+    public JobMetadata metadata = JobSpec.this.metadata;
+    public @Nullable Duration jitter = JobSpec.this.jitter;
+    public JobExclusions exclude = JobSpec.this.exclude;
+    public QueuePlacement placement = JobSpec.this.placement;
+    public JobNotifications notifications = JobSpec.this.notifications;
+
+    private Changes() {}
+  }
+
+  /// Returns a copy with the fields that `change` assigns. All other fields keep their values.
+  public JobSpec copy(Consumer<Changes> change) {
+    Changes it = new Changes();
+    change.accept(it);
+    return new JobSpec(
+        it.id,
+        it.schedule,
+        it.bounds,
+        it.policies,
+        it.target,
+        it.retry,
+        it.metadata,
+        it.jitter,
+        it.exclude,
+        it.placement,
+        it.notifications);
   }
 }

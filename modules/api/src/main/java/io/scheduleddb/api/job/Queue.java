@@ -2,6 +2,7 @@ package io.scheduleddb.api.job;
 
 import io.scheduleddb.api.Invariant;
 import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The settings of a queue. A queue without settings has no limits.
@@ -43,32 +44,6 @@ public record Queue(
         keyConcurrency);
   }
 
-  /// Creates a queue with only the settings of release 1.1.
-  public Queue(
-      String name,
-      @Nullable Rate rate,
-      int concurrency,
-      int keyConcurrency,
-      boolean paused,
-      @Nullable String reason,
-      @Nullable String signingSecret,
-      JobNotifications notifications,
-      @Nullable OAuthClient oauth) {
-    this(
-        name,
-        rate,
-        concurrency,
-        keyConcurrency,
-        paused,
-        reason,
-        signingSecret,
-        notifications,
-        oauth,
-        Order.OLDEST,
-        null,
-        null);
-  }
-
   /// Creates a queue with no signing secret and no notification rules.
   public Queue(
       String name,
@@ -78,7 +53,18 @@ public record Queue(
       boolean paused,
       @Nullable String reason) {
     this(
-        name, rate, concurrency, keyConcurrency, paused, reason, null, JobNotifications.NONE, null);
+        name,
+        rate,
+        concurrency,
+        keyConcurrency,
+        paused,
+        reason,
+        null,
+        JobNotifications.NONE,
+        null,
+        Order.OLDEST,
+        null,
+        null);
   }
 
   /// The order in which waiting executions start.
@@ -140,37 +126,47 @@ public record Queue(
     return reorders() || keepCompleted != null || (rate != null && rate.burst() > 0);
   }
 
-  /// Returns a copy with another rate limit.
-  public Queue withRate(Rate other) {
-    return new Queue(
-        name,
-        other,
-        concurrency,
-        keyConcurrency,
-        paused,
-        reason,
-        signingSecret,
-        notifications,
-        oauth,
-        order,
-        keyRate,
-        keepCompleted);
-  }
-
   /// Returns a paused or resumed copy.
   public Queue paused(boolean paused, @Nullable String reason) {
+    return copy(it -> {
+      it.paused = paused;
+      it.reason = reason;
+    });
+  }
+
+  /// The mutable fields of a copy; see [#copy].
+  public final class Changes {
+    public @Nullable Rate rate = Queue.this.rate;
+    public int concurrency = Queue.this.concurrency;
+    public int keyConcurrency = Queue.this.keyConcurrency;
+    public boolean paused = Queue.this.paused;
+    public @Nullable String reason = Queue.this.reason;
+    public @Nullable String signingSecret = Queue.this.signingSecret;
+    public JobNotifications notifications = Queue.this.notifications;
+    public @Nullable OAuthClient oauth = Queue.this.oauth;
+    public Order order = Queue.this.order;
+    public @Nullable Rate keyRate = Queue.this.keyRate;
+    public @Nullable Duration keepCompleted = Queue.this.keepCompleted;
+
+    private Changes() {}
+  }
+
+  /// Returns a copy with the fields that `change` assigns. All other fields keep their values.
+  public Queue copy(Consumer<Changes> change) {
+    Changes it = new Changes();
+    change.accept(it);
     return new Queue(
         name,
-        rate,
-        concurrency,
-        keyConcurrency,
-        paused,
-        reason,
-        signingSecret,
-        notifications,
-        oauth,
-        order,
-        keyRate,
-        keepCompleted);
+        it.rate,
+        it.concurrency,
+        it.keyConcurrency,
+        it.paused,
+        it.reason,
+        it.signingSecret,
+        it.notifications,
+        it.oauth,
+        it.order,
+        it.keyRate,
+        it.keepCompleted);
   }
 }

@@ -137,7 +137,12 @@ public sealed interface JobCommand extends Command {
     /// Returns a copy with a different one-time schedule.
     public ReplaceJob with(Schedule.Once once) {
       CreateJob other =
-          new CreateJob(job.spec().with(once), once.due(), job.fingerprint(), null, job.trace());
+          new CreateJob(
+              job.spec().copy(it -> it.schedule = once),
+              once.due(),
+              job.fingerprint(),
+              null,
+              job.trace());
       return new ReplaceJob(other, from, inFlight, due, missed, key);
     }
   }

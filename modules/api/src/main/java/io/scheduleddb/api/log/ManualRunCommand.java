@@ -50,10 +50,6 @@ public sealed interface ManualRunCommand extends Command {
       boolean keepsSleeps,
       List<Instant> only)
       implements ManualRunCommand, ClientCommand<Reply.Changed> {
-    public RetryJob(JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight) {
-      this(id, key, inFlight, false, List.of());
-    }
-
     public RetryJob {
       only = List.copyOf(only);
       inFlight = List.copyOf(inFlight);

@@ -44,11 +44,7 @@ public sealed interface QueueCommand extends Command {
   /// Blocks a queue's calls until `until`, because a receiver asked to back off.
   ///
   /// @param key the only concurrency key to block, or null
-  record HoldQueue(String queue, Instant until, @Nullable String key) implements QueueCommand {
-    public HoldQueue(String queue, Instant until) {
-      this(queue, until, null);
-    }
-  }
+  record HoldQueue(String queue, Instant until, @Nullable String key) implements QueueCommand {}
 
   /// The wire format and the properties of each command.
   final class Types {

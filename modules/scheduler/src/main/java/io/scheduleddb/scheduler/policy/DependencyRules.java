@@ -151,7 +151,7 @@ public final class DependencyRules {
         (name, node) -> requireSameSchedule(spec, name, node, first, predecessors));
     requireType(spec, after, recurring);
     return new Links(
-        spec.with(after.resolved(recurring)),
+        spec.copy(it -> it.schedule = after.resolved(recurring)),
         predecessors,
         recurring ? first.root() : null,
         depth,

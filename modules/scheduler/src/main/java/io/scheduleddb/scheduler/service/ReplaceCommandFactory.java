@@ -82,7 +82,7 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
     if (stored == null || draft.get(JobSchema.MAX_DELAY) != null) {
       return spec;
     }
-    JobSpec same = spec.with(stored.spec().schedule());
+    JobSpec same = spec.copy(it -> it.schedule = stored.spec().schedule());
     Instant start = JobSchema.ANCHOR.of(same);
     Schedule requested =
         start == null ? spec.schedule() : new ScheduleParser(draft, start).schedule();

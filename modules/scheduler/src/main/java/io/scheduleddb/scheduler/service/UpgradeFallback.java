@@ -80,6 +80,6 @@ final class UpgradeFallback {
   }
 
   private static JobSpec olderSpec(JobCommand.CreateJob create) {
-    return create.spec().with(create.spec().policies().with(Policies.TriggeredRuns.WAIT));
+    return create.spec().copy(it -> it.policies = it.policies.with(Policies.TriggeredRuns.WAIT));
   }
 }

@@ -83,18 +83,6 @@ public record JobSimulator(
 
   /// Removes `keep_completed`, because the result is read from the history.
   private static Queue keepingAll(Queue queue) {
-    return new Queue(
-        queue.name(),
-        queue.rate(),
-        queue.concurrency(),
-        queue.keyConcurrency(),
-        queue.paused(),
-        queue.reason(),
-        queue.signingSecret(),
-        queue.notifications(),
-        queue.oauth(),
-        queue.order(),
-        queue.keyRate(),
-        null);
+    return queue.copy(it -> it.keepCompleted = null);
   }
 }

@@ -152,9 +152,10 @@ final class SimulationRun {
           after.withSpec(
               after
                   .spec()
-                  .with(
-                      new Schedule.After(
-                          draft.get(JobSchema.AFTER, List.of()), outcome, delay, repeats)));
+                  .copy(it ->
+                      it.schedule =
+                          new Schedule.After(
+                              draft.get(JobSchema.AFTER, List.of()), outcome, delay, repeats)));
     }
     return new JobSimulation(after, executions(job.number()), now, end);
   }

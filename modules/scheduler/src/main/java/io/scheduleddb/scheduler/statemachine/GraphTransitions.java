@@ -44,7 +44,9 @@ final class GraphTransitions {
     }
     if (stored != null && hasSameLinks(spec, stored, context)) {
       return store.apply(
-          spec.schedule() instanceof Schedule.After ? spec.with(stored.spec().schedule()) : spec,
+          spec.schedule() instanceof Schedule.After
+              ? spec.copy(it -> it.schedule = stored.spec().schedule())
+              : spec,
           false);
     }
     DependencyRules.Links links;

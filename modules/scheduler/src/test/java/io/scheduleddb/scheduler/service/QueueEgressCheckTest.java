@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.CallSender;
-import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.service.QueueService;
@@ -53,7 +52,7 @@ class QueueEgressCheckTest {
             "",
             "",
             "http://a.test");
-    return new Queue("q", null, 0, 1, false, null, null, JobNotifications.NONE, client);
+    return Queue.unlimited("q").copy(it -> it.oauth = client);
   }
 
   @Test

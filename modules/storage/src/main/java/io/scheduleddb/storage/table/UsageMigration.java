@@ -107,16 +107,11 @@ public final class UsageMigration {
         .sql("SELECT name, signing_secret, on_failure, on_success FROM queue")
         .each(row -> {
           Queue queue =
-              new Queue(
-                  row.text(),
-                  null,
-                  0,
-                  1,
-                  false,
-                  null,
-                  row.textOrNull(),
-                  NotificationTable.read(row),
-                  null);
+              Queue.unlimited(row.text())
+                  .copy(it -> {
+                    it.signingSecret = row.textOrNull();
+                    it.notifications = NotificationTable.read(row);
+                  });
           return add(NamespaceName.of(queue.name()), Usage.Kind.QUEUES, StoredSize.of(queue));
         });
   }

@@ -16,7 +16,8 @@ final class HeaderMask {
     if (spec.target() instanceof Target.Http http
         && http.headers().stream().anyMatch(Target.Header::isConfidential)) {
       List<Target.Header> shown = http.headers().stream().map(HeaderMask::masked).toList();
-      return job.withSpec(spec.with(http.with(http.url(), shown, http.payload())));
+      return job.withSpec(
+          spec.copy(it -> it.target = http.with(http.url(), shown, http.payload())));
     }
     return job.withSpec(spec);
   }

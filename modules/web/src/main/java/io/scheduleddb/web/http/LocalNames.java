@@ -54,21 +54,15 @@ public final class LocalNames {
     }
     String queue = spec.placement().queue();
     String name = queue == null ? "" : NamespaceName.local(queue);
-    return new JobSpec(
-        spec.id(),
-        spec.schedule(),
-        spec.bounds(),
-        spec.policies(),
-        spec.target(),
-        spec.retry(),
-        spec.metadata(),
-        spec.jitter(),
-        new JobExclusions(
-            spec.exclude().calendars().stream().map(NamespaceName::local).toList(),
-            spec.exclude().own()),
-        new QueuePlacement(
-            name.isEmpty() ? null : name, spec.placement().priority(), spec.placement().key()),
-        spec.notifications());
+    return spec.copy(it -> {
+      it.exclude =
+          new JobExclusions(
+              spec.exclude().calendars().stream().map(NamespaceName::local).toList(),
+              spec.exclude().own());
+      it.placement =
+          new QueuePlacement(
+              name.isEmpty() ? null : name, spec.placement().priority(), spec.placement().key());
+    });
   }
 
   /// Writes a local name, followed by its namespace unless that is `default`.

@@ -114,8 +114,9 @@ public final class QueuePromoter {
             : null;
     return rate == null
         ? queue
-        : queue.withRate(
-            rate.gap().toSeconds() == 0 ? rate : new Queue.Rate(1, Duration.ofSeconds(1)));
+        : queue.copy(it ->
+            it.rate =
+                rate.gap().toSeconds() == 0 ? rate : new Queue.Rate(1, Duration.ofSeconds(1)));
   }
 
   /// Admitted calls start in the order of their admission, so a backlog must stay in a queue that

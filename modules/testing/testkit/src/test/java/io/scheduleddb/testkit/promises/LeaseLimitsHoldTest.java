@@ -53,8 +53,7 @@ class LeaseLimitsHoldTest {
   @BeforeEach
   void startFirstCall() {
     model.jobs.put(job.number(), job);
-    model.queues.put(
-        QUEUE, new Queue(QUEUE, null, 1, 1, false, null, null, JobNotifications.NONE, null));
+    model.queues.put(QUEUE, Queue.unlimited(QUEUE).copy(it -> it.concurrency = 1));
     call(FIRST);
   }
 

@@ -107,7 +107,7 @@ class TriedForLongEnoughTest {
   void theExcludedExecutionKeepsWaitingWhenARetryIsQueuedOrRequested() {
     skipTo(at(20));
     log(new Enqueue(entry(FIRST, 2), 1, null));
-    log(new RetryJob(ID, null, List.of()));
+    log(new RetryJob(ID, null, List.of(), false, List.of()));
     assertDoesNotThrow(() -> retryAt(at(35)));
   }
 
