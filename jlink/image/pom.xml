@@ -423,6 +423,8 @@
             <configuration>
               <executable>${jlink.executable}</executable>
               <arguments>
+                <argument>-J-XX:+UseSerialGC</argument>
+                <argument>-J-XX:TieredStopAtLevel=1</argument>
                 <argument>--module-path</argument>
                 <argument>${jdk.modules}${project.build.directory}/modules</argument>
                 <argument>--add-modules</argument>
@@ -453,6 +455,8 @@
             <configuration>
               <executable>${java.executable}</executable>
               <arguments>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>--class-path</argument>
                 <argument>${project.build.directory}/joda-time-${joda-time.version}.jar:${project.build.directory}/modules/scheduled-db-server-${project.version}.jar</argument>
                 <argument>${project.basedir}/src/zones/UpdateTimeZones.java</argument>
