@@ -100,5 +100,6 @@ END {
   for (i = 1; i <= module_count; i++) print_counts(modules[i])
   print_counts("Total")
   if (failure_count) print "Failed tests:"
-  for (i = 1; i <= failure_count; i++) print "  " failures[i]
+  for (i = 1; i <= failure_count && i <= 30; i++) print "  " failures[i]
+  if (failure_count > 30) print "  and " failure_count - 30 " more"
 }
