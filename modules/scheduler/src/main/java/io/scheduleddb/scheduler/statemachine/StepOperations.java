@@ -2,7 +2,6 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.step.StepOperation;
-import io.scheduleddb.api.step.StepOperation.Key;
 import io.scheduleddb.api.step.StepOperation.Kind;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
@@ -56,12 +55,17 @@ final class StepOperations {
         .isPending(key(Kind.DELETE_OBSOLETE_STEPS, records, null));
   }
 
-  private static Key key(Kind kind, StepRecords records, @Nullable StoredStep group) {
-    return new Key(kind, records.job(), records.due(), group == null ? 0 : group.number());
+  private static StepOperation.Key key(Kind kind, StepRecords records, @Nullable StoredStep group) {
+    return new StepOperation.Key(
+        kind, records.job(), records.due(), group == null ? 0 : group.number());
   }
 
   private static void begin(
-      Key key, Job job, StepRecords records, @Nullable StoredStep group, ApplyContext context) {
+      StepOperation.Key key,
+      Job job,
+      StepRecords records,
+      @Nullable StoredStep group,
+      ApplyContext context) {
     long index = context.position().index();
     StepOperation.Scope scope =
         new StepOperation.Scope(
