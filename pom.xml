@@ -102,8 +102,9 @@
     <test.opens/>
     <!-- Most tests finish too soon to benefit from the C2 compiler. Modules with CPU-heavy tests override this. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
-    <!-- The program sets this locale when it starts, which tests of its parts skip. -->
-    <test.locale>-Duser.language=en -Duser.country=US</test.locale>
+    <!-- The program sets this locale when it starts, which tests of its parts skip. With the default sizes, loading and
+         compiling classes causes full collections. -->
+    <test.common>-Duser.language=en -Duser.country=US -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m</test.common>
     <!-- Most nodes that tests start do little work, so they also compile later. Load tests set their own options. -->
     <test.node.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.node.jvm>
     <!-- Use -Dtest.logging=<file> for more verbose Ratis and Helidon logs. -->
@@ -476,7 +477,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <argLine>${test.jvm} ${test.locale}</argLine>
+            <argLine>${test.jvm} ${test.common}</argLine>
             <environmentVariables>
               <!-- Selects the language of the C library's error messages. -->
               <LANGUAGE>en</LANGUAGE>
@@ -488,7 +489,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <argLine>${test.jvm} ${test.locale} ${test.modules} ${test.reads} ${test.opens} --enable-native-access=${test.native.access} --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>${test.jvm} ${test.common} ${test.modules} ${test.reads} ${test.opens} --enable-native-access=${test.native.access} --sun-misc-unsafe-memory-access=allow</argLine>
             <systemPropertyVariables>
               <java.util.logging.config.file>${test.logging}</java.util.logging.config.file>
             </systemPropertyVariables>

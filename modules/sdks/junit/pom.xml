@@ -66,7 +66,7 @@
         <configuration>
           <!-- Otherwise JUnit would be on both the module path and the class path. -->
           <useModulePath>false</useModulePath>
-          <argLine>${test.jvm} ${test.locale}</argLine>
+          <argLine>${test.jvm} ${test.common}</argLine>
         </configuration>
       </plugin>
       <!-- Produces the artifacts that are installed with the jar; see the parent POM. -->
