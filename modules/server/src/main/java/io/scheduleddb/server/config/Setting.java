@@ -84,7 +84,7 @@ public enum Setting {
           + " required; default off"),
   QUEUE_JOB_LIMIT("number of stored jobs at which new ones are refused; default 10000000"),
   QUEUE_STORAGE_LIMIT(
-      "disk usage at which new jobs are refused, as a percentage or a size; default 80%"
+      "usage of the whole disk at which new jobs are refused, as a percentage or a size; default 80%"
           + " if less than the store's size plus 1GB is free"),
   MAX_IN_FLIGHT("maximum number of concurrent calls; default 1024"),
   MAX_IN_FLIGHT_PER_HOST("maximum number of concurrent calls to one host; default 128"),

@@ -19,6 +19,9 @@ public record StorageLimit(int percent, long bytes, boolean isDefault) {
   /// the logs and the writes that are always accepted.
   private static final long HEADROOM_BYTES = 1L << 30;
 
+  private static final String SETTING =
+      " (QUEUE_STORAGE_LIMIT, which also counts the files of other programs)";
+
   /// The allowed values, for error messages.
   static final String SHAPE =
       "a percentage, 1% to 99%, or a size such as 20GB (powers of 1024), at most 8388607TB";
@@ -59,7 +62,8 @@ public record StorageLimit(int percent, long bytes, boolean isDefault) {
       String excess =
           used < bytes
               ? null
-              : "limit: %d MB on the disk, current: %d MB".formatted(bytes >> 20, used >> 20);
+              : "limit: %d MB on the disk, current: %d MB".formatted(bytes >> 20, used >> 20)
+                  + SETTING;
       return new Usage(limit, limit, used, excess);
     }
     long free = total - used;
@@ -70,11 +74,12 @@ public record StorageLimit(int percent, long bytes, boolean isDefault) {
     long counted = Math.clamp(free + copy, sufficient, total);
     String excess = null;
     if ((counted - free) * 100 / counted >= percent) {
-      excess = "limit: %d %% of the disk, current: %d %%".formatted(percent, used * 100 / total);
-      if (sufficient < total) {
-        excess +=
-            ", and only %d MB of the required %d MB are free".formatted(free >> 20, needed >> 20);
-      }
+      excess =
+          sufficient < total
+              ? "limit: at least %d MB free on the disk, current: %d MB free"
+                  .formatted(needed >> 20, free >> 20)
+              : "limit: %d %% of the disk, current: %d %%".formatted(percent, used * 100 / total)
+                  + SETTING;
     }
     double part = percent / 100.0;
     return new Usage(

@@ -136,7 +136,10 @@ public final class DataDirectory implements AutoCloseable {
       // Another node in this process holds the lock.
     }
     if (lock == null) {
-      throw new InvalidSettingException("DATA_DIR " + path + " is in use by another process");
+      throw new InvalidSettingException(
+          "DATA_DIR "
+              + path
+              + " is in use by another process; stop that node, or give this one another DATA_DIR");
     }
   }
 

@@ -35,15 +35,15 @@ final class SpaceAdvice {
                     contents.purgeMarks(),
                     "shorten EXECUTION_HISTORY_RETENTION, and use generated IDs"),
                 new Part(
-                    "the Raft log and other files",
+                    "files outside the store",
                     usedBytes - storeBytes,
-                    "delete other files outside DATA_DIR"))
+                    "delete some that aren't in DATA_DIR"))
             .filter(part -> part.bytes > 0)
             .sorted(Comparator.comparingLong(Part::bytes).reversed())
             .limit(MAX_PARTS)
             .map(part -> "%s, %s (%s)".formatted(part.name, size(part.bytes), part.remedy))
             .collect(Collectors.joining("; "));
-    return "The store takes %s. Enlarge the volume, or free space: %s"
+    return "The data in the store takes %s. Enlarge the volume, or reduce its largest contents: %s"
         .formatted(size(storeBytes), largest);
   }
 

@@ -42,13 +42,16 @@ class StorageLimitTest {
 
   @Test
   void isExceededOnceItIsReached() {
+    String setting = " (QUEUE_STORAGE_LIMIT, which also counts the files of other programs)";
     StorageLimit part = new StorageLimit(80, 0, false);
     assertNull(part.usage(10_000, 7_999, 0).excess());
-    assertEquals("limit: 80 % of the disk, current: 80 %", part.usage(10_000, 8_000, 0).excess());
+    assertEquals(
+        "limit: 80 % of the disk, current: 80 %" + setting, part.usage(10_000, 8_000, 0).excess());
     StorageLimit size = new StorageLimit(0, 2 << 20, false);
     assertNull(size.usage(10 << 20, (2 << 20) - 1, 0).excess());
     assertEquals(
-        "limit: 2 MB on the disk, current: 3 MB", size.usage(10 << 20, 3 << 20, 0).excess());
+        "limit: 2 MB on the disk, current: 3 MB" + setting,
+        size.usage(10 << 20, 3 << 20, 0).excess());
   }
 
   @Test

@@ -62,7 +62,8 @@ class DiskCapacityTest {
   @Test
   void anExplicitLimitAppliesHoweverMuchSpaceIsFree() {
     Look look = look(EIGHTY_PERCENT, 1000 * GB, 150 * GB, Footprint.NONE);
-    assertTrue(look.shortage().startsWith("limit: 80 % of the disk, current: 85 %. "));
+    assertTrue(
+        look.shortage().startsWith("limit: 80 % of the disk, current: 85 % (QUEUE_STORAGE_LIMIT"));
     assertEquals(0.8, look.limit());
     assertNotNull(look(StorageLimit.parse("20GB"), 1000 * GB, 980 * GB, Footprint.NONE).shortage());
     assertNull(look(StorageLimit.parse("21GB"), 1000 * GB, 980 * GB, Footprint.NONE).shortage());
@@ -101,7 +102,7 @@ class DiskCapacityTest {
     String shortage =
         look(StorageLimit.DEFAULT, 100 * GB, 900 * MB, new Footprint(6 * MB, 0, 0)).shortage();
     assertTrue(
-        shortage.contains("99 %, and only 900 MB of the required 1030 MB are free"), shortage);
+        shortage.contains("at least 1030 MB free on the disk, current: 900 MB free"), shortage);
   }
 
   @Test

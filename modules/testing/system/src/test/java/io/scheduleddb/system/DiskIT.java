@@ -32,6 +32,9 @@ class DiskIT {
       Response refused = test.api.post("/jobs", job);
       assertEquals(507, refused.status(), refused.body());
       assertTrue(refused.body().contains("limit: 1 MB on the disk, current: "), refused.body());
+      Response health = test.api.get("/health");
+      assertEquals("ok", health.json().get("status"));
+      assertTrue(health.body().contains("\"trouble\":\"New jobs are rejected"), health.body());
       assertEquals(204, test.api.delete("/jobs/unwanted").status());
       Await.LONG.untilValue(
           "the job completes",

@@ -82,6 +82,10 @@ public record HealthEndpoints(
       out.name("leader").text(Peer.nodeOf(view.leader()));
     }
     String trouble = view.trouble() != null ? view.trouble() : checks.stall();
+    NodeServices.Storage storage = node.storage().get();
+    if (trouble == null && storage.full()) {
+      trouble = "New jobs are rejected, because this node's disk has reached its limit.";
+    }
     out.maybeText("trouble", trouble);
     Map<JobStatus, Long> counts = node.scheduling().counts();
     out.name("jobs").open('{');
@@ -94,7 +98,7 @@ public record HealthEndpoints(
     out.name("buffered").number(vitals.buffered());
     out.maybeInstant("oldest_due", vitals.oldestDue());
     out.close('}');
-    out.name("storage").open('{').name("bytes").number(node.storage().get().bytes()).close('}');
+    out.name("storage").open('{').name("bytes").number(storage.bytes()).close('}');
   }
 
   /// `GET /debug/cluster`.
