@@ -54,7 +54,10 @@ use_jdk() {
   esac
   first_writable "$PWD/target" >/dev/null || exit 1
   jdk=$(first_installed_jdk "$1")
-  if [ -z "$jdk" ]; then jdk=$(. scripts/lib/temurin.sh && temurin_home $jdk_download) || return 1; fi
+  if [ -z "$jdk" ]; then
+    if [ -n "${JAVA_HOME:-}" ] && ! is_jdk25 "$JAVA_HOME"; then echo "JAVA_HOME is $JAVA_HOME, which isn't a JDK 25." >&2; fi
+    jdk=$(. scripts/lib/temurin.sh && temurin_home $jdk_download) || return 1
+  fi
   export JAVA_HOME="$jdk"
 }
 

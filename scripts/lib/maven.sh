@@ -12,6 +12,23 @@ maven_proxy_options() {
     "-Dhttp.nonProxyHosts=${direct%|}"
 }
 
+# Prints the JVM option that makes Maven also trust the system's CA certificates, as curl does. A downloaded JDK lacks
+# those of a network that inspects TLS. The path is relative, because MAVEN_OPTS can't contain spaces.
+maven_trust_option() {
+  case "${MAVEN_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in *javax.net.ssl.trustStore*) return 0 ;; esac
+  for bundle in "${SSL_CERT_FILE:-}" /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt \
+    /etc/ssl/ca-bundle.pem /etc/ssl/cert.pem; do
+    [ -r "$bundle" ] || continue
+    store=target/cache/trust-$(cat "$bundle" "${JAVA_HOME:-}/lib/security/cacerts" 2>/dev/null | cksum | tr ' ' -).jks
+    if [ ! -e "$store" ] && mkdir -p target/cache && draft=$(mktemp "$store.XXXXXX"); then
+      if "${JAVA_HOME:-}/bin/java" -XX:TieredStopAtLevel=1 scripts/lib/MergeTrust.java "$bundle" "$draft" >/dev/null 2>&1 &&
+        [ -s "$draft" ]; then mv "$draft" "$store"; else rm "$draft"; fi
+    fi
+    if [ -e "$store" ]; then echo "-Djavax.net.ssl.trustStore=$store"; fi
+    return 0
+  done
+}
+
 # Runs the Maven wrapper, or the installed Maven if the wrapper can't download it.
 maven() (
   # If the home directory is read-only, downloads go to the project. Java takes the home directory from the user's
@@ -37,6 +54,7 @@ maven() (
 EOF
     exit 1
   fi
-  MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED $(maven_proxy_options) ${MAVEN_OPTS:-}" \
+  network="$(maven_proxy_options) $(maven_trust_option)"
+  MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED $network ${MAVEN_OPTS:-}" \
     "$mvn" --batch-mode --no-transfer-progress "$@"
 )

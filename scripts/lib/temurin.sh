@@ -3,9 +3,11 @@
 #   JDK_DOWNLOAD     off forbids the download
 # shellcheck shell=sh
 
+. scripts/lib/machine.sh
+
 # Prints the problem $1 with the remedy $2, and ends the subshell.
 no_jdk() {
-  printf '%s\n%s install a JDK 25 from https://adoptium.net/installation/ and set JAVA_HOME to it.\n' \
+  printf '%s\n%s install Eclipse Temurin 25 from https://adoptium.net/installation/ and set JAVA_HOME to it.\n' \
     "$1" "${2:-To continue,}" >&2
   exit 1
 }
@@ -51,16 +53,18 @@ install_archive() {
   source=$(echo "$1" | sed 's|//[^/]*@|//|') # without a password
   command -v curl >/dev/null || command -v wget >/dev/null ||
     no_jdk "Downloading a JDK needs curl or wget." "Install one of them, or"
+  cache=$(dirname "$3")
+  find "$cache" -maxdepth 1 -name 'partial.*' -mmin +600 -exec rm -rf {} +
+  require_space "$cache" 500 "set XDG_CACHE_HOME to another directory"
   echo "No suitable JDK 25 is installed. Downloading Eclipse Temurin (about 140 MB; JDK_DOWNLOAD=off forbids this)
   from $source
   into $3" >&2
-  cache=$(dirname "$3")
-  find "$cache" -maxdepth 1 -name 'partial.*' -mmin +600 -exec rm -rf {} +
   partial=$(mktemp -d "$cache/partial.XXXXXX") || no_jdk "Can't write to $cache."
   trap 'rm -rf "$partial"' EXIT
   trap 'exit 130' HUP INT TERM
+  proxy=${https_proxy:-${HTTPS_PROXY:-}}
   fetch "$1" "$partial/archive" >&2 ||
-    no_jdk "The download from $source failed." \
+    no_jdk "The download from $source failed.${proxy:+ Check the proxy in https_proxy or HTTPS_PROXY.}" \
       "Try again, set JDK_MIRROR_URL to a directory that has this file, or"
   actual=$(sha256 "$partial/archive")
   [ "$actual" = "$2" ] ||

@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.scripts;
 import static io.scheduleddb.testkit.scripts.ScriptProject.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,6 +48,14 @@ class ClusterScriptTest {
     project.run(0, "scripts/cluster start");
     assertContains("n2 is running", project.run(1, "scripts/cluster start --nodes 1"));
     assertEquals("stopped: n1 n2 n3\n", project.run(0, "scripts/cluster stop"));
+  }
+
+  @Test
+  void takenRaftPortsAreAvoidedUnlessTheyWereChosen() throws Exception {
+    project.script("bin/curl", "case $* in */health/ready | *:7001/) ;; *) exit 7 ;; esac");
+    assertContains("RAFT_PORT=7101 ", project.run(1, "RAFT_PORT=7000 scripts/cluster start"));
+    project.run(0, "scripts/cluster start");
+    assertEquals("7010\n", Files.readString(project.path("target/cluster/raft-port")));
   }
 
   @Test

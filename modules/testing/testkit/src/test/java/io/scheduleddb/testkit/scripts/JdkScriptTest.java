@@ -123,6 +123,13 @@ class JdkScriptTest {
   }
 
   @Test
+  void aFullCacheIsReportedBeforeTheDownload() throws Exception {
+    project.freeSpace(200);
+    assertContains("set XDG_CACHE_HOME", attempt(1));
+    assertEquals(List.of(), requests);
+  }
+
+  @Test
   void concurrentDownloadsLeaveOneJdk() throws Exception {
     project.run(0, "scripts/choose find_jdk25 & scripts/choose find_jdk25 && wait $!");
     assertEquals(1, cached().size());

@@ -3,12 +3,16 @@ package io.scheduleddb.testkit.scripts;
 import static io.scheduleddb.testkit.scripts.ScriptProject.assertContains;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -135,6 +139,34 @@ class RunScriptTest {
     assertContains(
         "-Dmaven.repo.local=" + project.path("target/cache/maven/repository"),
         Files.readString(project.path("maven-arguments")));
+  }
+
+  @Test
+  void helpNeedsNoJdk() throws Exception {
+    project.jdk("jdks/25", "21", true);
+    assertContains("Runs one node", project.run(0, "scripts/run --help"));
+  }
+
+  @Test
+  void mavenTrustsTheCertificatesOfTheSystemAndOfTheJdk() throws Exception {
+    project.environment.put("JAVA_HOME", System.getProperty("java.home"));
+    project.environment.put("SSL_CERT_FILE", "ca.pem");
+    project.run(
+        0,
+        """
+        keytool() { "$JAVA_HOME/bin/keytool" -keystore ca.p12 -storepass secret -alias ca "$@"; }
+        keytool -genkeypair -keyalg EC -dname CN=Company && keytool -exportcert -rfc -file ca.pem &&
+          scripts/build --jar
+        """);
+    String arguments = Files.readString(project.path("maven-arguments"));
+    Path file = project.path(arguments.replaceAll("(?s).*trustStore=(\\S+).*", "$1"));
+    KeyStore store = KeyStore.getInstance(file.toFile(), (char[]) null);
+    try (InputStream pem = Files.newInputStream(project.path("ca.pem"))) {
+      assertNotNull(
+          store.getCertificateAlias(
+              CertificateFactory.getInstance("X.509").generateCertificate(pem)));
+    }
+    assertTrue(store.size() > 1, "the JDK's certificates");
   }
 
   @Test

@@ -156,7 +156,7 @@ class TestScriptTest {
   void tooFewOpenFilesOrTooLittleSpaceStopTheRunBeforeItStarts() throws Exception {
     assertContains("open files is 256", project.run(1, "ulimit -n 256; scripts/test"));
     project.freeSpace(1_200);
-    assertContains("/tmp has 1200 MB free", project.run(1, "scripts/test"));
+    assertContains("has 1200 MB free, but 1500 MB are needed", project.run(1, "scripts/test"));
     assertFalse(Files.exists(project.path("maven-arguments")));
   }
 }
