@@ -48,15 +48,9 @@ final class MemoryPurge {
       history(number);
       take(tables.deleted, List.of(number));
     }
-    tables.history.entrySet().stream()
-        .filter(each -> each.getValue().recordedAt().isBefore(before))
-        .sorted(
-            Comparator.comparing(
-                    (Map.Entry<ExecutionKey, Tables.Ending> each) -> each.getValue().recordedAt())
-                .thenComparing(Map.Entry::getKey))
-        .map(Map.Entry::getKey)
-        .toList()
-        .forEach(this::execution);
+    if (tables.earliestOutcome.isBefore(before)) {
+      oldExecutions(before);
+    }
     take(
         tables.keys,
         tables.keys.entrySet().stream()
@@ -68,6 +62,18 @@ final class MemoryPurge {
             .map(Map.Entry::getKey)
             .toList());
     return new Purged(rows, jobs);
+  }
+
+  private void oldExecutions(Instant before) {
+    tables.history.entrySet().stream()
+        .filter(each -> each.getValue().recordedAt().isBefore(before))
+        .sorted(
+            Comparator.comparing(
+                    (Map.Entry<ExecutionKey, Tables.Ending> each) -> each.getValue().recordedAt())
+                .thenComparing(Map.Entry::getKey))
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(this::execution);
   }
 
   private void finished(Job job) {

@@ -345,6 +345,9 @@ final class MemoryWriter implements JobStore.Writer {
     if (first) {
       SlotEntry.Origin origin = entry.cause().origin();
       set(tables.history, execution, new Ending(outcome, recordedAt, reason, origin));
+      if (recordedAt.isBefore(tables.earliestOutcome)) {
+        tables.earliestOutcome = recordedAt;
+      }
     }
     return first;
   }

@@ -105,6 +105,10 @@ final class Tables {
   /// of the store's content.
   private final IdentityHashMap<JobSpec, Long> sizes = new IdentityHashMap<>();
 
+  /// No outcome was recorded before this time, so most purges needn't scan the history. It never
+  /// rises, and is not part of the store's content.
+  Instant earliestOutcome = Instant.MAX;
+
   /// An execution of a job.
   record ExecutionKey(long job, Instant due) implements Comparable<ExecutionKey> {
     static ExecutionKey of(SlotEntry entry) {
@@ -265,6 +269,7 @@ final class Tables {
 
   Tables copy() {
     Tables copy = new Tables();
+    copy.earliestOutcome = earliestOutcome;
     List<NavigableMap<?, ?>> from = all();
     List<NavigableMap<?, ?>> to = copy.all();
     for (int i = 0; i < from.size(); i++) {
