@@ -40,8 +40,11 @@ public final class LogFormat {
   /// The format of release 1.2.
   public static final int VERSION_1_2 = 19;
 
+  /// The format of release 1.3, which can change until that is released.
+  public static final int VERSION_1_3 = 20;
+
   /// The newest format that this version can read.
-  public static final int NEWEST = VERSION_1_2;
+  public static final int NEWEST = VERSION_1_3;
 
   private LogFormat() {}
 
