@@ -54,6 +54,9 @@ public record ExecutionNote(String key) {
   /// It is a child that was cancelled because of its parent, and so can be redelivered with it.
   public static final ExecutionNote ABANDONED = new ExecutionNote("!abandoned");
 
+  /// The fence of the last lease during which a quota refused its children.
+  public static final ExecutionNote CHILDREN_REFUSED = new ExecutionNote("!refused");
+
   /// The notes that a redelivery removes.
   public static final List<ExecutionNote> OF_ONE_DELIVERY =
       List.of(

@@ -4,6 +4,7 @@ import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_2;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_3;
 
 /// A change to the effect of existing commands. It applies only to entries whose [LogFormat] has
 /// it, so that old and new nodes compute the same state during a rolling upgrade.
@@ -91,7 +92,14 @@ public enum LogFeature {
   /// An attempt keeps the name of its worker and its output.
   ATTEMPT_OUTPUT(VERSION_1_2),
   /// Leases offer steps.
-  STEPS(VERSION_1_2);
+  STEPS(VERSION_1_2),
+
+  /// A snooze releases its concurrency key if it may be a wait for children.
+  SNOOZE_RELEASES_KEY(VERSION_1_3),
+
+  /// An execution lists its open descendants, so that it can cancel them without the jobs in
+  /// between.
+  OPEN_DESCENDANTS(VERSION_1_3);
 
   private final int since;
 

@@ -89,11 +89,14 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
         new OutcomeSignal.Ending(Outcome.CANCELLED, text, SlotEntry.Origin.SCHEDULED, false));
   }
 
-  /// Returns whether it applies to the child with this link.
+  /// Returns whether it applies to the descendant with this link.
   public boolean covers(ParentLink link) {
-    return link.job() == key.job
-        && link.generation() == scope.generation
-        && (scope.group == null || scope.group.equals(link.group()))
-        && link.openedAt() <= scope.beganAt;
+    return link.openedAt() <= scope.beganAt && link.lineage().stream().anyMatch(this::isFor);
+  }
+
+  private boolean isFor(ParentLink.Ancestor ancestor) {
+    return ancestor.job() == key.job
+        && ancestor.generation() == scope.generation
+        && (scope.group == null || scope.group.equals(ancestor.group()));
   }
 }

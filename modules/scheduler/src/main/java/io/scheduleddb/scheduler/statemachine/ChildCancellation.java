@@ -2,17 +2,19 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepOperation;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.List;
 
-/// Cancels the children of an execution that was cancelled, or of a group that timed out.
+/// Cancels the descendants of an execution that was cancelled, or of a group that timed out.
 ///
 /// [StepOperations#cancelChildren] begins the cancellation, and [StepOperationTransitions] passes
-/// each child to this class. An open child that ends as cancelled begins the cancellation of its
-/// own children ([StepTransitions#ended]).
+/// each child and each of the [OpenDescendants] to this class. An open child that ends as cancelled
+/// also begins the cancellation of its own children ([StepTransitions#ended]), which covers those
+/// that it has created since, or under release 1.2.
 final class ChildCancellation {
   private static final String PARENT_CANCELLED = "its parent was cancelled";
   private static final String GROUP_TIMED_OUT = "its group timed out";
@@ -20,10 +22,12 @@ final class ChildCancellation {
   private ChildCancellation() {}
 
   /// Cancels a child or, if it has finished, its descendants.
-  static void cancel(Job child, Instant due, StepOperation operation, ApplyContext context) {
+  static void cancel(
+      Job child, ParentLink link, Instant due, StepOperation operation, ApplyContext context) {
     StepRecords own = context.steps(child.number(), due);
     if (!child.status().isFinal()) {
-      String reason = operation.scope().group() == null ? PARENT_CANCELLED : GROUP_TIMED_OUT;
+      boolean timedOut = operation.scope().group() != null && link.job() == operation.key().job();
+      String reason = timedOut ? GROUP_TIMED_OUT : PARENT_CANCELLED;
       context.putNote(child.number(), due, ExecutionNote.ABANDONED, "");
       var _ = JobTransitions.cancel(child, reason, null, List.of(), context);
     } else if (own != null && own.state().children > 0) {

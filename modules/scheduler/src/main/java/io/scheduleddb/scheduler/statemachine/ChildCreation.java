@@ -3,12 +3,14 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.Sha256;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.step.ChildCounts;
 import io.scheduleddb.api.step.ParentLink;
@@ -20,6 +22,7 @@ import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import io.scheduleddb.scheduler.step.ChildRecord;
+import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.nio.ByteBuffer;
@@ -48,6 +51,11 @@ final class ChildCreation {
     try {
       return create(command, LeasedSteps.of(lease, context), context);
     } catch (ProblemException refusal) {
+      if (refusal.problem().kind() == Problem.Kind.LIMITED
+          && context.has(LogFeature.SNOOZE_RELEASES_KEY)) {
+        context.putNote(
+            lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED, Long.toString(lease.fence()));
+      }
       return new Reply.Refused(refusal.problem());
     }
   }
@@ -75,13 +83,13 @@ final class ChildCreation {
     if (!added.isEmpty()) {
       ParentLink own = StepRecords.parentOf(context.notes(), steps.job());
       int depth = own == null ? 1 : own.depth() + 1;
-      admit(added.values(), depth, steps);
+      List<ParentLink.Ancestor> ancestors =
+          own != null && context.has(LogFeature.OPEN_DESCENDANTS) ? own.lineage() : List.of();
+      admit(added.values(), depth, ancestors.size(), steps);
       added.forEach((index, spec) -> {
         String key = command.keys().get(index);
         Job child = NewJobs.store(command.jobs().get(index).with(spec), context).job();
-        StepRecords.link(
-            context.notes(),
-            child.number(),
+        ParentLink link =
             new ParentLink(
                 records.job(),
                 steps.job().id(),
@@ -90,7 +98,10 @@ final class ChildCreation {
                 group.name(),
                 key,
                 depth,
-                context.position().index()));
+                context.position().index(),
+                ancestors);
+        StepRecords.link(context.notes(), child.number(), link);
+        OpenDescendants.add(context.notes(), child.number(), link);
         records.putChild(context.notes(), group, key, ChildRecord.open(spec.id()));
       });
       Instant latestStart =
@@ -104,14 +115,17 @@ final class ChildCreation {
   }
 
   /// Checks the limits, and counts the children toward them.
-  private static void admit(Collection<JobSpec> children, int depth, LeasedSteps steps) {
+  private static void admit(
+      Collection<JobSpec> children, int depth, int ancestors, LeasedSteps steps) {
     StepState state = steps.records().state();
     state.children += children.size();
     state.openChildren += children.size();
     LeasedSteps.checkLimit(depth, StepLimits.MAX_DEPTH, "levels of children");
     LeasedSteps.checkLimit(state.children, StepLimits.MAX_CHILDREN, "children");
     steps.checkQuota(
-        children.stream().mapToLong(spec -> StoredSize.of(spec) + LeasedSteps.RECORD_BYTES).sum());
+        children.stream()
+            .mapToLong(spec -> StoredSize.of(spec) + (1L + ancestors) * LeasedSteps.RECORD_BYTES)
+            .sum());
     LeasedSteps.check(
         NamespaceLimits.rejectionReason(
             steps.job().id().namespace(), children.size(), steps.context()));

@@ -10,12 +10,14 @@ import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.ChildRecord;
+import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a parent's records of its children current, in the transaction that changes a child.
+/// Keeps the records of a child's parent and other ancestors current, in the transaction that
+/// changes a child.
 final class ChildOutcomes {
   private ChildOutcomes() {}
 
@@ -25,13 +27,22 @@ final class ChildOutcomes {
   static @Nullable StepRecords changed(
       Job child, Instant due, @Nullable Outcome outcome, ApplyContext context) {
     ParentLink link = StepRecords.parentOf(context.notes(), child);
-    StepRecords records = link == null ? null : context.steps(link.job(), link.due());
-    if (link == null || records == null || records.state().generation != link.generation()) {
+    if (link == null) {
       return null;
     }
-    if (outcome == null) {
+    StepRecords records = context.steps(link.job(), link.due());
+    if (records != null && records.state().generation != link.generation()) {
+      records = null;
+    }
+    if (outcome != null) {
+      OpenDescendants.remove(context.notes(), child.number(), link);
+    } else if (records != null || !link.ancestors().isEmpty()) {
       StepRecords.link(
           context.notes(), child.number(), link.reopenedAt(context.position().index()));
+      OpenDescendants.add(context.notes(), child.number(), link);
+    }
+    if (records == null) {
+      return null;
     }
     records.state().openChildren += outcome == null ? 1 : -1;
     StoredStep step = records.state().isCompleted ? null : records.step(link.group());

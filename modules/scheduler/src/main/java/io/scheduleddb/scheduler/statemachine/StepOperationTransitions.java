@@ -7,9 +7,9 @@ import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepOperation;
 import io.scheduleddb.api.store.StepOperationStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -62,28 +62,34 @@ final class StepOperationTransitions {
     return keys.size() < RECORDS_PER_UNIT ? null : operation.cursor();
   }
 
-  /// Handles the child after `cursor`, and returns its number, or null if there is none.
+  /// Handles the job after `cursor`, and returns its number, or null if there is none.
   private static @Nullable Long visitChild(
       StepOperation operation, long cursor, ApplyContext context) {
-    Long next =
-        context
-            .writer()
-            .stepOperations()
-            .nextChild(operation.scope().parent(), Math.max(cursor, operation.key().job()));
-    if (next == null) {
-      return null;
-    }
-    Job child = Objects.requireNonNull(context.writer().job(next));
-    ParentLink link = StepRecords.parentOf(context.notes(), child);
-    if (link != null && operation.covers(link)) {
+    Long next = next(operation, Math.max(cursor, operation.key().job()), context);
+    // The retention can remove a cancelled job before its execution has ended.
+    Job child = next == null ? null : context.writer().job(next);
+    ParentLink link = child == null ? null : StepRecords.parentOf(context.notes(), child);
+    if (child != null && link != null && operation.covers(link)) {
       Instant due = ((Schedule.Once) child.spec().schedule()).due();
       if (operation.key().kind() == StepOperation.Kind.CANCEL_CHILDREN) {
-        ChildCancellation.cancel(child, due, operation, context);
+        ChildCancellation.cancel(child, link, due, operation, context);
       } else {
         ChildRedelivery.redeliver(child, due, context);
       }
       context.events().publish(context);
     }
     return next;
+  }
+
+  /// A cancellation also visits the [OpenDescendants]. Each has a higher number than its parent.
+  private static @Nullable Long next(StepOperation operation, long after, ApplyContext context) {
+    StepOperation.Key key = operation.key();
+    Long child = context.writer().stepOperations().nextChild(operation.scope().parent(), after);
+    Long descendant =
+        key.kind() == StepOperation.Kind.CANCEL_CHILDREN
+            ? new OpenDescendants(key.job(), key.due(), operation.scope().generation())
+                .next(context.notes(), after)
+            : null;
+    return descendant == null || (child != null && child < descendant) ? child : descendant;
   }
 }

@@ -4,17 +4,20 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
 import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
+import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
@@ -61,7 +64,8 @@ final class Suspensions {
     boolean keepsKey =
         step == null
             && ticket.placement().jobKey() != null
-            && context.queues().settings(ticket.placement().name()).keyConcurrency() > 0;
+            && context.queues().settings(ticket.placement().name()).keyConcurrency() > 0
+            && !mayAwaitChildren(steps, context);
     context
         .writer()
         .queues()
@@ -76,6 +80,20 @@ final class Suspensions {
       context.events().expiresAt(until);
       wakeIfChildrenEnded(steps.records(), context);
     }
+  }
+
+  /// Returns whether a snooze may be a wait for jobs that need its key: for its descendants, or for
+  /// the jobs that fill its namespace. The SDKs snooze while a quota refuses their children.
+  private static boolean mayAwaitChildren(LeasedSteps steps, ApplyContext context) {
+    StoredLease lease = steps.lease();
+    StepState state = steps.records().state();
+    OpenDescendants descendants = new OpenDescendants(lease.job(), lease.due(), state.generation);
+    String refusedUnder =
+        context.notes().note(lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED);
+    return context.has(LogFeature.SNOOZE_RELEASES_KEY)
+        && (state.openChildren > 0
+            || descendants.next(context.notes(), 0) != null
+            || Long.toString(lease.fence()).equals(refusedUnder));
   }
 
   private static Instant deadline(

@@ -69,6 +69,7 @@ final class StepCodec {
     out.text(6, link.key());
     out.number(7, link.depth());
     out.number(8, link.openedAt());
+    out.messages(9, link.ancestors(), StepCodec::writeAncestor);
   }
 
   static StoredStep step(String name, String text) {
@@ -108,7 +109,20 @@ final class StepCodec {
         in.text(5),
         in.text(6),
         in.small(7),
-        in.number(8));
+        in.number(8),
+        in.messages(9, StepCodec::readAncestor));
+  }
+
+  private static void writeAncestor(ProtoWriter out, ParentLink.Ancestor ancestor) {
+    out.number(1, ancestor.job());
+    out.time(2, ancestor.due());
+    out.number(3, ancestor.generation());
+    out.text(4, ancestor.group());
+  }
+
+  private static ParentLink.Ancestor readAncestor(ProtoReader message) {
+    ProtoFields in = message.fields();
+    return new ParentLink.Ancestor(in.number(1), in.time(2), in.number(3), in.text(4));
   }
 
   private static void writeOutcome(ProtoWriter out, int field, @Nullable Outcome outcome) {

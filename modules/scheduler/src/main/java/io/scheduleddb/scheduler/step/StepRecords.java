@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// The keys have this order, in which a purge also deletes them:
 ///
 /// 1. The [StepState]. Without it, the other records are never read.
-/// 2. For each generation: values, children and their results, and then the steps. So the records
-///    that a completion or a restart makes obsolete are one range, from [#FIRST_KEY].
+/// 2. For each generation: values, children, [OpenDescendants], the results of children, and then
+///    the steps. So the records that a completion or a restart makes obsolete are one range, from
+///    [#FIRST_KEY].
 public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepState state) {
   public static final String FIRST_KEY = "#";
 
@@ -169,7 +170,11 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
   }
 
   /// The separator sorts before digits and letters, and directly before `/`.
+  static String key(long generation, String kind, String name) {
+    return FIRST_KEY + HexFormat.of().toHexDigits(generation) + kind + "." + name;
+  }
+
   private String key(String kind, String name) {
-    return FIRST_KEY + HexFormat.of().toHexDigits(state.generation) + kind + "." + name;
+    return key(state.generation, kind, name);
   }
 }

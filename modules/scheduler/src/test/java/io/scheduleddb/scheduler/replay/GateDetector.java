@@ -17,7 +17,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 /// Decides whether a test fails if a use site of a gate is forced on. Works only in an
 /// [InstrumentingLoader].
 public final class GateDetector implements Predicate<String> {
-  /// The tests of the gates outside the state machine, and of limits too high for a compact log.
+  /// The tests of the gates outside the state machine, of limits too high for a compact log, and of
+  /// defects that no released log contains.
   private static final List<String> TESTS =
       List.of(
           "FenceHeaderTest#fencesIncreaseAndAttemptsAreRecordedDuringAndAfterARollingUpgrade",
@@ -30,6 +31,8 @@ public final class GateDetector implements Predicate<String> {
           "QueueOrderTest#queuesTakeTurnsOnlyAfterARollingUpgrade",
           "QueueOrderTest#aRaisedKeyLimitReachesAllKeysAfterARollingUpgrade",
           "RepairRulesTest#repairedJobsAreLeftOutAndHandlersAreCountedAfterARollingUpgrade",
+          "SnoozedKeyTest#aSnoozeKeepsItsKeyDuringARollingUpgrade",
+          "DescendantCancellationTest#descendantsAreNotListedDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",
