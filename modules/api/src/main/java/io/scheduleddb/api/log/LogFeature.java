@@ -99,7 +99,13 @@ public enum LogFeature {
 
   /// An execution lists its open descendants, so that it can cancel them without the jobs in
   /// between.
-  OPEN_DESCENDANTS(VERSION_1_3);
+  OPEN_DESCENDANTS(VERSION_1_3),
+
+  /// A one-time dependent job that waits again doesn't wait for a predecessor that can't signal it.
+  REVIVED_DEPENDENTS(VERSION_1_3),
+
+  /// A redelivery makes a one-time job pending even in the millisecond in which the job finished.
+  IMMEDIATE_REDELIVERY(VERSION_1_3);
 
   private final int since;
 

@@ -128,6 +128,13 @@ final class DependentRunTransitions {
         return;
       }
       run = reopen(run, signal.graph());
+      if (decision == Decision.WAIT
+          && !after.recurring()
+          && context.has(LogFeature.REVIVED_DEPENDENTS)) {
+        // While the job was finished, a predecessor may have left the run without a signal.
+        run = run.counted(run.version(), results(due).collectMissing(run.tally()));
+        decision = UnblockRules.decide(after, tally(run));
+      }
     }
     carryOut(decision, run, ending.origin(), ending.outcome() == Outcome.COMPLETED ? null : reason);
   }

@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
@@ -51,6 +52,20 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
       tally = current == null ? tally : tally.with(null, current.outcome());
     }
     return tally;
+  }
+
+  /// Like [#collect], but keeps the results that the job has, and adds the others to `tally`.
+  DependentRun.Tally collectMissing(DependentRun.Tally tally) {
+    DependentRun.Tally sum = tally;
+    for (Dependency edge : edges()) {
+      boolean isMissing = context.dependencies().result(job.number(), due, edge.name()) == null;
+      PredecessorResult current = isMissing ? current(edge, null) : null;
+      if (current != null) {
+        put(edge.predecessor(), current);
+        sum = sum.with(null, current.outcome());
+      }
+    }
+    return sum;
   }
 
   /// Stores the result of a predecessor, with its failure or one that it has received itself.
@@ -128,7 +143,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
   private @Nullable PredecessorResult current(Dependency edge, @Nullable PredecessorResult known) {
     GraphNode node = context.dependencies().node(edge.predecessor());
     PredecessorResult cancelled = new PredecessorResult(edge.name(), Outcome.CANCELLED, null);
-    if (node == null) {
+    if (node == null || hasBecomeRecurring(node)) {
       return known != null ? known : cancelled;
     }
     if (job.spec().schedule().recurring()) {
@@ -144,6 +159,14 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
     // Without a history, the status still shows how the job ended.
     Outcome status = Objects.requireNonNullElse(node.status().outcome(), Outcome.CANCELLED);
     return last != null ? recorded(edge, last) : new PredecessorResult(edge.name(), status, null);
+  }
+
+  /// Returns whether a predecessor of a one-time job sends it no more signals, like a deleted one.
+  /// It can change its type while the job is finished.
+  private boolean hasBecomeRecurring(GraphNode predecessor) {
+    return predecessor.recurring()
+        && !job.spec().schedule().recurring()
+        && context.has(LogFeature.REVIVED_DEPENDENTS);
   }
 
   private @Nullable PredecessorResult recorded(Dependency edge, Instant execution) {
@@ -172,7 +195,10 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
   }
 
   String reason(String name, long predecessor, @Nullable Outcome outcome) {
-    return UnblockRules.reason(name, outcome, context.dependencies().node(predecessor) == null);
+    GraphNode node = context.dependencies().node(predecessor);
+    return outcome == Outcome.CANCELLED && node != null && hasBecomeRecurring(node)
+        ? "predecessor \"" + name + "\" has become recurring"
+        : UnblockRules.reason(name, outcome, node == null);
   }
 
   private List<Dependency> edges() {

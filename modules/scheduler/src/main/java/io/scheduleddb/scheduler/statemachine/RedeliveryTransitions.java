@@ -205,11 +205,14 @@ public final class RedeliveryTransitions {
   /// Makes a finished one-time job pending again. A finished recurring job keeps its status, but
   /// gets a new update time so that it isn't purged before the execution ends.
   private static Job revived(Job job, Instant due, ApplyContext context) {
-    if (!job.status().isFinal() || job.updatedAt().equals(context.now())) {
+    boolean recurring = job.spec().schedule().recurring();
+    if (!job.status().isFinal()
+        || (job.updatedAt().equals(context.now())
+            && (recurring || !context.has(LogFeature.IMMEDIATE_REDELIVERY)))) {
       return job;
     }
     Job after =
-        job.spec().schedule().recurring()
+        recurring
             ? job.moved(job.status(), job.nextDue(), context.now())
             : job.moved(JobStatus.PENDING, due, context.now()).because(null);
     context.writer().update(job, after);
