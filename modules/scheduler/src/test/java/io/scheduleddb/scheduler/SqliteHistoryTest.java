@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// in-memory store, which is faster and has the same contract.
 ///
 /// `-Dhistories=5000` sets the total, which is rounded up so that all kinds run the same seeds.
-/// `-Dseed=1234` sets the first seed.
+/// `-Dseed=1234` sets the first seed. Of the default seeds, 5 draws conditions and 4 doesn't.
 class SqliteHistoryTest {
   @TempDir Path directory;
 
   static Stream<Arguments> histories() {
-    long first = Long.getLong("seed", 1);
+    long first = Long.getLong("seed", 4);
     int kinds = HistoryKind.values().length;
     int seeds = Math.ceilDiv(Integer.getInteger("histories", 2 * kinds), kinds);
     return LongStream.range(first, first + seeds)

@@ -1,6 +1,5 @@
 package io.scheduleddb.api.store;
 
-import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepOperation;
 import org.jspecify.annotations.Nullable;
 

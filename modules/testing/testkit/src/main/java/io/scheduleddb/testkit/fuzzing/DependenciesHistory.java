@@ -20,6 +20,7 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.model.PurgedSuccesses;
 import io.scheduleddb.testkit.promises.DependentsFollow;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
@@ -50,17 +51,19 @@ final class DependenciesHistory {
   /// More dependents than one log entry releases.
   private static final int FAN_OUT = 140;
 
+  private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
-  private final boolean disturbed;
   private final boolean manual;
   private final boolean wide;
   private final List<String> ids = new ArrayList<>();
   private final Map<String, Schedule.After> dependencies = new HashMap<>();
   private final DependentsFollow promise = new DependentsFollow();
+  private boolean disturbed;
 
   DependenciesHistory(HistorySetup setup) {
+    this.setup = setup;
     random = setup.random;
     trace = setup.trace;
     disturbed = random.nextBoolean();
@@ -87,6 +90,7 @@ final class DependenciesHistory {
 
   void play() {
     createGraph();
+    List<Job> graph = jobs();
     NodeFaults faults = new NodeFaults(cluster);
     for (int i = 0; i < STEPS; i++) {
       redeliverFailure(someJob());
@@ -101,8 +105,7 @@ final class DependenciesHistory {
       }
       cluster.advance(millis(2_000).plusMillis(1));
     }
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    setup.operator().endFaults();
     cluster.advance(DRAIN_TIME);
     for (Job job : jobs()) {
       if (job.status() == JobStatus.PAUSED) {
@@ -116,15 +119,32 @@ final class DependenciesHistory {
     }
     JobStore.Reader store = Objects.requireNonNull(cluster.leader()).reader();
     if (!disturbed) {
-      jobs().stream()
-          .filter(job -> dependencies.containsKey(job.id().name()))
-          .forEach(job -> promise.checkOutcomes(job, store));
+      promise.checkOutcomes(graph, store, new PurgedSuccesses(cluster.committed()));
+    }
+    if (!wide && !setup.conditions.isEmpty()) {
+      revive();
     }
     if (manual) {
       ask(services -> services.jobs().cancel(new JobId(FIRST), null, Precondition.none()));
       cluster.advance(Duration.ofSeconds(10));
     }
+    setup.awaitExecutions();
     checkSettled(store);
+  }
+
+  /// Changes the finished graph in ways that its open jobs would have prevented, and runs it again.
+  private void revive() {
+    disturbed = true;
+    for (int i = 0; i < 3; i++) {
+      reschedule(someJob());
+      cluster.advance(millis(1_000));
+    }
+    for (JobId id : List.of(someJob(), new JobId(FIRST))) {
+      redeliverFailure(id);
+      cluster.advance(millis(1_000));
+      repeatRun(id);
+    }
+    cluster.advance(DRAIN_TIME);
   }
 
   private void checkSettled(JobStore.Reader store) {
@@ -148,7 +168,7 @@ final class DependenciesHistory {
     JobValues first = values(FIRST);
     if (manual) {
       first.set(JobSchema.MANUAL, true);
-    } else if (random.nextInt(3) == 0) {
+    } else if (random.nextInt(3) == 0 || setup.conditions.onceIn(3)) {
       first.set(JobSchema.DELAY, millis(8_000));
     } else {
       first.set(JobSchema.INTERVAL, new JobInterval.Exact(millis(5_000).plusSeconds(1)));
@@ -204,7 +224,8 @@ final class DependenciesHistory {
     job.set(
         JobSchema.DELIVERY,
         disturbed && random.nextInt(4) == 0 ? Policies.Guarantee.AT_MOST_ONCE : null);
-    return job.set(JobSchema.CONCURRENCY_KEY, !wide && random.nextInt(5) == 0 ? id : null);
+    job.set(JobSchema.CONCURRENCY_KEY, !wide && random.nextInt(5) == 0 ? id : null);
+    return setup.conditions.place(job);
   }
 
   private void redeliverFailure(JobId id) {
@@ -238,8 +259,25 @@ final class DependenciesHistory {
         }
       }
       case 15, 16, 17 -> repeatRun(id);
-      default -> {}
+      default -> {
+        if (setup.conditions.onceIn(2)) {
+          reschedule(id);
+        }
+      }
     }
+  }
+
+  /// Gives a job its own schedule, which may have another type than that of its dependents.
+  private void reschedule(JobId id) {
+    JobValues job = values(id.name());
+    if (random.nextInt(3) == 0) {
+      job.set(JobSchema.DELAY, millis(8_000));
+    } else {
+      job.set(JobSchema.INTERVAL, new JobInterval.Exact(Duration.ofSeconds(5)))
+          .set(JobSchema.LAST_DATE, cluster.now().plusSeconds(40));
+    }
+    JobDraft draft = new JobDraft(job, null, null, NamespaceName.DEFAULT);
+    ask(services -> services.jobs().replace(draft, Precondition.none()));
   }
 
   private void repeatRun(JobId id) {

@@ -39,6 +39,7 @@ final class DiskPressureHistory {
   private static final int STEPS = 50;
   private static final NamespaceName TEAM = new NamespaceName("team");
 
+  private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
@@ -47,6 +48,7 @@ final class DiskPressureHistory {
   private final Set<JobId> ids = new LinkedHashSet<>();
 
   DiskPressureHistory(HistorySetup setup) {
+    this.setup = setup;
     random = setup.random;
     trace = setup.trace;
     cluster = setup.start(true);
@@ -62,8 +64,7 @@ final class DiskPressureHistory {
       act();
       faults.step();
     }
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    setup.operator().endFaults();
     cluster.diskPressure = true;
     cluster.advance(Duration.ofSeconds(60));
     promise.ended(Objects.requireNonNull(cluster.leader()).reader(), cluster.now());
@@ -123,7 +124,7 @@ final class DiskPressureHistory {
       Instant due = cluster.now().plusSeconds(random.nextInt(10));
       job.set(JobSchema.TIMESTAMP, due.truncatedTo(ChronoUnit.SECONDS));
     }
-    return new JobDraft(job, "print of " + id, null, NamespaceName.of(id));
+    return new JobDraft(setup.conditions.place(job), "print of " + id, null, NamespaceName.of(id));
   }
 
   private void ask(String what, @Nullable Object subject, Function<Services, Object> request) {

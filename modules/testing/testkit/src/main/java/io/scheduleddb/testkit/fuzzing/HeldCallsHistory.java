@@ -38,6 +38,7 @@ final class HeldCallsHistory {
   /// only a few entries they would leave no room for other namespaces.
   private static final int MIN_BUFFERED_ENTRIES = 16;
 
+  private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
@@ -46,6 +47,7 @@ final class HeldCallsHistory {
   private int jobs;
 
   HeldCallsHistory(HistorySetup setup) {
+    this.setup = setup;
     random = setup.random;
     trace = setup.trace;
     heldByMissingKey = random.nextBoolean();
@@ -86,8 +88,7 @@ final class HeldCallsHistory {
       cluster.advance(Duration.ofMillis(random.nextInt(3_000)));
     }
     cluster.nodes().forEach(node -> node.cipher().setHasKey(!heldByMissingKey));
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    setup.operator().endFaults();
     cluster.advance(DRAIN_TIME);
     promise.checkOtherNamespaces(leader().reader());
 
@@ -122,7 +123,7 @@ final class HeldCallsHistory {
     job.set(JobSchema.WEBHOOK_URL, "http://host-" + random.nextInt(2) + ".test/");
     job.set(JobSchema.MAX_ATTEMPTS, 20L);
     job.set(JobSchema.SIGNING_SECRET, namespace.equals(HELD) ? SECRET : null);
-    JobDraft draft = new JobDraft(job, null, null, namespace);
+    JobDraft draft = new JobDraft(setup.conditions.place(job), null, null, namespace);
     SimulatedNode node = cluster.someNode();
     if (node.isRunning() && !node.isFrozen()) {
       trace.note(cluster.now(), "create", String.valueOf(draft.id()), node);

@@ -84,6 +84,7 @@ public enum HistoryKind {
     HistorySetup setup = new HistorySetup(seed, schedulers, stores, reader);
     try (setup) {
       history.accept(setup);
+      setup.awaitExecutions();
     } catch (RuntimeException | AssertionError failure) {
       throw new FailedHistoryException(this, seed, setup.now(), failure, setup.trace.last());
     }

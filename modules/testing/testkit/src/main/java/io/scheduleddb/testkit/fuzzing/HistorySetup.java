@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.promises.EveryExecutionFinishes;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
@@ -8,6 +9,7 @@ import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -16,15 +18,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What every [HistoryKind] other than the main one starts from: a random generator, a trace, and a
-/// cluster.
+/// What every [HistoryKind] other than the main one starts from: a random generator, a trace, the
+/// [Conditions] and a cluster.
 final class HistorySetup implements AutoCloseable {
   final Random random;
   final SimulationTrace trace;
+  final Conditions conditions;
 
   private final Function<String, JobStore> stores;
   private SchedulerFactory schedulers;
   private @Nullable SimulatedCluster cluster;
+  private @Nullable RandomOperator operator;
 
   HistorySetup(
       long seed,
@@ -34,6 +38,7 @@ final class HistorySetup implements AutoCloseable {
     // The first values of `Random` are similar for consecutive seeds.
     this.random = new Random(new SplittableRandom(seed).nextLong());
     this.trace = new SimulationTrace(reader);
+    this.conditions = new Conditions(seed);
     this.stores = stores;
     this.schedulers = schedulers;
   }
@@ -66,7 +71,18 @@ final class HistorySetup implements AutoCloseable {
                 stores,
                 schedulers,
                 delegation));
+    operator = new RandomOperator(cluster, conditions, trace);
     return cluster;
+  }
+
+  RandomOperator operator() {
+    return Objects.requireNonNull(operator);
+  }
+
+  /// Runs the cluster until [EveryExecutionFinishes]. Every history ends with this, and calls it
+  /// earlier if its own checks need an idle cluster.
+  void awaitExecutions() {
+    EveryExecutionFinishes.await(Objects.requireNonNull(cluster));
   }
 
   Instant now() {

@@ -62,9 +62,11 @@ final class JobGenerator {
 
   private final Random random;
   private final HistoryPeriod historyPeriod;
+  private final Conditions conditions;
 
-  JobGenerator(Random random, HistoryPeriod historyPeriod) {
+  JobGenerator(Random random, HistoryPeriod historyPeriod, Conditions conditions) {
     this.random = random;
+    this.conditions = conditions;
     this.historyPeriod = historyPeriod;
   }
 
@@ -178,6 +180,7 @@ final class JobGenerator {
     job.set(
         JobSchema.CONCURRENCY_KEY, alone || random.nextBoolean() ? null : "k" + random.nextInt(2));
     job.set(JobSchema.PRIORITY, alone ? null : (Long) (long) random.nextInt(10));
+    conditions.place(job);
   }
 
   /// Returns the name of a random queue.

@@ -24,6 +24,7 @@ final class LeaseHistory implements SimulationObserver {
   private static final int MAX_STEP_MILLIS = 2_400;
   private static final int MAX_DRAIN_ROUNDS = 150;
 
+  private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
@@ -38,6 +39,7 @@ final class LeaseHistory implements SimulationObserver {
   ///   bursts
   LeaseHistory(HistorySetup setup, boolean ordered) {
     this.ordered = ordered;
+    this.setup = setup;
     random = setup.random;
     trace = setup.trace;
     calm = random.nextInt(3) == 0;
@@ -54,7 +56,8 @@ final class LeaseHistory implements SimulationObserver {
     if (calm) {
       cluster.randomFaults().end();
     }
-    LeaseUsers users = new LeaseUsers(cluster, recorder, cluster.now().plusSeconds(70));
+    LeaseUsers users =
+        new LeaseUsers(cluster, recorder, setup.conditions, cluster.now().plusSeconds(70));
     users.setLimits(ordered);
     startWorkers();
     NodeFaults faults = new NodeFaults(cluster);
@@ -109,8 +112,7 @@ final class LeaseHistory implements SimulationObserver {
   }
 
   private void drain(LeaseUsers users) {
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    setup.operator().endFaults();
     holders.becomeReliable();
     // A node that is down returns within 20 seconds.
     for (int round = 0; round < MAX_DRAIN_ROUNDS && (round < 5 || hasWork()); round++) {

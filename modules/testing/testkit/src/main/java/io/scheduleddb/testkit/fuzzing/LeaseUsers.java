@@ -52,6 +52,7 @@ final class LeaseUsers {
   private final SimulatedCluster cluster;
   private final Random random;
   private final LeaseRecorder recorder;
+  private final Conditions conditions;
 
   /// The seeds from which the jobs' lasting fields are drawn, by index.
   private final List<Long> jobs = new ArrayList<>();
@@ -59,10 +60,12 @@ final class LeaseUsers {
   private final Instant lastDate;
 
   /// Creates users whose recurring jobs end at `lastDate`.
-  LeaseUsers(SimulatedCluster cluster, LeaseRecorder recorder, Instant lastDate) {
+  LeaseUsers(
+      SimulatedCluster cluster, LeaseRecorder recorder, Conditions conditions, Instant lastDate) {
     this.cluster = cluster;
     this.random = cluster.random();
     this.recorder = recorder;
+    this.conditions = conditions;
     this.lastDate = lastDate;
   }
 
@@ -185,7 +188,7 @@ final class LeaseUsers {
       job.set(JobSchema.WORK_TIMEOUT, seconds(3 + random.nextInt(30)));
       job.set(JobSchema.HEARTBEAT_TIMEOUT, kind == 4 ? null : seconds(5 + random.nextInt(6)));
     }
-    return new JobDraft(job, null, null, TEAM);
+    return new JobDraft(conditions.place(job), null, null, TEAM);
   }
 
   private JobValues lastingFields(Random fixed) {

@@ -37,6 +37,7 @@ final class QueueOrderHistory implements SimulationObserver {
   private static final int STEPS = 24;
   private static final int MAX_DRAIN_ROUNDS = 300;
 
+  private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
   private final boolean calm;
@@ -45,6 +46,7 @@ final class QueueOrderHistory implements SimulationObserver {
   private int jobs;
 
   QueueOrderHistory(HistorySetup setup) {
+    this.setup = setup;
     random = setup.random;
     calm = random.nextBoolean();
     cluster = setup.start(calm ? 1 : 3, !calm, false);
@@ -102,8 +104,7 @@ final class QueueOrderHistory implements SimulationObserver {
       }
       cluster.advance(millis(1_500));
     }
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    setup.operator().endFaults();
     // A node that is down returns within 20 seconds.
     for (int round = 0; round < MAX_DRAIN_ROUNDS && (round < 5 || !recorder.isIdle()); round++) {
       cluster.advance(Duration.ofSeconds(5));
@@ -146,7 +147,7 @@ final class QueueOrderHistory implements SimulationObserver {
     } else {
       job.set(JobSchema.HANDLER, HANDLER).set(JobSchema.WORK_TIMEOUT, Duration.ofSeconds(4));
     }
-    return new JobDraft(job, null, null, LeaseUsers.TEAM);
+    return new JobDraft(setup.conditions.place(job), null, null, LeaseUsers.TEAM);
   }
 
   private static JobId id(int index) {

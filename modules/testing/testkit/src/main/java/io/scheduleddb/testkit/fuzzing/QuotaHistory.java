@@ -9,7 +9,6 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.CalendarCommand;
@@ -21,6 +20,8 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.testkit.promises.QuotaRecorder;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
@@ -43,6 +44,7 @@ final class QuotaHistory {
   private static final int STEPS = 30;
   private static final int MAX_IDLE_ROUNDS = 60;
 
+  private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
@@ -52,6 +54,7 @@ final class QuotaHistory {
   private int jobs;
 
   QuotaHistory(HistorySetup setup) {
+    this.setup = setup;
     random = setup.random;
     trace = setup.trace;
     cluster = setup.start(false);
@@ -76,8 +79,7 @@ final class QuotaHistory {
       faults.step();
       cluster.advance(Duration.ofMillis(random.nextInt(3_000)));
     }
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    setup.operator().endFaults();
     cluster.advance(Duration.ofSeconds(40));
     // Leave the quotas in place, to check that they delay notifications but don't block them.
     for (int round = 0; round < MAX_IDLE_ROUNDS && !isIdle(); round++) {
@@ -152,7 +154,7 @@ final class QuotaHistory {
             new JobMetadata(null, null, new TreeMap<>()),
             null,
             JobExclusions.NOTHING,
-            QueuePlacement.NONE,
+            setup.conditions.place(new JobValues().set(JobSchema.ID, TEAM.qualify(id))).line(),
             JobNotifications.of(
                 null, new NotificationRule("http://done.test/" + random.nextInt(2))));
     return new JobCommand.CreateJob(spec, due, null, null);

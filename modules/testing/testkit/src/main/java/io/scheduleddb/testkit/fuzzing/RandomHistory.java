@@ -6,6 +6,7 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.promises.EventRecorder;
+import io.scheduleddb.testkit.promises.EveryExecutionFinishes;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
@@ -38,6 +39,7 @@ public final class RandomHistory implements AutoCloseable {
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
   private final EventRecorder recorder;
+  private final RandomOperator operator;
   private final RandomUsers users;
   private final SecretActions secrets;
   private final UserActions userActions;
@@ -72,7 +74,9 @@ public final class RandomHistory implements AutoCloseable {
                 random, historyPeriod.start(random), slotGap, clocks, stores, schedulers, true));
     trace = new SimulationTrace(reader);
     recorder = new EventRecorder(cluster, trace);
-    users = new RandomUsers(cluster, recorder, new JobGenerator(random, historyPeriod));
+    Conditions conditions = new Conditions(seed);
+    operator = new RandomOperator(cluster, conditions, trace);
+    users = new RandomUsers(cluster, recorder, new JobGenerator(random, historyPeriod, conditions));
     secrets = new SecretActions(users);
     userActions = new UserActions(secrets, users);
     deliveryActions = new DeliveryActions(cluster, users);
@@ -107,6 +111,7 @@ public final class RandomHistory implements AutoCloseable {
     runQuietPeriod();
     SimulatedNode leader = Objects.requireNonNull(cluster.leader());
     recorder.end(leader);
+    EveryExecutionFinishes.await(cluster);
     users.end(leader);
     cluster.advance(Duration.ofSeconds(5));
     awaitNotifications(leader);
@@ -116,8 +121,7 @@ public final class RandomHistory implements AutoCloseable {
   }
 
   private void runQuietPeriod() {
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    operator.endFaults();
     cluster.advance(Duration.ofSeconds(20));
     users.removePausesAndRates(awaitLeader());
     secrets.putAll(awaitLeader());

@@ -10,13 +10,16 @@ import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.model.PurgedSuccesses;
 import io.scheduleddb.testkit.promises.DelaysAreFixed;
 import io.scheduleddb.testkit.promises.RequestsAreDebounced;
+import io.scheduleddb.testkit.simulation.ReferenceReplica;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
@@ -46,6 +49,7 @@ final class RelativeTimesHistory {
   private static final List<JobId> FIXED =
       Stream.of("untouched", "controlled", "replaced").map(JobId::new).toList();
 
+  private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
@@ -56,8 +60,10 @@ final class RelativeTimesHistory {
   private final RequestsAreDebounced debouncing = new RequestsAreDebounced();
   private final DelaysAreFixed fixedDelays = new DelaysAreFixed();
   private int requests;
+  private long debouncedJob;
 
   RelativeTimesHistory(HistorySetup setup) {
+    this.setup = setup;
     random = setup.random;
     trace = setup.trace;
     calm = random.nextInt(3) == 0;
@@ -96,9 +102,9 @@ final class RelativeTimesHistory {
       cluster.advance(millis(2_500).plusMillis(1));
       fixedJobs(cluster.leader(), fixedDelays::checkOpen);
     }
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    setup.operator().endFaults();
     cluster.advance(DRAIN_TIME);
+    fixedJobs(cluster.leader(), fixedDelays::checkOpen);
     retry();
     FIXED.forEach(
         id -> ask(services -> services.pauses().resume(id, null, null, Precondition.none())));
@@ -109,8 +115,10 @@ final class RelativeTimesHistory {
   private void check() {
     List<RequestsAreDebounced.Request> logged = readLog();
     debouncing.checkDelivered(logged);
-    debouncing.checkRetriesIgnored(
-        logged, Objects.requireNonNull(cluster.leader()).reader().job(DEBOUNCED));
+    Job debounced = Objects.requireNonNull(cluster.leader()).reader().job(DEBOUNCED);
+    if (debounced != null || new PurgedSuccesses(cluster.committed()).of(debouncedJob).isEmpty()) {
+      debouncing.checkRetriesIgnored(logged, debounced);
+    }
     if (calm) {
       debouncing.checkCoalesced(logged);
     }
@@ -124,29 +132,37 @@ final class RelativeTimesHistory {
         });
   }
 
-  /// Returns the requests in log order, and records the attempts that couldn't connect.
+  /// Returns the accepted requests in log order, and records the attempts that couldn't connect.
   private List<RequestsAreDebounced.Request> readLog() {
-    Job job = Objects.requireNonNull(cluster.leader()).reader().job(DEBOUNCED);
     SequencedMap<String, JobCommand.ReplaceJob> puts = new LinkedHashMap<>();
-    for (Command command :
-        cluster.committed().stream().flatMap(entry -> entry.commands().stream()).toList()) {
-      switch (command.unwrapped()) {
-        case JobCommand.ReplaceJob put when put.id().equals(DEBOUNCED) ->
-            puts.putIfAbsent(asRequest(put).payload(), put);
-        case ExecutionCommand.RecordAttempt record
-            when job != null
-                && record.entry().job() == job.number()
-                && record.attempt().result().httpStatus() == 0 -> {
-          Instant due = record.entry().due();
-          puts.reversed().entrySet().stream()
-              .filter(put -> !put.getValue().inFlight().contains(due))
-              .findFirst()
-              .ifPresent(put -> debouncing.attempted(put.getKey(), due));
-        }
-        default -> {}
-      }
-    }
+    new ReferenceReplica(cluster)
+        .catchUp((entry, replies) -> {
+          for (int i = 0; i < replies.size(); i++) {
+            read(entry.commands().get(i).unwrapped(), replies.get(i), puts);
+          }
+        });
     return puts.values().stream().map(this::asRequest).toList();
+  }
+
+  private void read(
+      Command command, Reply reply, SequencedMap<String, JobCommand.ReplaceJob> puts) {
+    switch (command) {
+      case JobCommand.ReplaceJob put
+          when put.id().equals(DEBOUNCED) && reply instanceof Reply.Stored stored -> {
+        debouncedJob = stored.job().number();
+        puts.putIfAbsent(asRequest(put).payload(), put);
+      }
+      case ExecutionCommand.RecordAttempt record
+          when record.entry().job() == debouncedJob
+              && record.attempt().result().httpStatus() == 0 -> {
+        Instant due = record.entry().due();
+        puts.reversed().entrySet().stream()
+            .filter(put -> !put.getValue().inFlight().contains(due))
+            .findFirst()
+            .ifPresent(put -> debouncing.attempted(put.getKey(), due));
+      }
+      default -> {}
+    }
   }
 
   private RequestsAreDebounced.Request asRequest(JobCommand.ReplaceJob put) {
@@ -177,11 +193,7 @@ final class RelativeTimesHistory {
     job.set(JobSchema.PAYLOAD, payload);
     IdempotencyKey key = new IdempotencyKey("request-" + payload, payload);
     trace.note(cluster.now(), "request", number);
-    ask(services ->
-        services
-            .jobs()
-            .replace(
-                new JobDraft(job, null, null, NamespaceName.DEFAULT), key, Precondition.none()));
+    ask(services -> services.jobs().replace(draft(job), key, Precondition.none()));
   }
 
   private void control(JobId id) {
@@ -209,11 +221,11 @@ final class RelativeTimesHistory {
     job.set(JobSchema.DELIVERY, oneOf(Policies.Guarantee.values()));
     job.set(JobSchema.CONCURRENCY_KEY, random.nextBoolean() ? "shared" : null);
     boolean bounded = !id.equals(FIXED.getLast()) && random.nextBoolean();
-    return new JobDraft(
-        job.set(JobSchema.MAX_OCCURRENCES, bounded ? 1L + random.nextInt(8) : null),
-        null,
-        null,
-        NamespaceName.DEFAULT);
+    return draft(job.set(JobSchema.MAX_OCCURRENCES, bounded ? 1L + random.nextInt(8) : null));
+  }
+
+  private JobDraft draft(JobValues job) {
+    return new JobDraft(setup.conditions.place(job), null, null, NamespaceName.DEFAULT);
   }
 
   private static JobValues values(JobId id) {

@@ -6,6 +6,8 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
@@ -38,11 +40,13 @@ final class RepairsHistory {
   private static final int STEPS = 50;
   private static final int JOBS = 12;
   private static final String QUEUE = "shop";
+  private static final LeaseRequest POLL = new LeaseRequest(QUEUE, List.of("run"), "w", 1, null);
   private static final QueueBacklog.Selection BACKLOG =
       new QueueBacklog.Selection(QUEUE, null, QueueBacklog.Position.START);
   private static final HistoryEntry.Filter FAILED =
       new HistoryEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), null, null);
 
+  private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
@@ -50,6 +54,7 @@ final class RepairsHistory {
   private final RepairsAreSafe promise = new RepairsAreSafe();
 
   RepairsHistory(HistorySetup setup) {
+    this.setup = setup;
     random = setup.random;
     trace = setup.trace;
     cluster = setup.start(random.nextBoolean());
@@ -78,10 +83,16 @@ final class RepairsHistory {
       cluster.advance(millis(2_000));
       catchUp();
     }
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    setup.operator().endFaults();
     cluster.advance(Duration.ofSeconds(30));
+    var _ = new SimulatedWorker(cluster, POLL, false, this::complete);
+    setup.awaitExecutions();
     catchUp();
+  }
+
+  private void complete(GrantedLease lease) {
+    LeaseReport report = new LeaseReport(lease.token(), new LeaseReport.Complete(null));
+    ask(services -> services.leases().report(List.of(report)));
   }
 
   private void catchUp() {
@@ -112,6 +123,7 @@ final class RepairsHistory {
     } else {
       job.set(JobSchema.WEBHOOK_URL, "http://shop.test/");
     }
+    setup.conditions.place(job);
     ask(services -> services.jobs().create(new JobDraft(job, null, null, NamespaceName.DEFAULT)));
   }
 
@@ -130,10 +142,7 @@ final class RepairsHistory {
                           item.id(), item.entry().due(), "emptied", List.of(), QUEUE)));
       case 2 -> ask(services -> services.redeliveries().redeliver(FAILED, null, JOBS, null, false));
       case 3, 4 -> submitLater(new ManualRunCommand.RedeliverExecutions(failures(), null, false));
-      default ->
-          submitLater(
-              new LeaseCommand.TakeLeases(
-                  new LeaseRequest(QUEUE, List.of("run"), "w", 1, null), "node"));
+      default -> submitLater(new LeaseCommand.TakeLeases(POLL, "node"));
     }
   }
 

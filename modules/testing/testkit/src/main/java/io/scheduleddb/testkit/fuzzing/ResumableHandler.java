@@ -1,6 +1,8 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -22,6 +24,7 @@ import java.util.SequencedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Runs one lease of a random handler. Its operations follow from the job's ID, but their order can
 /// change between leases, as after a deployment. Its payload is its depth.
@@ -30,15 +33,25 @@ final class ResumableHandler {
 
   private final SimulatedCluster cluster;
   private final Random random;
+  private final Conditions conditions;
+  private final boolean reliable;
   private final GrantedLease lease;
   private final Consumer<JobId> created;
   private final Map<String, StoredStep> stored = new HashMap<>();
   private final List<String> names = new ArrayList<>();
   private final int depth;
 
-  ResumableHandler(SimulatedCluster cluster, GrantedLease lease, Consumer<JobId> created) {
+  /// @param reliable whether it keeps its order, never fails and never lets its lease expire
+  ResumableHandler(
+      SimulatedCluster cluster,
+      Conditions conditions,
+      boolean reliable,
+      GrantedLease lease,
+      Consumer<JobId> created) {
     this.cluster = cluster;
     this.random = cluster.random();
+    this.conditions = conditions;
+    this.reliable = reliable;
     this.lease = lease;
     this.created = created;
     this.depth = Integer.parseInt(Objects.requireNonNull(lease.payload()));
@@ -49,20 +62,20 @@ final class ResumableHandler {
         names.add(List.of("step", "sleep", "group").get(program.nextInt(3)) + i);
       }
     }
-    if (random.nextInt(6) == 0) {
+    if (!reliable && random.nextInt(6) == 0) {
       Collections.shuffle(names, random);
     }
   }
 
   /// Schedules the next operation. Sometimes it comes after the lease has expired.
   void proceed() {
-    cluster.after(millis(random.nextInt(25) == 0 ? 9_000 : 200), this::operate);
+    cluster.after(millis(!reliable && random.nextInt(25) == 0 ? 9_000 : 200), this::operate);
   }
 
   private void operate() {
     String name = names.isEmpty() ? null : names.removeFirst();
     StoredStep step = stored.get(name);
-    if (random.nextInt(6) == 0) {
+    if (!reliable && random.nextInt(6) == 0) {
       report(interruption());
     } else if (name == null) {
       report(new LeaseReport.Complete("1"));
@@ -78,9 +91,13 @@ final class ResumableHandler {
         report(new LeaseReport.Fail("incomplete", true, null, null, null));
       }
     } else if (name.startsWith("sleep")) {
-      report(new LeaseReport.Sleep(name, millis(15_000), null));
-    } else {
+      report(
+          new LeaseReport.Sleep(
+              name, millis(15_000).multipliedBy(ResumableHistory.pace(conditions)), null));
+    } else if (conditions.isEmpty() || (step != null && step.group().sealed())) {
       fanOut(name);
+    } else {
+      createAll(name, 0);
     }
   }
 
@@ -95,33 +112,73 @@ final class ResumableHandler {
   /// Creates children in several requests, so that some end before the group is sealed.
   private void fanOut(String group) {
     if (random.nextInt(3) == 0) {
-      report(new LeaseReport.AwaitChildren(group, random.nextInt(3) == 0 ? millis(6_000) : null));
+      await(group);
       return;
     }
-    SequencedMap<String, JobDraft> drafts = new TreeMap<>(Map.of("k" + random.nextInt(3), child()));
-    Reply.ChildrenCreated reply =
+    var _ = create(group, random.nextInt(3));
+    cluster.after(millis(700), () -> fanOut(group));
+  }
+
+  /// Creates a fixed number of children as the SDKs do, which snooze while a quota refuses one.
+  /// Some handlers then complete without waiting for them.
+  private void createAll(String group, int index) {
+    if (index > Math.floorMod(lease.job().value().hashCode(), 3)) {
+      if (depth > 0 && conditions.onceIn(2)) {
+        report(new LeaseReport.Complete("1"));
+      } else {
+        await(group);
+      }
+      return;
+    }
+    Problem.Kind refusal = create(group, index);
+    if (refusal == null) {
+      cluster.after(millis(300), () -> createAll(group, index + 1));
+    } else if (refusal == Problem.Kind.LIMITED) {
+      report(new LeaseReport.Snooze(Duration.ofSeconds(10), null));
+    } else {
+      report(new LeaseReport.Release(millis(500), null));
+    }
+  }
+
+  private void await(String group) {
+    report(new LeaseReport.AwaitChildren(group, random.nextInt(3) == 0 ? millis(6_000) : null));
+  }
+
+  /// Creates a child, and returns null, or the kind of problem that prevented it.
+  private Problem.@Nullable Kind create(String group, int index) {
+    SequencedMap<String, JobDraft> drafts = new TreeMap<>(Map.of("k" + index, child()));
+    Object response =
         cluster
             .someNode()
-            .await(services ->
-                services
+            .<Object>await(services -> {
+              try {
+                return services
                     .steps()
-                    .createChildren(lease.token(), NamespaceName.DEFAULT, group, drafts));
-    if (reply != null) {
+                    .createChildren(lease.token(), NamespaceName.DEFAULT, group, drafts);
+              } catch (ProblemException refusal) {
+                return refusal.problem().kind();
+              }
+            });
+    if (response instanceof Reply.ChildrenCreated reply) {
       reply.ids().forEach(created);
+      return null;
     }
-    cluster.after(millis(700), () -> fanOut(group));
+    return response instanceof Problem.Kind kind ? kind : Problem.Kind.UNAVAILABLE;
   }
 
   private JobDraft child() {
     JobValues job =
         ResumableHistory.job(depth + 1, random)
             .set(JobSchema.DELAY, random.nextBoolean() ? Duration.ZERO : millis(8_000));
+    if (depth > 0 && conditions.onceIn(2)) {
+      job.set(JobSchema.DELAY, millis(60_000).multipliedBy(ResumableHistory.pace(conditions)));
+    }
     if (random.nextInt(4) == 0) {
       job.set(JobSchema.HANDLER, null)
           .set(JobSchema.WORK_TIMEOUT, null)
           .set(JobSchema.WEBHOOK_URL, "http://child.test/");
     }
-    return new JobDraft(job, null, null, NamespaceName.DEFAULT);
+    return new JobDraft(conditions.place(job), null, null, NamespaceName.DEFAULT);
   }
 
   private void report(LeaseReport.Action action) {

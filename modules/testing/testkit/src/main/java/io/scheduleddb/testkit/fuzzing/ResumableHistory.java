@@ -6,8 +6,10 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.HistoryCommand;
@@ -23,7 +25,6 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.promises.StepRecorder;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,8 +43,10 @@ final class ResumableHistory {
   private static final List<String> HANDLERS = List.of("run");
   private static final Precondition ANY = Precondition.none();
   private static final int STEPS = 40;
-  private static final int MAX_DRAIN_ROUNDS = 1_000;
+  private static final int LAST_PARENTS = 4;
+  private static final int MAX_DRAIN_ROUNDS = 100;
 
+  private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
   private final boolean calm;
@@ -51,10 +54,13 @@ final class ResumableHistory {
   private final Map<JobId, JobValues> parents = new HashMap<>();
   private final List<JobId> jobs = new ArrayList<>();
   private final Set<String> tokens = new HashSet<>();
+  private boolean reliable;
 
   ResumableHistory(HistorySetup setup) {
+    this.setup = setup;
     random = setup.random;
     calm = random.nextBoolean();
+    reliable = setup.conditions.onceIn(2);
     cluster = setup.start(calm ? 1 : 3, !calm, false);
     recorder = new StepRecorder(cluster, setup.trace);
     cluster.receiver =
@@ -75,12 +81,16 @@ final class ResumableHistory {
         .set(JobSchema.MISFIRE_MAX_AGE, random.nextBoolean() ? Duration.ofSeconds(10) : null);
   }
 
+  /// Returns the factor by which waits are stretched, so that they outlast `keep_completed`.
+  static int pace(Conditions conditions) {
+    return conditions.has(Conditions.Condition.RETENTION) ? 4 : 1;
+  }
+
   void play() {
     if (calm) {
       cluster.randomFaults().end();
     }
-    LeaseUsers.insist(
-        cluster, new QueueCommand.PutQueue(QueueOrderHistory.settings(QUEUE, random), true));
+    LeaseUsers.insist(cluster, new QueueCommand.PutQueue(settings(), true));
     for (int i = 0; i < 4; i++) {
       var _ =
           new SimulatedWorker(
@@ -100,10 +110,15 @@ final class ResumableHistory {
       if (!calm && random.nextInt(3) == 0) {
         faults.step();
       }
-      cluster.advance(Duration.ofMillis(1 + random.nextInt(3_000)));
+      cluster.advance(
+          Duration.ofMillis(1 + random.nextInt(3_000)).multipliedBy(pace(setup.conditions)));
     }
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    if (!setup.conditions.isEmpty()) {
+      createLastParents();
+    }
+    setup.operator().endFaults();
+    // A handler that fails at random would end a deadlock with its children.
+    reliable = !setup.conditions.isEmpty();
     drain();
     Instant end = cluster.now().plus(Duration.ofDays(1));
     LeaseUsers.insist(cluster, new HistoryCommand.PurgeHistory(end, end, 100_000, null));
@@ -111,28 +126,43 @@ final class ResumableHistory {
     LeftoverCheck.checkEqual(cluster);
   }
 
-  private void drain() {
-    // A node that is down returns within 20 seconds, and a pause ends soon afterward.
-    for (int round = 0;
-        round < MAX_DRAIN_ROUNDS && (round < 8 || !openEntries().isEmpty());
-        round++) {
-      cluster.advance(Duration.ofSeconds(5));
-    }
-    Invariant.check(openEntries().isEmpty(), "every finite handler ends", openEntries());
+  /// Returns the queue's settings. Shared keys matter most under the default limit of one per key.
+  private Queue settings() {
+    return setup.conditions.has(Conditions.Condition.KEYS)
+        ? Queue.unlimited(QUEUE)
+        : QueueOrderHistory.settings(QUEUE, random);
   }
 
-  private List<SlotEntry> openEntries() {
+  /// Fills the namespace with parents. Only work that is open when the faults end can show a
+  /// deadlock.
+  private void createLastParents() {
+    int stored = recorder.store().jobs(JobFilter.ALL, 0, Integer.MAX_VALUE).size();
+    setup.operator().limitJobs(stored + LAST_PARENTS);
+    for (int i = 0; i < LAST_PARENTS; i++) {
+      create();
+    }
+  }
+
+  private void drain() {
+    // A node that is down returns within 20 seconds, and a pause ends soon afterward.
+    cluster.advance(Duration.ofSeconds(40));
+    for (int round = 0; round < MAX_DRAIN_ROUNDS && hasEntries(); round++) {
+      cluster.advance(Duration.ofSeconds(5));
+      setup.awaitExecutions();
+    }
+    Invariant.check(!hasEntries(), "every bounded schedule ends", parents.keySet());
+  }
+
+  private boolean hasEntries() {
     JobStore.Reader store = recorder.store();
     return store.slots(Long.MIN_VALUE, Long.MAX_VALUE, 3).stream()
-        .flatMap(load -> store.due(load.slot(), null, 9, Long.MAX_VALUE).stream())
-        .map(JobStore.DueJob::entry)
-        .toList();
+        .anyMatch(load -> !store.due(load.slot(), null, 1, Long.MAX_VALUE).isEmpty());
   }
 
   private void begin(GrantedLease lease) {
     if (tokens.add(lease.token())) {
       recorder.received(lease);
-      new ResumableHandler(cluster, lease, jobs::add).proceed();
+      new ResumableHandler(cluster, setup.conditions, reliable, lease, jobs::add).proceed();
     }
   }
 
@@ -155,7 +185,8 @@ final class ResumableHistory {
   }
 
   private void put(JobValues job) {
-    JobDraft draft = new JobDraft(job.copy(), null, null, NamespaceName.DEFAULT);
+    JobDraft draft =
+        new JobDraft(setup.conditions.place(job.copy()), null, null, NamespaceName.DEFAULT);
     ask(services -> services.jobs().replace(draft, ANY));
   }
 
@@ -187,8 +218,7 @@ final class ResumableHistory {
       case 6 -> ask(services -> services.deliveries().retryNow(id, null, ANY));
       case 7 -> ask(services -> DeliveryActions.retryNow(services, id, List.of(open)));
       case 8 -> ask(services -> services.jobs().trigger(id, null, null, null, ANY));
-      case 9 ->
-          ask(services -> services.queues().put(QueueOrderHistory.settings(QUEUE, random), null));
+      case 9 -> ask(services -> services.queues().put(settings(), null));
       case 10, 11, 12, 13 -> {
         JobValues values = parents.get(id);
         if (values != null) {

@@ -48,18 +48,21 @@ final class SteadyStateHistory implements SimulationObserver {
   private static final AuditedRequest CLIENT =
       new AuditedRequest("app", "k", "10.0.0.1", "POST /jobs");
 
+  private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
   private final UniqueKeysHold uniqueKeys = new UniqueKeysHold();
-  private final StorageIsSteady storage = new StorageIsSteady();
+  private final StorageIsSteady storage;
   private final List<JobDraft> drafts = new ArrayList<>();
   private final List<Job> uniqueJobs = new ArrayList<>();
   private long appliedIndex;
 
   SteadyStateHistory(HistorySetup setup) {
+    this.setup = setup;
     random = setup.random;
     trace = setup.trace;
+    storage = new StorageIsSteady(setup.conditions.purges());
     cluster = setup.start(false);
     cluster.observer = this;
   }
@@ -79,8 +82,7 @@ final class SteadyStateHistory implements SimulationObserver {
         faults.step();
       }
     }
-    cluster.randomFaults().end();
-    cluster.nodes().forEach(SimulatedNode::heal);
+    setup.operator().endFaults();
     cluster.advance(Duration.ofMinutes(1));
     configure();
     cluster.advance(Duration.ofMinutes(13));
@@ -145,8 +147,10 @@ final class SteadyStateHistory implements SimulationObserver {
     }
   }
 
-  private static JobValues job() {
-    return new JobValues()
+  private JobValues job() {
+    return setup
+        .conditions
+        .place(new JobValues())
         .set(JobSchema.QUEUE, QUEUE)
         .set(JobSchema.HANDLER, "h")
         .set(JobSchema.DELAY, Duration.ofSeconds(3))

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param stored the job in the store, or null if it doesn't exist
 /// @param seen the job as the API returns it
-/// @param executions its executions, oldest first
+/// @param executions its executions, including purged ones, oldest first
 /// @param now the leader's clock
 public record FinalJobState(
     @Nullable Job stored, @Nullable Job seen, List<Execution> executions, Instant now) {
   /// A history that waits for a retry can last a day, in which a job can run 40,000 times.
   private static final int ALL = 1_000_000;
 
-  public static FinalJobState of(JobHistory history, SimulatedNode leader) {
+  public static FinalJobState of(JobHistory history, SimulatedNode leader, PurgedSuccesses purged) {
     Job job = leader.reader().job(history.id());
     if (job == null) {
       return new FinalJobState(null, null, List.of(), leader.clock());
@@ -32,7 +32,7 @@ public record FinalJobState(
     return new FinalJobState(
         job,
         leader.scheduling().job(history.id(), Consistency.LOCAL),
-        leader.reader().executions(job.number(), null, ALL).reversed(),
+        purged.executions(job, leader.reader(), ALL).reversed(),
         leader.clock());
   }
 

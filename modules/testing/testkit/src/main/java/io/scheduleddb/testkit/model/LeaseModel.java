@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -38,6 +39,8 @@ public final class LeaseModel {
   public final Set<ExecutionKey> cancelled = new HashSet<>();
 
   public final Set<ExecutionKey> redelivered = new HashSet<>();
+
+  public final PurgedSuccesses purged = new PurgedSuccesses(List.of());
 
   /// The numbers of the jobs that have ever been paused.
   public final Set<Long> everPaused = new HashSet<>();

@@ -7,9 +7,12 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.JobStore;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// A job with a fixed delay has one scheduled execution at a time, due that long after the previous
 /// one has ended. It continues until it has reached `max_occurrences`.
@@ -17,8 +20,13 @@ public final class DelaysAreFixed extends Promise {
   /// A due time moves by a millisecond for each triggered execution that already has it.
   private static final Duration TOLERANCE = Duration.ofMillis(5);
 
-  /// Checks that at most one scheduled execution is open.
+  /// The finished executions of each job, including those that have been purged since.
+  private final Map<Long, SortedMap<Instant, Execution>> ended = new HashMap<>();
+
+  /// Checks that at most one scheduled execution is open. Call this at least once a minute, which
+  /// is the shortest retention.
   public void checkOpen(Job job, JobStore.Reader store) {
+    var _ = ended(job, store);
     check(open(job, store) <= 1, "two scheduled executions are open", job.id());
   }
 
@@ -38,10 +46,10 @@ public final class DelaysAreFixed extends Promise {
   ///
   /// @param exact false if a pause or a trigger may have made a gap longer
   public void checkGaps(Job job, Duration delay, boolean exact, JobStore.Reader store) {
-    List<Execution> ended = ended(job, store);
-    for (int i = 1; i < ended.size(); i++) {
-      Instant expected = Objects.requireNonNull(ended.get(i - 1).recordedAt()).plus(delay);
-      Instant due = ended.get(i).due();
+    List<Execution> executions = ended(job, store);
+    for (int i = 1; i < executions.size(); i++) {
+      Instant expected = Objects.requireNonNull(executions.get(i - 1).recordedAt()).plus(delay);
+      Instant due = executions.get(i).due();
       check(!due.isBefore(expected), "a gap is too short", job.id(), due, expected);
       check(!exact || due.isBefore(expected.plus(TOLERANCE)), "a gap is too long", job.id(), due);
     }
@@ -53,10 +61,11 @@ public final class DelaysAreFixed extends Promise {
         .count();
   }
 
-  private static List<Execution> ended(Job job, JobStore.Reader store) {
-    return store.executions(job.number(), null, Integer.MAX_VALUE).stream()
+  private List<Execution> ended(Job job, JobStore.Reader store) {
+    SortedMap<Instant, Execution> known = ended.computeIfAbsent(job.number(), _ -> new TreeMap<>());
+    store.executions(job.number(), null, Integer.MAX_VALUE).stream()
         .filter(each -> each.origin() == SlotEntry.Origin.SCHEDULED && each.outcome() != null)
-        .sorted(Comparator.comparing(Execution::due))
-        .toList();
+        .forEach(each -> known.put(each.due(), each));
+    return List.copyOf(known.values());
   }
 }

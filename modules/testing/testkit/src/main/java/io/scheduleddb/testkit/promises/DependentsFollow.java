@@ -5,13 +5,13 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.model.PurgedSuccesses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -35,6 +35,11 @@ public final class DependentsFollow extends Promise {
 
   /// How often users have asked to repeat each run.
   private final Map<Instant, Integer> repeats = new HashMap<>();
+
+  private final Map<String, Job> jobs = new HashMap<>();
+
+  /// The final outcomes of each job by run, which is the epoch for a one-time job.
+  private final Map<String, Map<Instant, Outcome>> outcomes = new HashMap<>();
 
   /// @param due null for a one-time job
   private record Run(String job, @Nullable Instant due) {}
@@ -144,14 +149,24 @@ public final class DependentsFollow extends Promise {
     }
   }
 
-  /// Checks the outcomes of a job in a graph where users have only redelivered failures.
-  public void checkOutcomes(Job job, JobStore.Reader store) {
+  /// Checks the outcomes in a graph where users have only redelivered failures.
+  ///
+  /// @param graph the jobs as they were created
+  public void checkOutcomes(List<Job> graph, JobStore.Reader store, PurgedSuccesses purged) {
+    for (Job job : graph) {
+      jobs.put(job.id().name(), job);
+      outcomes.put(job.id().name(), readOutcomes(job, store, purged));
+    }
+    graph.stream()
+        .filter(job -> job.spec().schedule() instanceof Schedule.After)
+        .forEach(this::checkOutcomes);
+  }
+
+  private void checkOutcomes(Job job) {
     Schedule.After after = (Schedule.After) job.spec().schedule();
-    Map<Instant, Outcome> own = outcomes(job, store);
+    Map<Instant, Outcome> own = outcomes(job.id().name());
     List<Map<Instant, Outcome>> predecessors =
-        after.predecessors().stream()
-            .map(name -> outcomes(Objects.requireNonNull(store.job(new JobId(name))), store))
-            .toList();
+        after.predecessors().stream().map(this::outcomes).toList();
     for (Map<Instant, Outcome> predecessor : predecessors) {
       check(
           predecessor.keySet().equals(own.keySet()),
@@ -167,7 +182,7 @@ public final class DependentsFollow extends Promise {
           switch (after.outcome()) {
             case COMPLETED -> before.stream().allMatch(Outcome.COMPLETED::equals);
             case FAILED -> before.contains(Outcome.FAILED);
-            case UPSTREAM_FAILED -> hasFailedUpstream(job, run, store);
+            case UPSTREAM_FAILED -> hasFailedUpstream(job, run);
             case ANY -> true;
           };
       check(!mustRun || outcome != Outcome.SKIPPED, "a job stayed skipped", job.id(), run, before);
@@ -175,26 +190,32 @@ public final class DependentsFollow extends Promise {
   }
 
   /// Returns whether a predecessor has failed, or was skipped after a failure.
-  private boolean hasFailedUpstream(Job job, Instant run, JobStore.Reader store) {
+  private boolean hasFailedUpstream(Job job, Instant run) {
     return job.spec().schedule().predecessors().stream()
-        .map(name -> Objects.requireNonNull(store.job(new JobId(name))))
+        .map(name -> Objects.requireNonNull(jobs.get(name)))
         .anyMatch(before -> {
-          Outcome outcome = outcomes(before, store).get(run);
+          Outcome outcome = outcomes(before.id().name()).get(run);
           return outcome == Outcome.FAILED
-              || (outcome == Outcome.SKIPPED && hasFailedUpstream(before, run, store));
+              || (outcome == Outcome.SKIPPED && hasFailedUpstream(before, run));
         });
   }
 
-  private Map<Instant, Outcome> outcomes(Job job, JobStore.Reader store) {
-    Map<Instant, Outcome> outcomes = new TreeMap<>();
+  private Map<Instant, Outcome> outcomes(String job) {
+    return Objects.requireNonNull(outcomes.get(job));
+  }
+
+  private Map<Instant, Outcome> readOutcomes(
+      Job job, JobStore.Reader store, PurgedSuccesses purged) {
+    Map<Instant, Outcome> byDue = new TreeMap<>();
+    purged.of(job.number()).forEach(due -> byDue.put(due, Outcome.COMPLETED));
     for (Execution execution : store.executions(job.number(), null, Integer.MAX_VALUE)) {
-      Instant run = job.spec().schedule().recurring() ? execution.due() : Instant.EPOCH;
-      check(execution.outcome() != null, "an execution is still open", job.id(), run);
-      check(
-          outcomes.put(run, Objects.requireNonNull(execution.outcome())) == null,
-          "a one-time job was released twice",
-          job.id());
+      check(execution.outcome() != null, "an execution is still open", job.id(), execution.due());
+      byDue.put(execution.due(), Objects.requireNonNull(execution.outcome()));
     }
-    return outcomes;
+    if (job.spec().schedule().recurring() || byDue.isEmpty()) {
+      return byDue;
+    }
+    check(byDue.size() == 1, "a one-time job was released twice", job.id());
+    return Map.of(Instant.EPOCH, byDue.values().iterator().next());
   }
 }

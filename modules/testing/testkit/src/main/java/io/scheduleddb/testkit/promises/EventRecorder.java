@@ -20,6 +20,7 @@ import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.NaiveCalendars;
+import io.scheduleddb.testkit.model.PurgedSuccesses;
 import io.scheduleddb.testkit.model.SeenCall;
 import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
@@ -68,6 +69,7 @@ public final class EventRecorder implements SimulationObserver {
   private final List<LoggedCommand> fresh = new ArrayList<>();
   private final TreeSet<String> recovering = new TreeSet<>();
   private final Map<Long, String> leaders = new HashMap<>();
+  private final PurgedSuccesses purged = new PurgedSuccesses(List.of());
   private long newest = -1;
 
   public EventRecorder(SimulatedCluster cluster, SimulationTrace trace) {
@@ -155,10 +157,14 @@ public final class EventRecorder implements SimulationObserver {
     all(promise -> promise.applied(node, entry, replies));
     if (entry.position().index() > newest) {
       newest = entry.position().index();
+      purged.add(entry);
       for (int i = 0; i < replies.size(); i++) {
         Command command = entry.commands().get(i).unwrapped();
         if (command instanceof SlotCommand.GrantSlot grant) {
           leaders.put(grant.epoch(), grant.owners().getFirst());
+        }
+        if (command instanceof HistoryCommand.PurgeSuccesses purge) {
+          purge.executions().forEach(each -> subject(each.job()).forEach(this::mayBePurged));
         }
         trace.note(cluster.now(), node, entry.position(), command, replies.get(i));
         fresh.add(new LoggedCommand(command, replies.get(i), entry.position(), entry.time()));
@@ -166,10 +172,24 @@ public final class EventRecorder implements SimulationObserver {
     }
   }
 
+  /// A one-time job is purged together with its last execution.
+  private void mayBePurged(JobHistory history) {
+    if (!history.recurring()) {
+      history.requests().askDelete();
+    }
+  }
+
   @Override
   public void caughtUp(SimulatedNode node) {
     Set<JobHistory> touched = new LinkedHashSet<>();
     fresh.forEach(logged -> touched.addAll(log(logged)));
+    for (LoggedCommand logged : fresh) {
+      switch (logged.command()) {
+        case ExecutionCommand.RecordAttempt it -> purged.remember(it.entry(), node.reader());
+        case ExecutionCommand.SkipExecutions it -> purged.remember(it.entry(), node.reader());
+        default -> {}
+      }
+    }
     fresh.clear();
     touched.forEach(history -> checkNewestExecutions(node, history));
     if (recovering.remove(node.id())) {
@@ -200,7 +220,7 @@ public final class EventRecorder implements SimulationObserver {
   private void checkNewestExecutions(SimulatedNode node, JobHistory history) {
     Job job = history.isStored() ? node.reader().job(history.created().number()) : null;
     if (job != null) {
-      List<Execution> executions = node.reader().executions(job.number(), null, NEWEST);
+      List<Execution> executions = purged.executions(job, node.reader(), NEWEST);
       all(promise -> promise.recorded(job, executions, history));
       executions.stream()
           .filter(each -> each.outcome() != null)
@@ -303,7 +323,7 @@ public final class EventRecorder implements SimulationObserver {
   public void end(SimulatedNode leader) {
     all(promise -> promise.recovered(leader, histories()));
     for (JobHistory history : histories.values()) {
-      FinalJobState ending = FinalJobState.of(history, leader);
+      FinalJobState ending = FinalJobState.of(history, leader, purged);
       all(promise -> promise.ended(ending, history));
     }
   }

@@ -29,6 +29,7 @@ final class EveryLeaseEnds extends LeasePromise {
     model.latest.forEach((key, lease) -> {
       if (model.jobs.containsKey(key.job())
           && !model.redelivered.contains(key)
+          && !model.purged.of(key.job()).contains(key.due())
           && !wasPostponed(lease, store)) {
         checkOutcome(
             lease, store.outcome(key.job(), key.due()), store.attempts(key.job(), key.due()));
@@ -42,7 +43,8 @@ final class EveryLeaseEnds extends LeasePromise {
         && lease.checkpoint == null
         && model.job(lease.id.job()).spec().schedule() instanceof Schedule.Once(var due, _)
         && due.isAfter(lease.id.due())
-        && store.outcome(lease.id.job(), due) != null;
+        && (store.outcome(lease.id.job(), due) != null
+            || model.purged.of(lease.id.job()).contains(due));
   }
 
   private void checkOutcome(SeenLease lease, @Nullable Outcome outcome, List<Attempt> attempts) {

@@ -124,6 +124,7 @@ public final class LeaseRecorder {
 
   private void applied(LogEntry entry, List<Reply> replies) {
     model.now = entry.time();
+    model.purged.add(entry);
     for (int i = 0; i < replies.size(); i++) {
       Command command = entry.commands().get(i).unwrapped();
       Reply reply = replies.get(i);

@@ -3,11 +3,16 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.NotificationCommand;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.FailureStreak;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenNotification;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +25,9 @@ import java.util.Map;
 final class NotificationsArrive extends Promise {
   private final Map<String, SeenNotification> received = new HashMap<>();
   private final Map<JobHistory, Expected> expected = new HashMap<>();
+
+  /// Whether a quota has made the leader use an overflow job, which can merge successes.
+  private boolean hasOverflowed;
 
   /// The notifications that the log leads the checker to expect for one job. A one-time job's
   /// failure counts as a failure streak.
@@ -34,6 +42,13 @@ final class NotificationsArrive extends Promise {
     /// Whether a response has paused the job since its last success. That is reported like a
     /// failure, even if the execution ended as cancelled.
     private boolean paused;
+  }
+
+  @Override
+  void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
+    for (Command command : entry.commands()) {
+      hasOverflowed |= command instanceof NotificationCommand.SendNotifications it && it.overflow();
+    }
   }
 
   @Override
@@ -129,10 +144,14 @@ final class NotificationsArrive extends Promise {
 
   private void checkNoneLost(Expected job, JobHistory history) {
     List<Instant> successes = times(history, "completed");
-    check(successes.size() == job.successes.size(), "a success is lost", successes, history);
+    boolean hasDigest = received.values().stream().anyMatch(each -> each.event().equals("digest"));
+    check(
+        successes.size() == job.successes.size() || (hasOverflowed && hasDigest),
+        "a success is lost",
+        successes,
+        history);
     // A digest stands for many failures and recoveries, and doesn't name them all.
-    if (needsEveryAlert(history)
-        || received.values().stream().noneMatch(each -> each.event().equals("digest"))) {
+    if (needsEveryAlert(history) || !hasDigest) {
       int alarms = times(history, "failed", "missed", "paused").size();
       check(alarms >= job.leastAlarms, "a failure is lost", alarms, job.leastAlarms, history);
       int recoveries = times(history, "recovered").size();

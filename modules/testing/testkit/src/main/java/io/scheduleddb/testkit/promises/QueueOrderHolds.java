@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// When an execution starts, the check ignores the executions that were enqueued after the queue
 /// had admitted it. It also ignores jobs that moved to another queue. An execution that already
-/// holds a key keeps it for its retries, which doesn't count as overtaking.
+/// holds a key keeps it for its retries, which doesn't count as overtaking. In a queue that has had
+/// another order, it compares only executions with the same key and priority.
 final class QueueOrderHolds extends Promise {
   /// The maximum time between an execution's admit from its queue and its start, plus a margin.
   private static final Duration AHEAD = Duration.ofMillis(510);
@@ -39,6 +42,7 @@ final class QueueOrderHolds extends Promise {
   private final Map<ExecutionKey, Instant> enqueuedAt = new HashMap<>();
   private final Map<KeyHolder, Instant> firstEnqueuedAt = new HashMap<>();
   private final Set<JobHistory> histories = new HashSet<>();
+  private final Set<String> reordered = new HashSet<>();
 
   private record ExecutionKey(long job, Instant due) {}
 
@@ -46,6 +50,15 @@ final class QueueOrderHolds extends Promise {
   private record KeyHolder(long job, Instant due, SlotEntry.Cause cause) {
     KeyHolder(SlotEntry entry) {
       this(entry.job(), entry.due(), entry.cause());
+    }
+  }
+
+  @Override
+  void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
+    for (Reply reply : replies) {
+      if (reply instanceof Reply.QueueSet set && set.queue().reorders()) {
+        reordered.add(set.queue().name());
+      }
     }
   }
 
@@ -112,8 +125,12 @@ final class QueueOrderHolds extends Promise {
     }
   }
 
-  private static boolean isBefore(QueueTicket waiting, QueueTicket starts) {
+  private boolean isBefore(QueueTicket waiting, QueueTicket starts) {
     QueuePlacement placement = waiting.placement();
+    if (reordered.contains(placement.name())
+        && (placement.jobKey() == null || !placement.equals(starts.placement()))) {
+      return false;
+    }
     return switch (waiting.stage()) {
       case QUEUE -> placement.key() == null && rank(waiting) < rank(starts);
       case KEY, TURN ->

@@ -10,21 +10,37 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.store.JobStore;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /// An execution that has steps or has been suspended is never skipped or missed, overlaps another
-/// only by policy, and cancels its children when it is cancelled or deleted.
+/// only by policy, and cancels its descendants when it is cancelled or deleted, even if the jobs in
+/// between are gone.
 final class ResumableExecutionsEnd extends Promise {
   private final JobStore.Reader store;
   private final Set<SeenSteps> open = new HashSet<>();
   private final List<JobId> toCancel = new ArrayList<>();
 
+  /// All children that each job has ever had.
+  private final Map<JobId, Set<JobId>> children = new HashMap<>();
+
   ResumableExecutionsEnd(JobStore.Reader store) {
     this.store = store;
+  }
+
+  void created(JobId parent, List<JobId> ids) {
+    children.computeIfAbsent(parent, _ -> new LinkedHashSet<>()).addAll(ids);
+  }
+
+  private void expectCancellation(JobId child) {
+    toCancel.add(child);
+    children.getOrDefault(child, Set.of()).forEach(this::expectCancellation);
   }
 
   /// Checks the state after a log entry; see [WaitsEndOnTime#applied].
@@ -47,7 +63,7 @@ final class ResumableExecutionsEnd extends Promise {
           .forEach(child ->
               check(
                   child.status().isFinal(),
-                  "a child outlived the cancellation of its parent",
+                  "a job outlived the cancellation of its ancestor",
                   child));
       toCancel.clear();
     }
@@ -70,7 +86,7 @@ final class ResumableExecutionsEnd extends Promise {
         seen,
         outcome);
     if (outcome == Outcome.CANCELLED || outcome == null) {
-      seen.children().forEach(toCancel::add);
+      seen.children().forEach(this::expectCancellation);
     }
   }
 }

@@ -176,6 +176,7 @@ public final class StepRecorder extends Promise {
 
   private void created(JobCommand.CreateChildren create, Reply.ChildrenCreated reply) {
     SeenSteps seen = holder(create.lease());
+    endings.created(create.parent(), reply.ids());
     Map<String, JobId> group = seen.groups.computeIfAbsent(create.group(), _ -> new TreeMap<>());
     for (int i = 0; i < reply.ids().size(); i++) {
       JobId id = reply.ids().get(i);

@@ -33,12 +33,17 @@ public final class StorageIsSteady extends Promise {
 
   /// The shortest age at which the log may show a purge. The clock that selects a success can be
   /// ahead, and after a failover, the clock that stamps the command can be behind.
-  private static final Duration MIN_LOGGED_AGE =
-      KEEP.minusMillis(2L * SimulationSettings.CLOCK_OFF_MS);
+  private final Duration minLoggedAge;
 
   private final Map<String, JobCommand.CreateJob> creates = new LinkedHashMap<>();
   private final Set<JobId> changedByUsers = new HashSet<>();
   private final Set<String> largeKeys = new HashSet<>();
+
+  /// @param isShortOfSpace whether disk pressure or a quota can purge a success after a minute
+  public StorageIsSteady(boolean isShortOfSpace) {
+    Duration minAge = isShortOfSpace ? Duration.ofMinutes(1) : KEEP;
+    minLoggedAge = minAge.minusMillis(2L * SimulationSettings.CLOCK_OFF_MS);
+  }
 
   /// Checks a command when it is first applied.
   public void logged(Command command, Reply reply, Instant now) {
@@ -52,7 +57,7 @@ public final class StorageIsSteady extends Promise {
       case HistoryCommand.PurgeSuccesses(var executions) ->
           executions.forEach(each ->
               check(
-                  !each.at().plus(MIN_LOGGED_AGE).isAfter(now),
+                  !each.at().plus(minLoggedAge).isAfter(now),
                   "a success was purged too early",
                   each));
       case JobCommand.UseKey(var key) when reply instanceof Reply.Done -> {
