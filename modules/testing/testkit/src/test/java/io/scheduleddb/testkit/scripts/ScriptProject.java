@@ -24,8 +24,7 @@ final class ScriptProject {
 
   ScriptProject(Path directory) throws IOException {
     root = directory.toRealPath().resolve("a project");
-    try (Stream<Path> files =
-        Stream.concat(Files.list(SCRIPTS), Files.list(SCRIPTS.resolve("lib")))) {
+    try (Stream<Path> files = Files.walk(SCRIPTS, 2)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         write("scripts/" + SCRIPTS.relativize(file), Files.readString(file));
       }
