@@ -124,6 +124,7 @@ public final class RandomHistory implements AutoCloseable {
     operator.endFaults();
     cluster.advance(Duration.ofSeconds(20));
     users.removePausesAndRates(awaitLeader());
+    users.removeByteQuota(awaitLeader());
     secrets.putAll(awaitLeader());
     deliveryActions.end(awaitLeader());
     cluster.advance(QUIET);

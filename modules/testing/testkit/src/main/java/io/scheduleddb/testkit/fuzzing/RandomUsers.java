@@ -176,6 +176,15 @@ final class RandomUsers {
     }
   }
 
+  /// Removes the default namespace's `max_bytes`, which could refuse a secret that its jobs need.
+  void removeByteQuota(SimulatedNode leader) {
+    Namespace namespace = leader.reader().namespaces().namespace(NamespaceName.DEFAULT);
+    if (namespace != null && namespace.quota().maxBytes() > 0) {
+      Quota quota = new Quota(0, null, null, namespace.quota().concurrency());
+      var _ = leader.submit(new NamespaceCommand.PutNamespace(NamespaceName.DEFAULT, quota));
+    }
+  }
+
   /// Runs an action after a short random delay.
   void later(Runnable action) {
     cluster.after(Duration.ofMillis(random().nextInt(1_500)), action);
