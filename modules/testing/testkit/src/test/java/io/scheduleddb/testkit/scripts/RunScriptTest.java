@@ -87,7 +87,7 @@ class RunScriptTest {
 
   @Test
   void aTakenPortStopsANodeBeforeTheBuildButNotACommand() throws Exception {
-    try (ServerSocket taken = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket taken = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
       project.environment.put("HTTP_PORT", Integer.toString(taken.getLocalPort()));
       assertContains("port " + taken.getLocalPort() + " is in use", project.run(1, "scripts/run"));
       assertFalse(Files.exists(project.path("maven-arguments")));
