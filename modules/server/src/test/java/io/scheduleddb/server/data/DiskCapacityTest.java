@@ -159,7 +159,8 @@ class DiskCapacityTest {
             InstantSource.system(),
             () -> Footprint.NONE,
             () -> contents);
-    assertEquals(Files.getFileStore(directory).getTotalSpace() * 0.8, capacity.limitBytes(), GB);
+    assertEquals(
+        Files.getFileStore(directory).getTotalSpace() * 0.8, (double) capacity.limitBytes(), GB);
   }
 
   private boolean isUnderPressure(DiskCapacity capacity, long free) {
