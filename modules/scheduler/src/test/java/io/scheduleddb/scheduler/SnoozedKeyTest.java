@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -15,6 +16,7 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.schema.JobSchema;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A snooze keeps its concurrency key, unless it may be waiting for jobs that need the key.
@@ -93,6 +96,16 @@ class SnoozedKeyTest {
     parents.workers().report(child, LeaseFixture.COMPLETE);
     snooze(parent);
     assertEquals(List.of(grandchild), parents.polledIds());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"work,", "work, another", "another, " + KEY})
+  void aHandlerThatPollsForAChildWithoutItsKeyKeepsTheKey(String queue, String key) {
+    GrantedLease parent = leaseParent();
+    parents.create("other", ParentFixture.job(KEY));
+    parents.createChild(parent, "parts", "a", ParentFixture.job(key).set(JobSchema.QUEUE, queue));
+    snooze(parent);
+    assertFalse(parents.polledIds().contains(new JobId("other")));
   }
 
   @Test

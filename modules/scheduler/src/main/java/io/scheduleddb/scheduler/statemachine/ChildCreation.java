@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
@@ -34,6 +35,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the children of a leased execution.
 final class ChildCreation {
@@ -51,7 +54,8 @@ final class ChildCreation {
     try {
       return create(command, LeasedSteps.of(lease, context), context);
     } catch (ProblemException refusal) {
-      if (refusal.problem().kind() == Problem.Kind.LIMITED
+      Problem.Code code = refusal.problem().code();
+      if ((code == Problem.Code.MAX_JOBS_REACHED || code == Problem.Code.MAX_BYTES_REACHED)
           && context.has(LogFeature.SNOOZE_RELEASES_KEY)) {
         context.putNote(
             lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED, Long.toString(lease.fence()));
@@ -110,8 +114,26 @@ final class ChildCreation {
               .max(Instant::compareTo)
               .orElseThrow();
       steps.save(group.with(counts).withChildAt(latestStart));
+      if (context.has(LogFeature.SNOOZE_RELEASES_KEY)) {
+        var parent =
+            new ParentLink.Ancestor(
+                records.job(), records.due(), records.state().generation, group.name());
+        Stream.concat(ancestors.stream(), Stream.of(parent))
+            .filter(each -> hasKeyOf(context.writer().job(each.job()), added.values()))
+            .forEach(each -> OpenDescendants.shareKey(context.notes(), each));
+      }
     }
     return new Reply.ChildrenCreated(ids, new TreeSet<>(added.keySet()), counts.total());
+  }
+
+  /// Returns whether an ancestor, unless it has been deleted, has the key of one of `children`.
+  private static boolean hasKeyOf(@Nullable Job ancestor, Collection<JobSpec> children) {
+    QueuePlacement own = ancestor == null ? QueuePlacement.NONE : ancestor.spec().placement();
+    String key = own.jobKey();
+    return key != null
+        && children.stream()
+            .map(JobSpec::placement)
+            .anyMatch(each -> key.equals(each.jobKey()) && each.name().equals(own.name()));
   }
 
   /// Checks the limits, and counts the children toward them.

@@ -91,8 +91,8 @@ final class Suspensions {
     String refusedUnder =
         context.notes().note(lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED);
     return context.has(LogFeature.SNOOZE_RELEASES_KEY)
-        && (state.openChildren > 0
-            || descendants.next(context.notes(), 0) != null
+        && ((descendants.hasSharedKey(context.notes())
+                && (state.openChildren > 0 || descendants.next(context.notes(), 0) != null))
             || Long.toString(lease.fence()).equals(refusedUnder));
   }
 

@@ -15,17 +15,41 @@ import org.jspecify.annotations.Nullable;
 public record OpenDescendants(long job, Instant due, long generation) {
   private static final String KIND = "d";
 
+  /// The record which says that a child or other descendant has had the execution's concurrency
+  /// key.
+  private static final String SHARED_KEY = "k";
+
   /// Lists a job that has been created or reopened. A completed ancestor can't be cancelled, and
   /// needs no list.
   public static void add(NoteStore.Writer store, long descendant, ParentLink link) {
     for (ParentLink.Ancestor ancestor : link.ancestors()) {
-      StepRecords records = StepRecords.of(store, ancestor.job(), ancestor.due());
-      if (records != null
-          && records.state().generation == ancestor.generation()
-          && !records.state().isCompleted) {
+      if (keepsRecords(store, ancestor)) {
         put(store, ancestor, descendant, "");
       }
     }
+  }
+
+  /// Records that a descendant, which may be a child, has the concurrency key of `ancestor`.
+  public static void shareKey(NoteStore.Writer store, ParentLink.Ancestor ancestor) {
+    if (keepsRecords(store, ancestor)) {
+      store.putNote(ancestor.job(), ancestor.due(), sharedKey(ancestor.generation()), "");
+    }
+  }
+
+  /// Returns whether [#shareKey] has been called for this execution since its last restart.
+  public boolean hasSharedKey(NoteStore.Reader store) {
+    return store.note(job, due, sharedKey(generation)) != null;
+  }
+
+  private static ExecutionNote sharedKey(long generation) {
+    return new ExecutionNote(StepRecords.key(generation, SHARED_KEY, ""));
+  }
+
+  private static boolean keepsRecords(NoteStore.Reader store, ParentLink.Ancestor ancestor) {
+    StepRecords records = StepRecords.of(store, ancestor.job(), ancestor.due());
+    return records != null
+        && records.state().generation == ancestor.generation()
+        && !records.state().isCompleted;
   }
 
   /// Removes a job that has ended from all lists.
