@@ -32,6 +32,10 @@ user_cache() {
   esac
 }
 
+without_password() {
+  echo "$1" | sed 's|//[^/]*@|//|'
+}
+
 # Copies the URL $1 to the file $2. Gives up if the server stalls for a minute.
 fetch() {
   if command -v curl >/dev/null; then
@@ -39,7 +43,9 @@ fetch() {
     curl --fail --location --show-error $meter --connect-timeout 20 --speed-limit 1000 --speed-time 60 \
       --output "$2" --url "$1"
   else
-    wget --no-verbose --tries=1 --timeout=60 --output-document="$2" -- "$1"
+    problem=$(wget --no-verbose --tries=1 --timeout=60 --output-document="$2" -- "$1" 2>&1) && return
+    without_password "$problem"
+    return 1
   fi
 }
 
@@ -50,7 +56,7 @@ sha256() {
 # Downloads the archive $1, whose SHA-256 must be $2, and unpacks it as the directory $3. That directory appears only
 # when it is complete, so an interrupted or concurrent run leaves nothing that a later run could mistake for a JDK.
 install_archive() {
-  source=$(echo "$1" | sed 's|//[^/]*@|//|') # without a password
+  source=$(without_password "$1")
   command -v curl >/dev/null || command -v wget >/dev/null ||
     no_jdk "Downloading a JDK needs curl or wget." "Install one of them, or"
   cache=$(dirname "$3")
