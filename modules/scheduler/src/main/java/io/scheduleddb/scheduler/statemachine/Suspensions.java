@@ -11,7 +11,6 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.StoredLease;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -90,10 +89,10 @@ final class Suspensions {
     OpenDescendants descendants = new OpenDescendants(lease.job(), lease.due(), state.generation);
     String refusedUnder =
         context.notes().note(lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED);
-    return context.has(LogFeature.SNOOZE_RELEASES_KEY)
-        && ((descendants.hasSharedKey(context.notes())
-                && (state.openChildren > 0 || descendants.next(context.notes(), 0) != null))
-            || Long.toString(lease.fence()).equals(refusedUnder));
+    boolean hasOpenDescendants =
+        state.openChildren > 0 || descendants.next(context.notes(), 0) != null;
+    return (hasOpenDescendants && descendants.hasSharedKey(context.notes()))
+        || Long.toString(lease.fence()).equals(refusedUnder);
   }
 
   private static Instant deadline(
