@@ -25,6 +25,15 @@ build_release() (
   touch built
 )
 
-build_previous_release() {
-  build_release "${RELEASES##* }"
+# Upgrades a cluster of the previous release to the image that has just been built. Needs tools.sh.
+test_upgrade() {
+  if ! { has_tool node && has_tool npm && has_tool psql && has_release "${RELEASES##* }"; }; then
+    echo "The upgrade test was skipped, because it needs Node.js, PostgreSQL and the complete Git history."
+    [ -z "${CI:-}" ]
+    return
+  fi
+  build_release "${RELEASES##* }" &&
+    maven verify -pl modules/testing/system -am -Dmaven.main.skip -Dmaven.clean.skip -Dexec.skip -Dtest=None \
+      -Dit.test=RollingUpgradeIT -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
+      "-Dsoak.released=$RELEASED"
 }

@@ -159,8 +159,8 @@
               <excludes>
                 <!-- These need a container image; run them with scripts/container test. -->
                 <exclude>**/Container*IT.java</exclude>
-                <!-- This needs the builds of earlier releases; run it with scripts/soak upgrade. -->
-                <exclude>**/UpgradeIT.java</exclude>
+                <!-- These need the builds of earlier releases, which scripts/test and scripts/soak upgrade make. -->
+                <exclude>**/*UpgradeIT.java</exclude>
                 <!-- This writes 64 MB to each node's log; run it with scripts/soak catch-up. -->
                 <exclude>**/CatchUpIT.java</exclude>
               </excludes>

@@ -81,12 +81,12 @@ class RollingRestartIT {
     ServerProcess replaced = cluster.node(1);
     Clusters.lead(cluster, cluster.node(2));
     replaced.kill();
-    // A crash, unlike a shutdown, is still a warning.
+    // A crash, unlike a shutdown, is still a warning of the leader, which an election can change.
     Await.within(WAIT_TIMEOUT)
         .until(
             "a warning mentions n1",
             () ->
-                warnings(List.of(cluster.node(2))).stream().anyMatch(line -> line.contains("n1~")),
+                warnings(cluster.others(replaced)).stream().anyMatch(line -> line.contains("n1~")),
             cluster::describe);
     replaced.wipe();
     relocatable.move(replaced);

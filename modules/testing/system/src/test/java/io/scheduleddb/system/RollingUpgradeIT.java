@@ -15,7 +15,6 @@ import io.scheduleddb.testkit.trial.Trial;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,10 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Upgrades a cluster of the previous release under load, as in `docs/upgrading.md`. `scripts/test
 /// --all` builds that release, and `scripts/soak upgrade` runs the test for every release.
 @Timeout(600)
-@EnabledIfSystemProperty(
-    named = "soak.released",
-    matches = ".+",
-    disabledReason = "needs scripts/test --all, the Git history, Node.js and PostgreSQL")
 class RollingUpgradeIT {
   private final Network network = Network.loopback();
 

@@ -104,6 +104,7 @@ class TestScriptTest {
         """
         Not run because of a failure:
           SDK tests
+          upgrade
           TypeScript SDK
           installation
           planted faults
