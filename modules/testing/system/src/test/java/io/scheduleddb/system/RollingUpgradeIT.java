@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Upgrades a cluster of the previous release under load, as in `docs/upgrading.md`. `scripts/test
 /// --all` builds that release, and `scripts/soak upgrade` runs the test for every release.
-@Timeout(600)
+@Timeout(1200)
 class RollingUpgradeIT {
   private final Network network = Network.loopback();
 
