@@ -68,7 +68,7 @@ public record Problem(
     }
   }
 
-  /// The problems that programs must tell apart from others of the same [Kind]. Their names are
+  /// The problems that programs must distinguish from others of the same [Kind]. Their names are
   /// public API, and `docs/reference/http.md` defines them.
   public enum Code {
     API_KEYS_DISABLED(Kind.UNAUTHORIZED),

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Cancelling an execution reaches its open descendants, whatever has become of the jobs in
-/// between.
+/// Cancelling an execution reaches its open descendants, even if the jobs in between are gone.
 class DescendantCancellationTest {
   private static final JobId ROOT = new JobId("root");
   private static final Duration GROUP_TIMEOUT = Duration.ofHours(1);

@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record OpenDescendants(long job, Instant due, long generation) {
   private static final String KIND = "d";
 
-  /// The record which says that a child or other descendant has had the execution's concurrency
-  /// key.
+  /// Marks that a child or other descendant has had the execution's concurrency key.
   private static final String SHARED_KEY = "k";
 
   /// Lists a job that has been created or reopened. A completed ancestor can't be cancelled, and

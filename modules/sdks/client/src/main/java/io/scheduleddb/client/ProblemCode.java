@@ -3,7 +3,7 @@ package io.scheduleddb.client;
 import java.util.regex.Pattern;
 
 /**
- * Tells apart the rejections that have the same status. Unlike messages, codes don't change.
+ * Distinguishes the rejections that have the same status. Unlike messages, codes don't change.
  *
  * @see ApiException#code
  */

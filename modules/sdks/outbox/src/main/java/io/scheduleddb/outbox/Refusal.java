@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** What an error response means for a row. An unknown code never causes a row to be deleted. */
 enum Refusal {
-  /** The cause lies in the cluster, a proxy or this instance's settings, and not in the row. */
+  /** The cause is in the cluster, a proxy or this instance's settings, and not in the row. */
   TEMPORARY,
   NO_SUCH_JOB,
   ID_TAKEN,

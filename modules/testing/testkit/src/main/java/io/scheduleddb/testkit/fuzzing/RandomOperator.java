@@ -28,7 +28,7 @@ import java.util.Random;
 import java.util.Set;
 
 /// Applies the [Conditions] to the queues and namespaces of whatever jobs a history has stored, and
-/// ends the faults and its own pauses when the history says so.
+/// ends the faults and its own pauses at the history's request.
 final class RandomOperator {
   /// The shortest `keep_completed` that the API accepts.
   private static final Duration KEEP_COMPLETED = Duration.ofMinutes(1);

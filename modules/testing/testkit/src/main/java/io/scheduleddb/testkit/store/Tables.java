@@ -105,8 +105,8 @@ final class Tables {
   /// of the store's content.
   private final IdentityHashMap<JobSpec, Long> sizes = new IdentityHashMap<>();
 
-  /// No outcome was recorded before this time, so most purges needn't scan the history. It never
-  /// rises, and is not part of the store's content.
+  /// No outcome was recorded before this time, so most purges can skip the history. It never rises,
+  /// and is not part of the store's content.
   Instant earliestOutcome = Instant.MAX;
 
   /// An execution of a job.
