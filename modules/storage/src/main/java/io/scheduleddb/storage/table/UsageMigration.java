@@ -63,7 +63,7 @@ public final class UsageMigration {
     }
     byName(Usage.Kind.CALENDARS, "calendar", CalendarTable.BYTES);
     byName(Usage.Kind.SECRETS, "secret", SecretTable.BYTES);
-    if (Schema.version(session) == Schema.CURRENT) {
+    if (!hasOldRows && !Schema.isMovingRows(session)) {
       byName(
           Usage.Kind.HISTORY,
           "(SELECT queue AS name, key FROM key_limit)",

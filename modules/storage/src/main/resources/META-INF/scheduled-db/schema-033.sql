@@ -1,0 +1,1 @@
+-- This script must run on a nearly full disk, so it reads and rewrites no large table.
