@@ -12,9 +12,9 @@ CREATE TABLE attempt (
   started_at     INTEGER NOT NULL,
   ended_at       INTEGER NOT NULL,
   http_status    INTEGER NOT NULL,
-  excerpt        TEXT,
+  excerpt        ANY,
   error_type     INTEGER,
-  error_message  TEXT,
+  error_message  ANY,
   waited_ms      INTEGER,
   retry_after_ms INTEGER,
   checksum       INTEGER,
@@ -114,7 +114,7 @@ CREATE TABLE execution_input (
   due      INTEGER NOT NULL,
   name     TEXT    NOT NULL,
   outcome  INTEGER,
-  content  TEXT,
+  content  ANY,
   checksum INTEGER,
   PRIMARY KEY (job, due, name)
 ) STRICT, WITHOUT ROWID;
@@ -199,7 +199,7 @@ CREATE TABLE ledger (
   due         INTEGER NOT NULL,
   outcome     INTEGER NOT NULL,
   recorded_at INTEGER NOT NULL,
-  reason      TEXT, origin INTEGER NOT NULL DEFAULT 0, checksum INTEGER,
+  reason      ANY, origin INTEGER NOT NULL DEFAULT 0, checksum INTEGER,
   number INTEGER,
   node TEXT,
   fence INTEGER,
@@ -207,13 +207,18 @@ CREATE TABLE ledger (
   started_before_ms INTEGER,
   ended_before_ms INTEGER,
   http_status INTEGER,
-  excerpt TEXT,
+  excerpt ANY,
   error_type INTEGER,
-  error_message TEXT,
+  error_message ANY,
   waited_ms INTEGER,
   retry_after_ms INTEGER,
   PRIMARY KEY (job, due)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE long_value (
+  address INTEGER PRIMARY KEY,
+  uses    INTEGER NOT NULL,
+  part    BLOB NOT NULL
+) STRICT;
 CREATE TABLE meta (
   one         INTEGER PRIMARY KEY CHECK (one = 1),
   term        INTEGER NOT NULL,
@@ -269,7 +274,7 @@ CREATE TABLE outcome_signal (
   idx       INTEGER NOT NULL,
   reached   INTEGER NOT NULL,
   outcome   INTEGER,
-  result    TEXT,
+  result    ANY,
   origin    INTEGER,
   abandoned INTEGER,
   checksum  INTEGER,
@@ -280,7 +285,7 @@ CREATE TABLE past_spec (
   until_index INTEGER NOT NULL,
   replaced_at INTEGER NOT NULL,
   known_from  INTEGER NOT NULL,
-  body        BLOB NOT NULL,
+  body        ANY NOT NULL,
   checksum    INTEGER,
   PRIMARY KEY (job, until_index)
 ) STRICT, WITHOUT ROWID;
@@ -358,7 +363,7 @@ CREATE TABLE slot_entry (
   at      INTEGER NOT NULL,
   job     INTEGER NOT NULL,
   due     INTEGER NOT NULL,
-  attempt INTEGER NOT NULL, origin INTEGER NOT NULL DEFAULT 0, wanted_overlap INTEGER, tried INTEGER NOT NULL DEFAULT 0, wanted_reason TEXT, checksum INTEGER,
+  attempt INTEGER NOT NULL, origin INTEGER NOT NULL DEFAULT 0, wanted_overlap INTEGER, tried INTEGER NOT NULL DEFAULT 0, wanted_reason ANY, checksum INTEGER,
   queue TEXT,
   key TEXT,
   priority INTEGER,
@@ -370,7 +375,7 @@ CREATE TABLE slot_entry (
   handler TEXT,
   deadline INTEGER,
   level INTEGER,
-  lease BLOB,
+  lease ANY,
   lease_queue TEXT,
   request_id TEXT,
   lease_kind INTEGER,
@@ -393,9 +398,9 @@ CREATE TABLE spec (
   zone        TEXT,
   queue       TEXT,
   name        TEXT,
-  url         TEXT,
+  url         ANY,
   handler     TEXT,
-  body        BLOB NOT NULL
+  body        ANY NOT NULL
 ) STRICT;
 CREATE TABLE status_count (
   namespace INTEGER NOT NULL,

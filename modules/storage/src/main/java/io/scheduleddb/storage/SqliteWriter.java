@@ -315,8 +315,7 @@ final class SqliteWriter implements JobStore.Writer {
     recent.forget(before.number());
     boolean stays = Objects.equals(before.nextDue(), after.nextDue());
     String zoneData = stays ? zones.of(before.number()) : zones.current();
-    usage.removeJob(before.number());
-    jobs.delete(before);
+    usage.removeJob(before.number(), jobs.delete(before));
     usage.addJob(after.number(), jobs.insert(after, fingerprint, zoneData));
     counts.add(before.number(), before.status(), -1);
     counts.add(after.number(), after.status(), 1);
@@ -338,8 +337,7 @@ final class SqliteWriter implements JobStore.Writer {
     executions.removeAll(job.number());
     pastSpecs.removeAll(job.number());
     dependencies.removeAll(job.number());
-    usage.removeJob(job.number());
-    jobs.delete(job);
+    usage.removeJob(job.number(), jobs.delete(job));
     counts.add(job.number(), job.status(), -1);
   }
 

@@ -5,6 +5,7 @@ import io.scheduleddb.storage.oldspec.OldSpecMigration;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.IntegrityCheck;
+import io.scheduleddb.storage.table.LongValueMigration;
 import io.scheduleddb.storage.table.RowMigration;
 import io.scheduleddb.storage.table.UsageMigration;
 
@@ -12,18 +13,24 @@ import io.scheduleddb.storage.table.UsageMigration;
 record StoreMigration(Schema schema, Session session, MigrationProgress progress) {
   void run() {
     int version = Schema.version(session);
-    if (version > 0 && version < Schema.CURRENT) {
-      progress.track(version, Schema.CURRENT, this::runAll);
+    int from = LongValueMigration.isPending(session) ? Schema.LAST_WITHOUT_LONG_VALUES : version;
+    if (from > 0 && from < Schema.CURRENT) {
+      progress.track(from, Schema.CURRENT, () -> runAll(this::moveRows));
     } else {
-      runAll();
+      runAll(() -> {});
     }
   }
 
-  private void runAll() {
+  private void moveRows() {
+    session.longValues().onAnySchema(new RowMigration(session, progress)::run);
+  }
+
+  private void runAll(Runnable rows) {
     addChecksums();
     session.enter();
     try {
-      schema.migrateRows(() -> new RowMigration(session, progress).run());
+      schema.migrateRows(rows);
+      LongValueMigration.run(session, progress);
     } finally {
       session.leave();
     }

@@ -4,6 +4,7 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.ChecksumScan;
 import io.scheduleddb.storage.sqlite.ChecksumScan.Scanned;
+import io.scheduleddb.storage.sqlite.LongValueCounts;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
@@ -35,8 +36,7 @@ public final class StoreRepair {
 
   /// Tables whose rows many jobs can depend on. Damaged rows in these tables are kept instead of
   /// deleted, and the operator is asked to correct them.
-  private static final List<CheckedTable> KEPT =
-      List.of(CheckedTables.CALENDAR, CheckedTables.NAMESPACE);
+  private static final List<String> KEPT = List.of("calendar", "namespace");
 
   private static final List<String> TABLES_BY_JOB =
       List.of(
@@ -82,6 +82,11 @@ public final class StoreRepair {
   }
 
   private List<String> run() {
+    boolean hasLongValues = Schema.hasLongValues(session);
+    if (hasLongValues && !session.ask("PRAGMA quick_check(long_value)").equals("ok")) {
+      salvage("long_value");
+      restore("long_value");
+    }
     List<CheckedTable> damaged =
         CheckedTables.storedIn(session).stream()
             .filter(table -> !new ChecksumScan(session, table).damaged(1).isEmpty())
@@ -106,7 +111,10 @@ public final class StoreRepair {
     entries.forEach(this::deleteOwner);
     halfJobs().forEach(this::deleteJob);
     session.run(RECOUNT);
-    new DependentsRepair(session).signal(deleted);
+    if (hasLongValues) {
+      new LongValueCounts(session, CheckedTables.storedIn(session)).recount();
+    }
+    session.longValues().onAnySchema(() -> new DependentsRepair(session).signal(deleted));
     return changes;
   }
 
@@ -125,19 +133,27 @@ public final class StoreRepair {
   /// looked up. The rows in `entries` are left out, because a damaged key can equal the key of an
   /// intact row and would then displace it.
   private void rewrite(CheckedTable table, List<DamagedEntry> entries) {
-    session.run("CREATE TABLE salvaged AS SELECT * FROM " + table.name() + " NOT INDEXED");
+    salvage(table.name());
     if (!entries.isEmpty()) {
       session.run("CREATE INDEX salvaged_by_key ON salvaged (" + table.key() + ")");
       ChecksumScan scan = new ChecksumScan(session, table);
       entries.forEach(entry -> scan.deleteFrom("salvaged", entry.row()));
     }
+    restore(table.name());
+  }
+
+  private void salvage(String table) {
+    session.run("CREATE TABLE salvaged AS SELECT * FROM " + table + " NOT INDEXED");
+  }
+
+  private void restore(String table) {
     session.run(
         """
         DELETE FROM %1$s;
         INSERT OR IGNORE INTO %1$s SELECT * FROM salvaged WHERE true;
         DROP TABLE salvaged\
         """
-            .formatted(table.name()));
+            .formatted(table));
   }
 
   private void deleteOwner(DamagedEntry entry) {
@@ -157,11 +173,12 @@ public final class StoreRepair {
   private void repair(ChecksumScan scan, Scanned row) {
     if (JOBS.contains(row.table().name()) && row.key().getFirst() instanceof Long job) {
       deleteJob(job);
-    } else if (KEPT.contains(row.table())) {
+    } else if (KEPT.contains(row.table().name())) {
       requireReadable(row);
       scan.accept(row);
       changes.add("kept " + row + ": check its values and set them again");
-    } else if (row.table().equals(CheckedTables.HISTORY)
+    } else if (row.table().name().equals("ledger")
+        && !row.table().searchColumns().isEmpty()
         && row.stored() != null
         && row.stored().intValue() == (int) row.computed()) {
       AttemptTable.clearFinal(session, row.key());
@@ -173,7 +190,7 @@ public final class StoreRepair {
   }
 
   private void requireReadable(Scanned row) {
-    if (row.table().equals(CheckedTables.CALENDAR)) {
+    if (row.table().name().equals("calendar")) {
       String exclusions =
           session
               .sql("SELECT exclusions FROM calendar WHERE name = ?")

@@ -271,7 +271,7 @@ class CopyTest {
   }
 
   /// Except for the trace and the row checksums, which older nodes don't have, and the size of a
-  /// spec.
+  /// spec. `long_value` counts through the columns that refer to it; see [LongValueMigrationTest].
   @Test
   void everyColumnOfEveryTableIsInTheDigest() throws SQLException, IOException {
     filled("a.db", 20).close();
@@ -289,7 +289,7 @@ class CopyTest {
     for (String table :
         RawDatabase.ask(
                 file,
-                "SELECT name FROM sqlite_schema WHERE type = 'table' AND name <> 'backup_label'")
+                "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT IN ('backup_label', 'long_value')")
             .split("\n")) {
       tables.add(table);
       assertNotEquals(
@@ -344,7 +344,7 @@ class CopyTest {
             "SELECT type FROM pragma_table_info('%s') WHERE name = '%s'".formatted(table, column));
     String other =
         switch (type.strip()) {
-          case "TEXT" -> "coalesce(%s, '') || 'x'";
+          case "TEXT", "ANY" -> "coalesce(%s, '') || 'x'";
           case "BLOB" -> "zeroblob(length(%s))";
           default -> "coalesce(%s, 0) + 1000003";
         };

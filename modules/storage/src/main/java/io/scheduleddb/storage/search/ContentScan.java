@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.schema.SplitSpec;
+import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.JobNumbers;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// a hidden job.
 final class ContentScan {
   /// The columns of `spec` and `job` for [#fields].
-  static final String COLUMNS = "id, name, url, handler, body";
+  static final String COLUMNS =
+      "id, name, " + LongColumn.text("url") + ", handler, " + LongColumn.blob("body");
 
   /// Reading this much of a job counts as one more lookup.
   static final int BYTES_PER_LOOKUP = 2_048;

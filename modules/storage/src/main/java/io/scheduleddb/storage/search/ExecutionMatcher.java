@@ -31,7 +31,8 @@ final class ExecutionMatcher {
   private static final String LABEL =
       "SELECT 1 FROM job_label WHERE key = ? AND value = ? AND job = ?";
   private static final String LAST_ERROR =
-      AttemptTable.selectLast("error_type, http_status, error_message, excerpt");
+      AttemptTable.selectLast(
+          "error_type, http_status, " + AttemptTable.ERROR_MESSAGE + ", " + AttemptTable.EXCERPT);
   private static final String HANDLER = "SELECT 1 FROM spec WHERE number = ? AND handler = ?";
   private static final String CONTENT =
       "SELECT size, "

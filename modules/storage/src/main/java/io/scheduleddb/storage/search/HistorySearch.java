@@ -8,6 +8,7 @@ import io.scheduleddb.api.delivery.HistoryEntry.Filter;
 import io.scheduleddb.api.delivery.HistoryEntry.Place;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -43,8 +44,11 @@ public final class HistorySearch {
        AND (recorded_at, job, due) < (?, ?, ?) AND recorded_at >= ?
       ORDER BY recorded_at DESC, job DESC, due DESC LIMIT ?\
       """;
-  private static final String SELECT =
-      "SELECT recorded_at, job, due, outcome, reason, origin FROM ledger INDEXED BY ";
+  private static final String OUTCOMES =
+      "SELECT recorded_at, job, due, outcome, "
+          + LongColumn.text("reason")
+          + ", origin FROM ledger ";
+  private static final String SELECT = OUTCOMES + "INDEXED BY ";
   private static final String BY_OUTCOME =
       SELECT + "ledger_by_outcome WHERE outcome = ? AND outcome <> 0" + ORDER;
   private static final String BY_JOB =
@@ -52,8 +56,7 @@ public final class HistorySearch {
   private static final String BY_AGE = SELECT + "ledger_by_age WHERE true" + ORDER;
 
   private static final String OF_JOB =
-      "SELECT recorded_at, job, due, outcome, reason, origin FROM ledger WHERE job = ?"
-          + ORDER.replace("recorded_at", "+recorded_at");
+      OUTCOMES + "WHERE job = ?" + ORDER.replace("recorded_at", "+recorded_at");
   private static final String HAS_LONG_HISTORY =
       "SELECT 1 FROM ledger WHERE job = ? LIMIT 1 OFFSET ?";
 

@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -103,12 +104,13 @@ public final class JobSearch {
           SELECT number FROM job CROSS JOIN spec USING (number)
           WHERE (substr(id, instr(id, '/') + 1) LIKE ?1 ESCAPE '\\'
               OR name LIKE ?1 ESCAPE '\\'
-              OR (url LIKE ?1 ESCAPE '\\'
+              OR (%s LIKE ?1 ESCAPE '\\'
                 AND substr(id, instr(id, '/') + 1) <> 'notice-overflow'
                 AND substr(id, instr(id, '/') + 1) NOT GLOB
                   'notice-[0-9]*-[0-9]*-*[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]*'))
             AND ?2 >= number AND number >= ?3 ORDER BY number LIMIT 1\
-          """);
+          """
+              .formatted(LongColumn.text("url")));
 
   /// Two variants of a query, for ascending and for descending order.
   private record Query(String up, String down) {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -20,29 +21,70 @@ import org.jspecify.annotations.Nullable;
 /// @param key the columns of the primary key, separated by commas
 /// @param required whether every row must have a checksum; false if rows from before checksums were
 ///   introduced may lack one
+/// @param longColumns the covered columns whose long values are in [LongValues]. The checksum
+///   covers the values, wherever they are
 public record CheckedTable(
-    String name, String key, List<String> columns, List<String> searchColumns, boolean required) {
+    String name,
+    String key,
+    List<String> columns,
+    List<String> searchColumns,
+    boolean required,
+    List<LongColumn> longColumns) {
   private static final int NUMBER = 1;
   private static final int BYTES = 2;
 
   public CheckedTable {
     columns = List.copyOf(columns);
     searchColumns = List.copyOf(searchColumns);
+    longColumns = List.copyOf(longColumns);
   }
 
   /// Describes a table; `columns` are separated by commas.
   public static CheckedTable of(String name, String key, String columns) {
-    return new CheckedTable(name, key, names(columns), List.of(), true);
+    return new CheckedTable(name, key, names(columns), List.of(), true, List.of());
   }
 
   /// Adds columns that the high half of the checksum covers.
   public CheckedTable searchedBy(String names) {
-    return new CheckedTable(name, key, columns, names(names), required);
+    return new CheckedTable(name, key, columns, names(names), required, longColumns);
+  }
+
+  /// Returns this table for the rows whose search columns are all NULL.
+  public CheckedTable withoutSearchColumns() {
+    return new CheckedTable(name, key, columns, List.of(), required, List.of())
+        .withLong(longColumns);
+  }
+
+  /// Declares a covered text column to be a [LongColumn].
+  public CheckedTable longText(String column, int maxInlineBytes) {
+    return withLong(List.of(new LongColumn(column, 0, true, maxInlineBytes)));
+  }
+
+  /// Declares a covered binary column to be a [LongColumn].
+  public CheckedTable longBlob(String column, int maxInlineBytes) {
+    return withLong(List.of(new LongColumn(column, 0, false, maxInlineBytes)));
+  }
+
+  /// Adds those of the long columns that this table has, at their positions in it.
+  private CheckedTable withLong(List<LongColumn> added) {
+    Stream<LongColumn> placed =
+        added.stream()
+            .map(it ->
+                new LongColumn(
+                    it.name(), covered().indexOf(it.name()), it.isText(), it.maxInlineBytes()))
+            .filter(it -> it.position() >= 0);
+    return new CheckedTable(
+        name,
+        key,
+        columns,
+        searchColumns,
+        required,
+        Stream.concat(longColumns.stream(), placed).toList());
   }
 
   /// Leaves existing rows without a checksum when the store is migrated.
   public CheckedTable withoutBackfill() {
-    return new CheckedTable(name, key, columns, searchColumns, false);
+    return new CheckedTable(name, key, columns, searchColumns, false, longColumns);
   }
 
   /// Returns this table as an earlier schema has it, without the columns that were appended since.
@@ -55,11 +97,13 @@ public record CheckedTable(
     }
     return Optional.of(
         new CheckedTable(
-            name,
-            key,
-            columns.stream().filter(stored::contains).toList(),
-            searchColumns.stream().filter(stored::contains).toList(),
-            required));
+                name,
+                key,
+                columns.stream().filter(stored::contains).toList(),
+                searchColumns.stream().filter(stored::contains).toList(),
+                required,
+                List.of())
+            .withLong(Schema.hasLongValues(session) ? longColumns : List.of()));
   }
 
   static List<String> names(String list) {
@@ -72,7 +116,38 @@ public record CheckedTable(
   }
 
   private String qualified(List<String> names) {
-    return name + "." + String.join(", " + name + ".", names) + ", " + name + ".checksum";
+    return names.stream()
+        .map(this::value)
+        .collect(Collectors.joining(", ", "", ", " + name + ".checksum"));
+  }
+
+  /// Returns an expression for the value of a column.
+  public String value(String column) {
+    String qualified = name + "." + column;
+    return longColumns.stream()
+        .filter(it -> it.name().equals(column))
+        .map(it -> it.isText() ? LongColumn.text(qualified) : LongColumn.blob(qualified))
+        .findFirst()
+        .orElse(qualified);
+  }
+
+  /// Returns the select list that [LongValues#release(CheckedTable, SqlStatement)] expects.
+  ///
+  /// @param number an expression for the first column
+  public String references(String number) {
+    return longColumns.stream()
+        .map(it -> LongColumn.reference(it.name()))
+        .collect(Collectors.joining(", ", number + ", ", ""));
+  }
+
+  /// Returns whether a row with these values may be stored with a reference.
+  public boolean hasLongValue(@Nullable Object[] values) {
+    for (int i = 0; i < longColumns.size(); i++) {
+      if (longColumns.get(i).longValueIn(values) != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// Returns the select list that [Row#verifiedRow] expects.
@@ -82,7 +157,7 @@ public record CheckedTable(
 
   /// Returns this table under another name.
   public CheckedTable renamed(String other) {
-    return new CheckedTable(other, key, columns, searchColumns, required);
+    return new CheckedTable(other, key, columns, searchColumns, required, longColumns);
   }
 
   /// Returns a query for [#selectList], to be followed by a condition.

@@ -57,8 +57,7 @@ public final class ChecksumScan {
     keyColumns =
         CheckedTable.names(table.key()).stream().mapToInt(table.covered()::indexOf).toArray();
     keyParameters = "(" + String.join(", ", Collections.nCopies(keyWidth, "?")) + ")";
-    select =
-        "SELECT %s, checksum FROM %s".formatted(String.join(", ", table.covered()), table.name());
+    select = "SELECT " + table.wholeSelectList() + " FROM " + table.name();
   }
 
   /// Returns up to `limit` rows that don't match their checksums.

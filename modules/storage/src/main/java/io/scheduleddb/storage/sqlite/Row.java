@@ -2,6 +2,8 @@ package io.scheduleddb.storage.sqlite;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +74,7 @@ public final class Row {
   }
 
   /// Reads the next columns by their declared types.
-  @Nullable Object[] values(int count) {
+  public @Nullable Object[] values(int count) {
     @Nullable Object[] values = new Object[count];
     for (int i = 0; i < count; i++) {
       values[i] = statement.readValue(read++);
@@ -81,12 +83,25 @@ public final class Row {
   }
 
   /// Reads the next columns by the types of their stored values.
-  @Nullable Object[] storedValues(int count) {
+  public @Nullable Object[] storedValues(int count) {
     @Nullable Object[] values = new Object[count];
     for (int i = 0; i < count; i++) {
       values[i] = statement.readStoredValue(read++);
     }
     return values;
+  }
+
+  /// Reads the columns of [CheckedTable#references] that follow the first, and returns the
+  /// references that they hold.
+  public List<Long> references(CheckedTable table) {
+    List<Long> references = new ArrayList<>(0);
+    for (int i = 0; i < table.longColumns().size(); i++) {
+      long reference = number();
+      if (reference != 0) {
+        references.add(reference);
+      }
+    }
+    return references;
   }
 
   private boolean isFetched() {

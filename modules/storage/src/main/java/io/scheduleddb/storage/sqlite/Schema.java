@@ -17,6 +17,9 @@ public final class Schema {
   /// The schema of release 1.1. The next one exists only while its rows are migrated.
   public static final int LAST_WITH_OLD_ROWS = 30;
 
+  /// The schema of release 1.2, which has all values in their rows.
+  public static final int LAST_WITHOUT_LONG_VALUES = 32;
+
   /// "SDB1", which identifies the application in the file header.
   private static final int APPLICATION_ID = 0x53444231;
 
@@ -111,6 +114,11 @@ public final class Schema {
   /// Returns whether [#migrateRows] was interrupted.
   public static boolean isMovingRows(Session session) {
     return version(session) == LAST_WITH_OLD_ROWS + 1;
+  }
+
+  /// Returns whether the database has [LongValues].
+  public static boolean hasLongValues(Session session) {
+    return version(session) > LAST_WITHOUT_LONG_VALUES;
   }
 
   private String script(int version) {

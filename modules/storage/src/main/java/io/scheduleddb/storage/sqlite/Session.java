@@ -44,6 +44,7 @@ public final class Session implements AutoCloseable {
   private final AtomicReference<@Nullable Thread> owner = new AtomicReference<>();
 
   private final WriteBuffers writeBuffers = new WriteBuffers();
+  private final LongValues longValues = new LongValues(this);
 
   private Session(Path file, Connection connection, String begin) {
     this.file = file;
@@ -133,6 +134,10 @@ public final class Session implements AutoCloseable {
 
   public WriteBuffers writeBuffers() {
     return writeBuffers;
+  }
+
+  public LongValues longValues() {
+    return longValues;
   }
 
   private SqlStatement prepared(String text) {

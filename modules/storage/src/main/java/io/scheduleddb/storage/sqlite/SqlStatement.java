@@ -41,7 +41,8 @@ public final class SqlStatement {
   private enum ColumnType {
     INTEGER,
     TEXT,
-    BLOB
+    BLOB,
+    EXPRESSION
   }
 
   SqlStatement(String text, Path file, PreparedStatement statement) throws SQLException {
@@ -103,6 +104,7 @@ public final class SqlStatement {
   /// Binds the checksum of the values bound so far, which must be the covered columns of `table`.
   public SqlStatement checksum(CheckedTable table) {
     Invariant.check(bound == table.width(), "a value for each covered column", text);
+    Invariant.check(table.longColumns().isEmpty(), "a row that bypasses LongValues", text);
     return number(table.checksum(values));
   }
 
@@ -206,6 +208,7 @@ public final class SqlStatement {
       case INTEGER -> readNumberOrNull(column);
       case TEXT -> readText(column);
       case BLOB -> readBytes(column);
+      case EXPRESSION -> readStoredValue(column);
     };
   }
 
@@ -227,7 +230,7 @@ public final class SqlStatement {
     if (types[column] == null) {
       String declared = read((db, row) -> db.column_decltype(row, column));
       try {
-        types[column] = ColumnType.valueOf(String.valueOf(declared));
+        types[column] = declared == null ? ColumnType.EXPRESSION : ColumnType.valueOf(declared);
       } catch (IllegalArgumentException e) {
         throw damaged("its schema has a column of type " + declared);
       }

@@ -19,6 +19,7 @@ public final class TableCheck {
 
   private final Session session;
   private final String table;
+  private final @Nullable CheckedTable checked;
   private final @Nullable ChecksumScan checksums;
   private final List<String> columns;
   private final String source;
@@ -48,6 +49,7 @@ public final class TableCheck {
   public TableCheck(Session session, String table, @Nullable CheckedTable checked) {
     this.session = session;
     this.table = table;
+    this.checked = checked;
     checksums = checked == null ? null : new ChecksumScan(session, checked);
     List<StoredIndex> all = StoredIndex.of(session, table);
     // SQLite ignores NOT INDEXED for a WITHOUT ROWID table, and might read a covering index.
@@ -79,6 +81,9 @@ public final class TableCheck {
 
   private String tableScan() {
     List<String> selected = new ArrayList<>(columns);
+    if (checked != null) {
+      selected.replaceAll(checked::value);
+    }
     if (alwaysRead < columns.size()) {
       selected.addFirst(
           "coalesce("

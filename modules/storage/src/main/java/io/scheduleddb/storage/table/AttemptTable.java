@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.storage.sqlite.CheckedTable;
+import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -26,6 +27,11 @@ public final class AttemptTable {
   /// Precedes the name of the worker in the column `node`. No node ID contains it.
   static final String WORKER = "\n";
 
+  /// The expressions for the long columns of an attempt.
+  public static final String EXCERPT = LongColumn.text("excerpt");
+
+  public static final String ERROR_MESSAGE = LongColumn.text("error_message");
+
   private static final CheckedTable ATTEMPT = CheckedTables.ATTEMPT;
   private static final CheckedTable LEDGER = CheckedTables.HISTORY;
 
@@ -45,9 +51,11 @@ public final class AttemptTable {
           + " AND number >= ?3";
   private static final String INSERT = "INSERT " + ATTEMPT.into();
   private static final String LAST = ATTEMPT.select() + EXECUTION + " ORDER BY number DESC LIMIT 1";
-  private static final String BYTES =
-      "SELECT " + HistoryRows.ATTEMPT_BYTES + " FROM attempt" + EXECUTION + " AND number = ?3";
   private static final String DELETE = "DELETE FROM attempt" + EXECUTION + " AND number = ?3";
+  private static final String REMOVE =
+      DELETE + " RETURNING " + ATTEMPT.references(HistoryRows.ATTEMPT_BYTES);
+  private static final String FINAL_REFERENCES =
+      "SELECT " + ATTEMPT.references("0") + " FROM ledger" + EXECUTION;
   private static final String INSERT_OUTCOME = "INSERT OR IGNORE " + LEDGER.into();
   private static final String OUTCOME = LEDGER.select() + EXECUTION;
   private static final String FINAL =
@@ -83,7 +91,7 @@ public final class AttemptTable {
   /// Returns a query for attempts, wherever they are stored. It can be followed by an `ORDER BY` of
   /// selected columns.
   ///
-  /// @param columns expressions on the columns of `attempt`
+  /// @param columns expressions on the columns of `attempt`, such as [#EXCERPT]
   /// @param condition a condition whose parameters are numbered
   public static String select(String columns, String condition) {
     String inLedger = columns.replaceAll("(started|ended)_at", "(recorded_at - $1_before_ms)");
@@ -101,8 +109,7 @@ public final class AttemptTable {
       return null;
     }
     detachFinal(job, due);
-    Long replacedBytes = withKey(BYTES, values).first(Row::number);
-    withKey(DELETE, values).run();
+    Long replacedBytes = remove(values);
     insert(values);
     attachFinal(job, due);
     return replacedBytes;
@@ -136,7 +143,8 @@ public final class AttemptTable {
     session.sql(CLEAR).values(key.toArray(), 0, key.size()).run();
   }
 
-  /// Deletes an attempt, which must be the first that its execution still has.
+  /// Deletes an attempt, which must be the first that its execution still has. The caller releases
+  /// its references.
   void deleteFirst(long job, Instant due, int number) {
     if (session.sql(CLEAR_FINAL).number(job).instant(due).number(number).run() == 0) {
       session.sql(DELETE).number(job).instant(due).number(number).run();
@@ -177,6 +185,7 @@ public final class AttemptTable {
       convertTimes(row);
       System.arraycopy(row, LEDGER_NUMBER, row, ATTEMPT_NUMBER, row.length - LEDGER_NUMBER);
       insert(row);
+      session.longValues().release(ATTEMPT, session.sql(FINAL_REFERENCES).number(job).instant(due));
       withKey(CLEAR_FINAL, row).run();
     }
   }
@@ -185,8 +194,15 @@ public final class AttemptTable {
     var last =
         session.sql(LAST).number(job).instant(due).first(found -> found.verifiedRow(ATTEMPT));
     if (last != null && storeAsFinal(last)) {
-      withKey(DELETE, last).run();
+      remove(last);
     }
+  }
+
+  /// Deletes the row of `attempt` that has this key, and returns its size, or null if there is
+  /// none.
+  private @Nullable Long remove(@Nullable Object[] attempt) {
+    List<Long> sizes = session.longValues().release(ATTEMPT, withKey(REMOVE, attempt));
+    return sizes.isEmpty() ? null : sizes.getFirst();
   }
 
   /// Stores the values of an attempt in the row of its outcome, and returns false if there is none.
@@ -197,11 +213,16 @@ public final class AttemptTable {
             .values(attempt, 0, ATTEMPT_NUMBER)
             .first(found -> found.verifiedColumns(LEDGER));
     if (outcome != null) {
-      @Nullable Object[] row = combined(outcome, attempt);
+      @Nullable Object[] row =
+          combined(
+              outcome,
+              session
+                  .longValues()
+                  .store(ATTEMPT, attempt, SharedOutput.of(session, ATTEMPT, attempt)));
       session
           .sql(SET_FINAL)
           .values(row, LEDGER_NUMBER, row.length)
-          .number(LEDGER.checksum(row))
+          .number(LEDGER.checksum(combined(outcome, attempt)))
           .values(row, 0, ATTEMPT_NUMBER)
           .run();
     }
@@ -209,11 +230,15 @@ public final class AttemptTable {
   }
 
   void insert(@Nullable Object[] attempt) {
-    session.sql(INSERT).values(attempt, 0, ATTEMPT.width()).checksum(ATTEMPT).run();
+    session
+        .longValues()
+        .insert(INSERT, ATTEMPT, attempt, SharedOutput.of(session, ATTEMPT, attempt));
   }
 
   private boolean insertOutcome(@Nullable Object[] row) {
-    return session.sql(INSERT_OUTCOME).values(row, 0, row.length).checksum(LEDGER).run() > 0;
+    return session
+        .longValues()
+        .insert(INSERT_OUTCOME, LEDGER, row, SharedOutput.of(session, LEDGER, row));
   }
 
   private void flush() {

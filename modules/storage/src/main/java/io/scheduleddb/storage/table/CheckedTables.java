@@ -10,6 +10,15 @@ import java.util.stream.Stream;
 /// new ones, and never reorder them. Every statement that changes a covered column must also store
 /// the new checksum; otherwise every replica treats the row as damaged.
 public final class CheckedTables {
+  /// The longest value that usually stays in its row. Three of them fit into a `WITHOUT ROWID` row
+  /// without an overflow page.
+  private static final int INLINE_BYTES = 256;
+
+  /// Higher limits keep the spec and the lease of an ordinary job in their rows.
+  private static final int INLINE_SPEC_BYTES = 900;
+
+  private static final int INLINE_LEASE_BYTES = 512;
+
   public static final CheckedTable META =
       CheckedTable.of("meta", "one", "one, term, idx, next_number, next_namespace");
   public static final CheckedTable JOB =
@@ -21,7 +30,9 @@ public final class CheckedTables {
           .searchedBy("id, recurring");
   public static final CheckedTable SPEC =
       CheckedTable.of("spec", "number", "number, trace, body, url, handler")
-          .searchedBy("size, fingerprint, zone, queue, name");
+          .searchedBy("size, fingerprint, zone, queue, name")
+          .longBlob("body", INLINE_SPEC_BYTES)
+          .longText("url", INLINE_BYTES);
   public static final CheckedTable JOB_LABEL =
       CheckedTable.of("job_label", "key, value, job", "key, value, job");
   public static final CheckedTable SLOT_ENTRY =
@@ -31,7 +42,9 @@ public final class CheckedTables {
               "slot, at, job, due, attempt, origin, wanted_overlap, tried, wanted_reason")
           .searchedBy(
               "queue, key, priority, since, asked, stage, maybe_called, rank, handler, deadline,"
-                  + " level, lease, lease_queue, request_id, lease_kind, expires_at");
+                  + " level, lease, lease_queue, request_id, lease_kind, expires_at")
+          .longText("wanted_reason", INLINE_BYTES)
+          .longBlob("lease", INLINE_LEASE_BYTES);
   public static final CheckedTable SLOT_GRANT =
       CheckedTable.of(
           "slot_grant", "slot", "slot, epoch, owners, fence, uncertain_until, claims_after");
@@ -55,11 +68,13 @@ public final class CheckedTables {
           "job, due, state, graph, depth, version, skipped_at, ended, completed, failed");
   public static final CheckedTable OUTCOME_SIGNAL =
       CheckedTable.of(
-          "outcome_signal",
-          "graph, due, job",
-          "graph, due, job, idx, reached, outcome, result, origin, abandoned");
+              "outcome_signal",
+              "graph, due, job",
+              "graph, due, job, idx, reached, outcome, result, origin, abandoned")
+          .longText("result", INLINE_BYTES);
   public static final CheckedTable EXECUTION_INPUT =
-      CheckedTable.of("execution_input", "job, due, name", "job, due, name, outcome, content");
+      CheckedTable.of("execution_input", "job, due, name", "job, due, name, outcome, content")
+          .longText("content", INLINE_BYTES);
   public static final CheckedTable QUEUE =
       CheckedTable.of(
           "queue",
@@ -114,6 +129,9 @@ public final class CheckedTables {
           .searchedBy(
               "number, node, fence, lateness_ms, started_before_ms, ended_before_ms, http_status,"
                   + " excerpt, error_type, error_message, waited_ms, retry_after_ms")
+          .longText("reason", INLINE_BYTES)
+          .longText("excerpt", INLINE_BYTES)
+          .longText("error_message", INLINE_BYTES)
           .withoutBackfill();
 
   public static final CheckedTable ATTEMPT =
@@ -122,6 +140,8 @@ public final class CheckedTables {
               "job, due, number",
               "job, due, number, node, fence, lateness_ms, started_at, ended_at, http_status,"
                   + " excerpt, error_type, error_message, waited_ms, retry_after_ms")
+          .longText("excerpt", INLINE_BYTES)
+          .longText("error_message", INLINE_BYTES)
           .withoutBackfill();
 
   public static final CheckedTable ROLLUP =
@@ -138,6 +158,7 @@ public final class CheckedTables {
   public static final CheckedTable PAST_SPEC =
       CheckedTable.of(
               "past_spec", "job, until_index", "job, until_index, replaced_at, known_from, body")
+          .longBlob("body", INLINE_BYTES)
           .withoutBackfill();
 
   public static final List<CheckedTable> ALL =

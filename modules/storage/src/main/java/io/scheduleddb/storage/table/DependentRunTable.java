@@ -2,6 +2,7 @@ package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.OutcomeSignal;
+import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -32,9 +33,12 @@ public final class DependentRunTable {
   private static final String FIRST_SIGNAL = SIGNALS + "ORDER BY idx, graph, due, job LIMIT 1";
   private static final String ANY_SIGNAL =
       "SELECT 1 FROM outcome_signal WHERE graph = ? AND due = ? LIMIT 1";
-  private static final String PUT_SIGNAL =
-      "INSERT OR REPLACE " + CheckedTables.OUTCOME_SIGNAL.into();
-  private static final String REMOVE_SIGNAL = "DELETE FROM outcome_signal " + SIGNAL_KEY;
+  private static final String PUT_SIGNAL = "INSERT " + CheckedTables.OUTCOME_SIGNAL.into();
+  private static final String REMOVE_SIGNAL =
+      "DELETE FROM outcome_signal "
+          + SIGNAL_KEY
+          + " RETURNING "
+          + CheckedTables.OUTCOME_SIGNAL.references("0");
 
   private final Session session;
 
@@ -93,21 +97,24 @@ public final class DependentRunTable {
   }
 
   public void put(OutcomeSignal signal) {
-    SqlStatement put = withKey(PUT_SIGNAL, signal).number(signal.index()).number(signal.cursor());
+    remove(signal);
     OutcomeSignal.Ending ending = signal.ending();
-    if (ending == null) {
-      put.nothing().nothing().nothing().nothing();
-    } else {
-      put.number(EnumCodes.OUTCOME.of(ending.outcome()))
-          .text(ending.result())
-          .number(EnumCodes.ORIGIN.of(ending.origin()))
-          .flag(ending.abandoned());
-    }
-    put.checksum(CheckedTables.OUTCOME_SIGNAL).run();
+    @Nullable Object[] row = {
+      signal.graph(),
+      signal.due().toEpochMilli(),
+      signal.job(),
+      signal.index(),
+      signal.cursor(),
+      ending == null ? null : (long) EnumCodes.OUTCOME.of(ending.outcome()),
+      ending == null ? null : ending.result(),
+      ending == null ? null : (long) EnumCodes.ORIGIN.of(ending.origin()),
+      ending == null ? null : ending.abandoned() ? 1L : 0L
+    };
+    session.longValues().insert(PUT_SIGNAL, CheckedTables.OUTCOME_SIGNAL, row, LongValues.UNSHARED);
   }
 
   public void remove(OutcomeSignal signal) {
-    withKey(REMOVE_SIGNAL, signal).run();
+    session.longValues().release(CheckedTables.OUTCOME_SIGNAL, withKey(REMOVE_SIGNAL, signal));
   }
 
   private SqlStatement withKey(String sql, OutcomeSignal signal) {

@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.Invariant;
+import io.scheduleddb.storage.sqlite.LongColumn;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// What the [ContentHash] of one schema covers, as defined by the resource `digest-N.txt`. Every
 /// new schema needs such a file. Released files never change, because backups contain their
@@ -22,6 +24,9 @@ public record DigestLayout(List<Table> tables) {
   private static final Set<Integer> EARLIER_RELEASES = Set.of(14, 20, 30);
 
   private static final int ALL_COLUMNS = Integer.MAX_VALUE;
+
+  /// `long_text(column)` and `long_blob(column)` stand for the value of a [LongColumn].
+  private static final Pattern LONG_VALUE = Pattern.compile("long_(text|blob)\\((\\w+)\\)");
 
   public DigestLayout {
     tables = List.copyOf(tables);
@@ -37,7 +42,14 @@ public record DigestLayout(List<Table> tables) {
       String[] fields = line.split(" +", 3);
       Invariant.check(fields.length == 3, "an incomplete line in a digest layout", line);
       int base = fields[1].equals("all") ? ALL_COLUMNS : Integer.parseInt(fields[1]);
-      return new Table(fields[0].replace("+", ""), base, fields[2], line.startsWith("+"));
+      String query =
+          LONG_VALUE
+              .matcher(fields[2])
+              .replaceAll(call ->
+                  call.group(1).equals("text")
+                      ? LongColumn.text(call.group(2))
+                      : LongColumn.blob(call.group(2)));
+      return new Table(fields[0].replace("+", ""), base, query, line.startsWith("+"));
     }
   }
 

@@ -5,6 +5,8 @@ import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.storage.sqlite.CheckedTable;
+import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -20,19 +22,21 @@ import org.jspecify.annotations.Nullable;
 public final class ExecutionInputTable implements NoteStore.Writer {
   /// [StoredSize#ofInput] in SQL.
   static final String BYTES =
-      StoredSize.INPUT + " + octet_length(name) + coalesce(octet_length(content), 0)";
+      StoredSize.INPUT + " + octet_length(name) + " + LongColumn.size("content");
 
-  private static final String SELECT =
-      CheckedTables.EXECUTION_INPUT.select() + "WHERE job = ? AND due = ? AND ";
+  private static final CheckedTable TABLE = CheckedTables.EXECUTION_INPUT;
+
+  private static final String SELECT = TABLE.select() + "WHERE job = ? AND due = ? AND ";
   private static final String ONE = SELECT + "name = ?";
   private static final String RESULTS = SELECT + "outcome IS NOT NULL ORDER BY name";
   private static final String RANGE = SELECT + "name > ? AND name < ? ORDER BY name LIMIT ?";
   private static final String RESUMABLE =
       "SELECT due FROM execution_input INDEXED BY execution_input_checkpoint"
           + " WHERE job = ? AND name = '!checkpoint' ORDER BY due";
-  private static final String INSERT = "INSERT " + CheckedTables.EXECUTION_INPUT.into();
+  private static final String INSERT = "INSERT " + TABLE.into();
   private static final String REMOVE =
-      "DELETE FROM execution_input WHERE job = ? AND due = ? AND name = ? RETURNING " + BYTES;
+      "DELETE FROM execution_input WHERE job = ? AND due = ? AND name = ? RETURNING "
+          + TABLE.references(BYTES);
 
   private static final String PURGE =
       """
@@ -41,7 +45,7 @@ public final class ExecutionInputTable implements NoteStore.Writer {
         WHERE job = ?1 AND due BETWEEN ?2 AND ?3 ORDER BY due, name LIMIT ?4)
       RETURNING
       """
-          + BYTES;
+          + TABLE.references(BYTES);
   private static final String PURGE_RUNS =
       """
       DELETE FROM dependent_run WHERE job = ?1 AND due IN (
@@ -90,8 +94,7 @@ public final class ExecutionInputTable implements NoteStore.Writer {
         .text(after)
         .text(before)
         .number(limit)
-        .all(row ->
-            Map.entry(row.verify(CheckedTables.EXECUTION_INPUT).skip(2).text(), row.skip(1).text()))
+        .all(row -> Map.entry(row.verify(TABLE).skip(2).text(), row.skip(1).text()))
         .forEach(note -> notes.put(note.getKey(), note.getValue()));
     return notes;
   }
@@ -128,11 +131,14 @@ public final class ExecutionInputTable implements NoteStore.Writer {
       long job, Instant due, String name, @Nullable Outcome outcome, @Nullable String content) {
     remove(job, due, name);
     mayHaveRows = true;
-    SqlStatement insert = session.sql(INSERT).number(job).instant(due).text(name);
-    (outcome == null ? insert.nothing() : insert.number(EnumCodes.OUTCOME.of(outcome)))
-        .text(content)
-        .checksum(CheckedTables.EXECUTION_INPUT)
-        .run();
+    @Nullable Object[] row = {
+      job,
+      due.toEpochMilli(),
+      name,
+      outcome == null ? null : (long) EnumCodes.OUTCOME.of(outcome),
+      content
+    };
+    session.longValues().insert(INSERT, TABLE, row, SharedOutput.of(session, TABLE, row));
     usage.addHistory(job, 1, StoredSize.ofInput(name, content));
   }
 
@@ -157,17 +163,17 @@ public final class ExecutionInputTable implements NoteStore.Writer {
   }
 
   private int delete(long job, SqlStatement statement) {
-    List<Long> sizes = statement.all(Row::number);
+    List<Long> sizes = session.longValues().release(TABLE, statement);
     sizes.forEach(bytes -> usage.addHistory(job, -1, -bytes));
     return sizes.size();
   }
 
   private static PredecessorResult read(Row row) {
-    String name = row.verify(CheckedTables.EXECUTION_INPUT).skip(2).text();
+    String name = row.verify(TABLE).skip(2).text();
     return new PredecessorResult(name, EnumCodes.OUTCOME.word(row.code()), row.textOrNull());
   }
 
   private static String readNote(Row row) {
-    return row.verify(CheckedTables.EXECUTION_INPUT).skip(4).text();
+    return row.verify(TABLE).skip(4).text();
   }
 }

@@ -9,7 +9,10 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.storage.sqlite.CheckedTable;
+import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +25,7 @@ public final class ExecutionRow {
   /// lease carries a checkpoint.
   private static final long NO_ENTRY = -1;
 
-  static final int KEY_COLUMNS = 4;
+  private static final int KEY_COLUMNS = 4;
   static final int TICKET = CheckedTables.SLOT_ENTRY.columns().size();
   static final int LEVEL = CheckedTables.SLOT_ENTRY.covered().indexOf("level");
   static final int LEASE = CheckedTables.SLOT_ENTRY.covered().indexOf("lease");
@@ -190,9 +193,19 @@ public final class ExecutionRow {
     return new ExecutionRow(changed, firstColumn == LEASE ? null : newLease);
   }
 
-  /// Binds the first `columns` values.
-  SqlStatement bind(SqlStatement statement, int columns) {
-    return statement.values(values, 0, columns);
+  boolean hasLongValue() {
+    return CheckedTables.SLOT_ENTRY.hasLongValue(values);
+  }
+
+  SqlStatement bindKey(SqlStatement statement) {
+    return statement.values(values, 0, KEY_COLUMNS);
+  }
+
+  /// Stores the long values, and returns the statement with the columns of `table` and the checksum
+  /// bound.
+  SqlStatement bind(Session session, String sql, CheckedTable table) {
+    @Nullable Object[] stored = session.longValues().store(table, values, LongValues.UNSHARED);
+    return session.sql(sql).values(stored, 0, table.width()).number(table.checksum(values));
   }
 
   private long number(int column) {

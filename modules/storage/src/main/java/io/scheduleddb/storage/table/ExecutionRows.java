@@ -24,8 +24,7 @@ public final class ExecutionRows {
   private static final CheckedTable TABLE = CheckedTables.SLOT_ENTRY;
 
   /// Most rows have only an entry, and are inserted without binding the other columns.
-  private static final CheckedTable ENTRY_ONLY =
-      new CheckedTable(TABLE.name(), TABLE.key(), TABLE.columns(), List.of(), true);
+  private static final CheckedTable ENTRY_ONLY = TABLE.withoutSearchColumns();
 
   static final String SELECT = "SELECT " + TABLE.wholeSelectList() + " FROM slot_entry ";
   private static final String KEY = " WHERE slot = ? AND at = ? AND job = ? AND due = ?";
@@ -39,9 +38,13 @@ public final class ExecutionRows {
           + KEY;
   private static final String DELETE = "DELETE FROM slot_entry" + KEY;
   private static final String DELETE_ENTRY =
-      DELETE + " AND attempt = ? AND stage IS NULL AND lease_kind IS NULL";
+      DELETE
+          + " AND attempt = ? AND stage IS NULL AND lease_kind IS NULL AND typeof(wanted_reason) <> 'integer'";
+  private static final String REFERENCES =
+      "SELECT " + TABLE.references("0") + " FROM slot_entry" + KEY;
   private static final String DUES = "SELECT due FROM slot_entry WHERE job = ?";
-  private static final String DELETE_JOB = "DELETE FROM slot_entry WHERE job = ?";
+  private static final String DELETE_JOB =
+      "DELETE FROM slot_entry WHERE job = ? RETURNING " + TABLE.references("0");
 
   private static final int MAX_CACHED_ROWS = 1_024;
   private static final int MAX_CACHED_LEASE_BYTES = 512;
@@ -117,7 +120,7 @@ public final class ExecutionRows {
     List<Instant> dues = session.sql(DUES).number(job).all(Row::instant);
     if (!dues.isEmpty()) {
       dues.forEach(due -> recent.remove(new Key(job, due)));
-      session.sql(DELETE_JOB).number(job).run();
+      session.longValues().release(TABLE, session.sql(DELETE_JOB).number(job));
     }
   }
 
@@ -186,18 +189,17 @@ public final class ExecutionRows {
     pending = null;
     cache(changed);
     if (!stored.isEmpty()) {
+      if (stored.hasLongValue()) {
+        session.longValues().release(TABLE, stored.bindKey(session.sql(REFERENCES)));
+      }
       SqlStatement statement =
-          changed.isEmpty() ? session.sql(DELETE) : bind(UPDATE, TABLE, changed);
-      int rows = stored.bind(statement, ExecutionRow.KEY_COLUMNS).run();
+          changed.isEmpty() ? session.sql(DELETE) : changed.bind(session, UPDATE, TABLE);
+      int rows = stored.bindKey(statement).run();
       Invariant.check(rows == 1, "a change of an execution that isn't stored", key);
     } else if (changed.hasTicketOrLease()) {
-      bind(INSERT, TABLE, changed).run();
+      changed.bind(session, INSERT, TABLE).run();
     } else if (changed.hasEntry()) {
-      bind(INSERT_ENTRY, ENTRY_ONLY, changed).run();
+      changed.bind(session, INSERT_ENTRY, ENTRY_ONLY).run();
     }
-  }
-
-  private SqlStatement bind(String sql, CheckedTable table, ExecutionRow row) {
-    return row.bind(session.sql(sql), table.width()).checksum(table);
   }
 }

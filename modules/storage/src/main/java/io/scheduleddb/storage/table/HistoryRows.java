@@ -1,7 +1,7 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.store.StoredSize;
-import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
@@ -14,10 +14,13 @@ public final class HistoryRows {
   /// [StoredSize#of(io.scheduleddb.api.delivery.Attempt)] in SQL.
   static final String ATTEMPT_BYTES =
       StoredSize.ATTEMPT
-          + " + coalesce(octet_length(excerpt), 0) + coalesce(octet_length(error_message), 0)";
+          + " + "
+          + LongColumn.size("excerpt")
+          + " + "
+          + LongColumn.size("error_message");
 
   /// [StoredSize#ofOutcome] in SQL.
-  static final String OUTCOME_BYTES = StoredSize.OUTCOME + " + coalesce(octet_length(reason), 0)";
+  static final String OUTCOME_BYTES = StoredSize.OUTCOME + " + " + LongColumn.size("reason");
 
   private static final String JOB_OUTCOMES =
       """
@@ -25,12 +28,15 @@ public final class HistoryRows {
         SELECT due FROM ledger WHERE job = ?1 ORDER BY due LIMIT ?2)
       RETURNING
       """
-          + OUTCOME_BYTES;
+          + CheckedTables.HISTORY.references(OUTCOME_BYTES);
   private static final String ATTEMPTS =
-      AttemptTable.select("due, number, " + ATTEMPT_BYTES, "job = ?1 AND due BETWEEN ?2 AND ?3")
+      AttemptTable.select(
+              "due, number, " + CheckedTables.ATTEMPT.references(ATTEMPT_BYTES),
+              "job = ?1 AND due BETWEEN ?2 AND ?3")
           + " ORDER BY due, number LIMIT ?4";
   private static final String OUTCOME =
-      "DELETE FROM ledger WHERE job = ? AND due = ? RETURNING " + OUTCOME_BYTES;
+      "DELETE FROM ledger WHERE job = ? AND due = ? RETURNING "
+          + CheckedTables.HISTORY.references(OUTCOME_BYTES);
 
   private final Session session;
   private final UsageTable usage;
@@ -38,7 +44,7 @@ public final class HistoryRows {
   private final ExecutionInputTable inputs;
   private final AttemptTable attempts;
 
-  private record StoredAttempt(Instant due, int number, long bytes) {}
+  private record StoredAttempt(Instant due, int number, long bytes, List<Long> references) {}
 
   public HistoryRows(
       Session session,
@@ -88,16 +94,22 @@ public final class HistoryRows {
             .number(firstDue)
             .number(lastDue)
             .number(limit)
-            .all(row -> new StoredAttempt(row.instant(), row.code(), row.number()));
+            .all(row ->
+                new StoredAttempt(
+                    row.instant(),
+                    row.code(),
+                    row.number(),
+                    row.references(CheckedTables.ATTEMPT)));
     for (StoredAttempt each : found) {
       attempts.deleteFirst(job, each.due, each.number);
+      session.longValues().release(each.references);
       usage.addHistory(job, -1, -each.bytes);
     }
     return found.size();
   }
 
   private int delete(long job, SqlStatement statement) {
-    List<Long> sizes = statement.all(Row::number);
+    List<Long> sizes = session.longValues().release(CheckedTables.HISTORY, statement);
     sizes.forEach(bytes -> usage.addHistory(job, -1, -bytes));
     return sizes.size();
   }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import java.time.Duration;
@@ -28,7 +29,7 @@ public final class HistoryTable {
   /// job is hidden.
   private static final String EXECUTIONS =
       """
-      SELECT o.due, outcome, recorded_at, ledger.reason, coalesce(ledger.origin, e.origin, 0)
+      SELECT o.due, outcome, recorded_at, %s, coalesce(ledger.origin, e.origin, 0)
       FROM (
         SELECT due FROM ledger WHERE job = ?1 AND due < ?2
         UNION
@@ -42,18 +43,22 @@ public final class HistoryTable {
       LEFT JOIN slot_entry e ON e.job = ?1 AND e.due = o.due
       WHERE EXISTS (SELECT 1 FROM job WHERE number = ?1)
       ORDER BY o.due DESC\
-      """;
+      """
+          .formatted(LongColumn.text("ledger.reason"));
 
   private static final String ATTEMPTS =
       AttemptTable.select(
-              "due, number, node, fence, lateness_ms, started_at, ended_at, http_status, excerpt,"
-                  + " error_type, error_message, retry_after_ms, waited_ms",
+              "due, number, node, fence, lateness_ms, started_at, ended_at, http_status, "
+                  + AttemptTable.EXCERPT
+                  + ", error_type, "
+                  + AttemptTable.ERROR_MESSAGE
+                  + ", retry_after_ms, waited_ms",
               "job = ?1 AND due BETWEEN ?2 AND ?3")
           + " ORDER BY due DESC, number DESC";
 
   private static final String LAST_ENDED =
       "SELECT due FROM ledger WHERE job = ? ORDER BY +recorded_at DESC, due DESC LIMIT 1";
-  private static final String LAST_RESPONSE = AttemptTable.selectLast("excerpt");
+  private static final String LAST_RESPONSE = AttemptTable.selectLast(AttemptTable.EXCERPT);
 
   private final Session session;
 

@@ -3,7 +3,9 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.ChecksumScan;
+import io.scheduleddb.storage.sqlite.LongValueCounts;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.TableCheck;
 import java.util.ArrayList;
@@ -31,6 +33,9 @@ public final class IntegrityCheck {
       new TableCheck(session, table.name(), table).verify();
     }
     others.forEach(table -> new TableCheck(session, table, null).verify());
+    if (Schema.hasLongValues(session)) {
+      new LongValueCounts(session, checked).verify();
+    }
   }
 
   /// Like [#verify], but only for the structure of the pages, which takes a fraction of the time.

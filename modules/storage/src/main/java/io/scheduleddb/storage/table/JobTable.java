@@ -255,12 +255,13 @@ public final class JobTable {
     }
   }
 
-  public void delete(Job job) {
+  /// Deletes a job, and returns the length of its encoded spec.
+  public long delete(Job job) {
     job.spec().labels().forEach((key, value) -> label(DELETE_LABEL, job, key, value).run());
     calendars.remove(job);
-    specs.delete(job.number());
     int deleted = session.sql(DELETE).number(job.number()).run();
     Invariant.check(deleted == 1, "delete of a job that isn't stored", job.number());
+    return specs.delete(job.number());
   }
 
   private SqlStatement label(String change, Job job, String key, String value) {

@@ -4,6 +4,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.storage.sqlite.LongColumn;
+import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// stay within the limit; attempts with a lower fence used one of those.
 public final class PastSpecTable implements PastSpecStore.Writer {
   /// The size of a row in a namespace's usage, in SQL.
-  static final String BYTES = StoredSize.JOB + " + length(body)";
+  static final String BYTES = StoredSize.JOB + " + " + LongColumn.size("body");
 
   private static final String START = "INSERT OR IGNORE INTO past_spec_start VALUES (1, ?)";
   private static final String STARTED_AT = "SELECT idx FROM past_spec_start";
@@ -31,7 +33,8 @@ public final class PastSpecTable implements PastSpecStore.Writer {
   private static final String KEYS =
       "SELECT until_index, replaced_at FROM past_spec WHERE job = ? ORDER BY until_index";
   private static final String DELETE =
-      "DELETE FROM past_spec WHERE job = ? AND until_index <= ? RETURNING " + BYTES;
+      "DELETE FROM past_spec WHERE job = ? AND until_index <= ? RETURNING "
+          + CheckedTables.PAST_SPEC.references(BYTES);
   private static final String ANY = "SELECT 1 FROM past_spec LIMIT 1";
   private static final String MAY_BE_USED =
       "SELECT count(*) > ?3 OR coalesce(max(fence) >= ?2, 0) FROM ("
@@ -173,25 +176,18 @@ public final class PastSpecTable implements PastSpecStore.Writer {
 
   private void insert(long job, PastSpec spec) {
     mayHaveRows = true;
-    int added =
-        session
-            .sql(INSERT)
-            .number(job)
-            .number(spec.key.untilIndex)
-            .instant(spec.key.replacedAt)
-            .number(spec.knownFrom)
-            .bytes(spec.body)
-            .checksum(CheckedTables.PAST_SPEC)
-            .run();
-    usage.addHistory(job, added, added * (StoredSize.JOB + (long) spec.body.length));
+    @Nullable Object[] row = {
+      job, spec.key.untilIndex, spec.key.replacedAt.toEpochMilli(), spec.knownFrom, spec.body
+    };
+    if (session.longValues().insert(INSERT, CheckedTables.PAST_SPEC, row, LongValues.UNSHARED)) {
+      usage.addHistory(job, 1, StoredSize.JOB + (long) spec.body.length);
+    }
   }
 
   private void deleteThrough(long job, long untilIndex) {
     session
-        .sql(DELETE)
-        .number(job)
-        .number(untilIndex)
-        .all(Row::number)
+        .longValues()
+        .release(CheckedTables.PAST_SPEC, session.sql(DELETE).number(job).number(untilIndex))
         .forEach(bytes -> usage.addHistory(job, -1, -bytes));
   }
 }

@@ -3,15 +3,17 @@ package io.scheduleddb.storage.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.api.schema.SplitSpec;
+import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Session;
-import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Stores job specs as encoded bytes ([SplitSpec]), plus separate columns for the fields that
@@ -21,7 +23,8 @@ final class SpecTable {
   private static final String INSERT = "INSERT " + CheckedTables.SPEC.into();
   private static final String FINGERPRINT =
       "SELECT fingerprint FROM spec WHERE number = ? AND fingerprint IS NOT NULL";
-  private static final String DELETE = "DELETE FROM spec WHERE number = ?";
+  private static final String DELETE =
+      "DELETE FROM spec WHERE number = ? RETURNING " + CheckedTables.SPEC.references("size");
 
   /// Precedes a hexadecimal fingerprint that is stored in binary. No UTF-8 text contains this byte.
   private static final String BINARY = "ff";
@@ -43,48 +46,63 @@ final class SpecTable {
   /// @param trace the trace context of that request
   int insert(long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
     byte[] encoded = JobSpecCodec.bytes(spec);
-    bind(number, trace, encoded, fingerprint)
-        .text(spec.schedule().zone())
-        .text(spec.placement().queue())
-        .text(spec.name())
-        .checksum(CheckedTables.SPEC)
-        .run();
+    insert(
+        number,
+        trace,
+        encoded,
+        fingerprint,
+        spec.schedule().zone(),
+        spec.placement().queue(),
+        spec.name());
     return encoded.length;
   }
 
   /// Stores the values of a row of [CheckedTables#OLD_SPEC].
   void insertOld(@Nullable Object[] row) {
-    bind(
-            (Long) requireNonNull(row[0]),
-            (String) row[1],
-            (byte[]) requireNonNull(row[2]),
-            (String) row[3])
-        .values(row, 4, 7)
-        .checksum(CheckedTables.SPEC)
-        .run();
+    insert(
+        (Long) requireNonNull(row[0]),
+        (String) row[1],
+        (byte[]) requireNonNull(row[2]),
+        (String) row[3],
+        (String) row[4],
+        (String) row[5],
+        (String) row[6]);
   }
 
-  private SqlStatement bind(
-      long number, @Nullable String trace, byte[] encoded, @Nullable String fingerprint) {
+  private void insert(
+      long number,
+      @Nullable String trace,
+      byte[] encoded,
+      @Nullable String fingerprint,
+      @Nullable String zone,
+      @Nullable String queue,
+      @Nullable String name) {
     SplitSpec split = new SplitSpec(encoded);
-    SqlStatement insert =
-        session
-            .sql(INSERT)
-            .number(number)
-            .text(trace)
-            .bytes(split.body())
-            .text(split.url())
-            .text(split.handler())
-            .number(encoded.length);
-    return fingerprint == null ? insert.nothing() : insert.bytes(pack(fingerprint));
+    @Nullable Object[] row = {
+      number,
+      trace,
+      split.body(),
+      split.url(),
+      split.handler(),
+      (long) encoded.length,
+      fingerprint == null ? null : pack(fingerprint),
+      zone,
+      queue,
+      name
+    };
+    session.longValues().insert(INSERT, CheckedTables.SPEC, row, LongValues.UNSHARED);
   }
 
   @Nullable String fingerprint(long number) {
     return session.sql(FINGERPRINT).number(number).first(row -> unpack(row.bytes()));
   }
 
-  void delete(long number) {
-    session.sql(DELETE).number(number).run();
+  /// Deletes a spec, and returns the length of its whole encoding.
+  long delete(long number) {
+    List<Long> sizes =
+        session.longValues().release(CheckedTables.SPEC, session.sql(DELETE).number(number));
+    Invariant.check(sizes.size() == 1, "delete of a spec that isn't stored", number);
+    return sizes.getFirst();
   }
 
   /// Converts a row of the digest's query to the values that schema 30 stored.

@@ -40,7 +40,6 @@ public final class UsageTable {
       """;
   private static final String TOTAL =
       "SELECT coalesce(sum(bytes), 0) FROM namespace_usage WHERE kind = ?";
-  private static final String JOB_BYTES = "SELECT size FROM spec WHERE number = ?";
 
   private final Session session;
   private final Map<Counter, Change> changes = new HashMap<>();
@@ -61,10 +60,9 @@ public final class UsageTable {
     add(JobNumbers.namespace(job), Usage.Kind.JOBS, 1, StoredSize.JOB + specBytes);
   }
 
-  /// Stops counting a job. Call this before its spec is removed.
-  public void removeJob(long job) {
-    long body = Objects.requireNonNull(session.sql(JOB_BYTES).number(job).first(Row::number));
-    add(JobNumbers.namespace(job), Usage.Kind.JOBS, -1, -StoredSize.JOB - body);
+  /// Stops counting a job that was just deleted.
+  public void removeJob(long job, long specBytes) {
+    add(JobNumbers.namespace(job), Usage.Kind.JOBS, -1, -StoredSize.JOB - specBytes);
   }
 
   /// Adds outcomes or attempts of a job to the usage. The amounts are negative for removed rows.
