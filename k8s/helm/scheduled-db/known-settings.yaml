@@ -2,9 +2,9 @@
 
 # YAML reads an unquoted on or off as a boolean, which the chart converts back for these settings.
 switches:
-  AUDIT_SUMMARIES: auto, on, off
+  AUDIT_SUMMARIES: auto, on, all, off
   AUTH: off, optional, required
-  EARLY_HISTORY_PURGE: auto, on, off
+  EARLY_HISTORY_PURGE: auto, on, all, off
   METRICS_AUTH: off, required
   TLS_CLIENT_AUTH: off, optional, required
 others:

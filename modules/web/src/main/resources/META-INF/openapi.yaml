@@ -291,6 +291,39 @@ paths:
         '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
+  /jobs/confirm:
+    post:
+      tags: [jobs]
+      operationId: confirmCreates
+      summary: Confirm that creates from an outbox won't be repeated
+      description: |
+        An outbox sends a job whose ID it has generated with an `Idempotency-Key` that begins with `sdb-outbox.`, and
+        confirms the key after it has committed the deletion of the row. Early purging then leaves no 30-day marker
+        for that ID. Unknown keys are ignored, and so are all keys unless `EARLY_HISTORY_PURGE` covers everything.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [idempotency_keys]
+              properties:
+                idempotency_keys:
+                  type: array
+                  maxItems: 1000
+                  items: {type: string, maxLength: 255, pattern: '^sdb-outbox\.'}
+      responses:
+        '204':
+          description: The keys were confirmed
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /jobs/test:
     post:
       tags: [jobs]

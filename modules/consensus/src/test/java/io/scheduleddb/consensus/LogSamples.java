@@ -26,6 +26,7 @@ import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
@@ -580,6 +581,12 @@ public final class LogSamples {
         "redeliver-occurrences",
         new ManualRunCommand.RedeliverExecutions(List.of(recorded, recorded), "mended", false));
     all.put("set-audit-mode", new HistoryCommand.SetAuditMode(AuditMode.SUMMARIES));
+    all.put("set-audit-mode-all", new HistoryCommand.SetAuditMode(AuditMode.ALL_SUMMARIES));
+    all.put(
+        "purge-early", new HistoryCommand.PurgeEarly(PurgeStage.LAST_TRACES, List.of(recorded)));
+    all.put(
+        "confirm-creates",
+        new HistoryCommand.ConfirmCreates(List.of("sdb-outbox.1", "sdb-outbox.2")));
     all.put("purge-successes", new HistoryCommand.PurgeSuccesses(List.of(recorded, recorded)));
     all.put(
         "redeliver-occurrences-least",

@@ -58,6 +58,7 @@ import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import io.scheduleddb.scheduler.search.DeferredSearches;
 import io.scheduleddb.scheduler.service.CommandClient;
 import io.scheduleddb.scheduler.service.JobAdmission;
+import io.scheduleddb.scheduler.service.JobCapacity;
 import io.scheduleddb.scheduler.service.JobIdGenerator;
 import io.scheduleddb.scheduler.service.LeaseReporter;
 import io.scheduleddb.scheduler.service.ReplicatedApiKeyService;
@@ -164,7 +165,8 @@ public final class Scheduler {
     DeferredSearches searches = new DeferredSearches(store.reader(), calendars);
     LeaseTokens tokens = new LeaseTokens(store.reader().leases(), replicator);
     Dispatcher dispatcher =
-        dispatcher(capacity, commandSender, searches, callSender, tracing, tokens, delegation);
+        dispatcher(
+            replicator, capacity, commandSender, searches, callSender, tracing, tokens, delegation);
     CommandClient commandClient = new CommandClient(replicator, store.reader());
     JobIdGenerator ids = new JobIdGenerator(clock, random);
     JobAdmission admission = new JobAdmission(options, ids, dueTimes, commandClient, callSender);
@@ -172,7 +174,7 @@ public final class Scheduler {
         new ReplicatedJobService(
             options,
             commandClient,
-            capacity,
+            new JobCapacity(options, capacity, store.reader(), inbox),
             dueTimes,
             jobLocks.calls(),
             clock,
@@ -218,8 +220,7 @@ public final class Scheduler {
             notifications(commandClient, withCredentials(calls, cipher)),
             executions(commandClient, withCredentials(calls, cipher)),
             new ReplicatedStepService(commandClient, tokens, jobs));
-    EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
-    return new Running(dispatcher, purger, services, fence, inbox, delegation, searches);
+    return new Running(dispatcher, services, fence, inbox, delegation, searches);
   }
 
   private CallSender withCredentials(CallSender calls, SecretCipher cipher) {
@@ -242,6 +243,7 @@ public final class Scheduler {
   }
 
   private Dispatcher dispatcher(
+      Replicator replicator,
       Capacity capacity,
       CommandSender commandSender,
       DeferredSearches searches,
@@ -274,6 +276,7 @@ public final class Scheduler {
             processor,
             new CalendarRescheduler(context),
             new QueuePurger(reader, commandSender),
+            new EarlyPurger(options, reader, replicator, capacity),
             new Housekeeper(context, capacity));
     SlotGranter granter = new SlotGranter(context, slotReader, tracing, delegation::owners);
     return new Dispatcher(context, granter, processor, tasks, deliveryPause, failures, delegation);
@@ -304,7 +307,6 @@ public final class Scheduler {
   /// A connected scheduler.
   public static final class Running {
     private final Dispatcher dispatcher;
-    private final EarlyPurger purger;
     private final Services services;
     private final DeliveryFence fence;
     private final Inbox inbox;
@@ -313,7 +315,6 @@ public final class Scheduler {
 
     Running(
         Dispatcher dispatcher,
-        EarlyPurger purger,
         Services services,
         DeliveryFence fence,
         Inbox inbox,
@@ -322,7 +323,6 @@ public final class Scheduler {
       this.delegation = delegation;
       this.searches = searches;
       this.dispatcher = dispatcher;
-      this.purger = purger;
       this.services = services;
       this.fence = fence;
       this.inbox = inbox;
@@ -348,9 +348,7 @@ public final class Scheduler {
     /// Does all work that is possible at `now`, without blocking. Returns the time at which to call
     /// this method again. Call it earlier if the [#onWork] callback runs. Confined to one thread.
     public Instant step(Instant now) {
-      Instant dispatch = dispatcher.step(now);
-      Instant purge = purger.step(now);
-      return purge.isBefore(dispatch) ? purge : dispatch;
+      return dispatcher.step(now);
     }
 
     /// Makes the next step read the earliest lease deadline again, which may have moved or gone.

@@ -213,7 +213,7 @@ class QuotaTest {
 
     assertEquals(119, simulation.arrivals("team/a").size());
     assertEquals(119, simulation.history("unlimited").size());
-    assertTrue(usage().total() > 17_000 && usage().total() < 19_000, () -> usage().toString());
+    assertTrue(usage().total() > 18_000 && usage().total() < 20_000, () -> usage().toString());
     assertEquals(in(3_600), simulation.history("team/a").getLast().due());
     assertEquals(simulation.history("team/a").size(), simulation.history("team/b").size(), 1);
     assertFalse(isRefused(JobSamples.once("team/new", in(9_000))));

@@ -19,6 +19,7 @@ import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.HistoryCommand;
@@ -160,7 +161,7 @@ class RequestRecordsTest {
   }
 
   @Test
-  void onlyWorkerJobsWithGeneratedIdsAreSummarized() {
+  void theModeOfRelease12SummarizesOnlyWorkerJobsWithGeneratedIds() {
     simulation.advance(Duration.ofSeconds(10));
     enqueue("before", IdOrigin.SERVER);
     simulation.apply(new HistoryCommand.SetAuditMode(AuditMode.SUMMARIES));
@@ -172,6 +173,36 @@ class RequestRecordsTest {
     passMinutes(2);
     enqueue("small-again", IdOrigin.SERVER);
     assertEquals(List.of("before 1", "named 1", "webhook 1", "null 2", "small-again 1"), audit());
+  }
+
+  @Test
+  void oneSummaryCoversAllGeneratedIdsAndNamesFiveHosts() {
+    simulation.advance(Duration.ofSeconds(10));
+    ParentFixture parents = new ParentFixture(simulation);
+    parents.create("parent", ParentFixture.job(null));
+    GrantedLease parent = parents.take();
+    simulation.apply(new HistoryCommand.SetAuditMode(AuditMode.ALL_SUMMARIES));
+    for (int i = 0; i < 9; i++) {
+      JobSpec spec =
+          JobSamples.once("hook" + i, Simulation.in(900), "http://h" + i % 7 + ".test/secret")
+              .spec();
+      simulation.apply(Envelope.audited(SHOP, create("x", IdOrigin.SERVER, null).with(spec)));
+    }
+    enqueue("worker", IdOrigin.LIBRARY);
+    simulation.apply(
+        Envelope.audited(
+            SHOP,
+            create("outbox", IdOrigin.CALLER, "sdb-outbox.1")
+                .with(JobSamples.once("outbox", Simulation.in(900), "http://h0.test/").spec())));
+    ScopedValue.where(AuditedRequest.CURRENT, SHOP)
+        .run(() -> parents.createChild(parent, "parts", "a", ParentFixture.job(null)));
+    enqueue("named", IdOrigin.CALLER);
+    passMinutes(2);
+    assertEquals(
+        List.of(
+            "named 1",
+            "h0.test (3), h1.test (2), h2.test (1), h3.test (1), h4.test (1), other hosts (2) 12"),
+        audit());
   }
 
   @Test

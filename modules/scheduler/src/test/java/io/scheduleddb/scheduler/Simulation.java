@@ -22,6 +22,8 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
+import io.scheduleddb.scheduler.config.AuditSummaries;
+import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
@@ -59,7 +61,7 @@ final class Simulation implements AutoCloseable {
   boolean diskPressure;
 
   private final SqliteJobStore store;
-  private final SchedulerOptions options;
+  private SchedulerOptions options;
   private final Random random;
   private final List<LogEntry> log = new ArrayList<>();
   private final List<Waiting> waiting = new ArrayList<>();
@@ -178,7 +180,28 @@ final class Simulation implements AutoCloseable {
             limits.catchUpRate()));
   }
 
-  /// Starts the process and elects it in a new term.
+  /// Starts the process and elects it in a new term. Restarts the node with other settings.
+  void restart(long jobLimit, EarlyPurge earlyPurge, AuditSummaries auditSummaries) {
+    options =
+        new SchedulerOptions(
+            options.node(),
+            options.slotGap(),
+            options.maxInFlight(),
+            options.maxInFlightPerHost(),
+            options.maxInFlightBytes(),
+            options.maxBuffered(),
+            options.catchUpRate(),
+            jobLimit,
+            options.retention(),
+            options.auditRetention(),
+            options.fenceWindow(),
+            options.defaults(),
+            earlyPurge,
+            auditSummaries,
+            options.apiUrl());
+    crash();
+  }
+
   private void boot() {
     Scheduler parts =
         new Scheduler(options, store, Telemetry.Deliveries.NONE, () -> now, random, null);

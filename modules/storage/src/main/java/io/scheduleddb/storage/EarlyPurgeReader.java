@@ -2,6 +2,7 @@ package io.scheduleddb.storage;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.storage.table.EarlyPurgeTable;
@@ -28,8 +29,12 @@ record EarlyPurgeReader(SqliteJobStore store) implements EarlyPurgeStore.Reader 
 
   @Override
   public EarlyPurgeStore.Scan scan(
-      NamespaceName namespace, @Nullable Recorded after, Instant before, int limit) {
-    return read(table -> table.scan(namespace, after, before, limit));
+      PurgeStage stage,
+      NamespaceName namespace,
+      @Nullable Recorded after,
+      Instant before,
+      int limit) {
+    return read(table -> table.scan(stage, namespace, after, before, limit));
   }
 
   @Override

@@ -65,6 +65,11 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   }
 
   @Override
+  public boolean hasLaterOutcome(long job, Instant due) {
+    return table.hasLaterOutcome(job, due);
+  }
+
+  @Override
   public void removeExecution(long job, Instant due) {
     history.attempts(job, due, Integer.MAX_VALUE);
     history.outcome(job, due);

@@ -64,6 +64,7 @@ final class Endpoints {
         Endpoint.post("/jobs", Set.of("dry_run"), JobWriteEndpoints::create),
         Endpoint.post(
             "/jobs/batch", Set.of("atomic", "dry_run", "separate"), BatchEndpoints::create),
+        Endpoint.post("/jobs/confirm", Set.of(), JobWriteEndpoints::confirm),
         Endpoint.post("/jobs/test", Set.of(), TestCallEndpoints::test),
         Endpoint.post("/jobs/bulk", BulkEndpoints.QUERY, BulkEndpoints::run),
         Endpoint.get("/jobs", JobListEndpoints.QUERY, JobListEndpoints::list),

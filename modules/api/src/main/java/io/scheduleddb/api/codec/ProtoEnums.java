@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.job.Target.Body;
 import io.scheduleddb.api.job.Target.Completion;
 import io.scheduleddb.api.schedule.AfterOutcome;
@@ -47,7 +48,20 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
       new ProtoEnums<>(List.of(IdOrigin.CALLER, IdOrigin.SERVER, IdOrigin.LIBRARY));
   public static final ProtoEnums<AuditMode> AUDIT_MODE =
       new ProtoEnums<>(
-          List.of(AuditMode.DETAILED, AuditMode.SUMMARIES_NEAR_QUOTA, AuditMode.SUMMARIES));
+          List.of(
+              AuditMode.DETAILED,
+              AuditMode.SUMMARIES_NEAR_QUOTA,
+              AuditMode.SUMMARIES,
+              AuditMode.ALL_SUMMARIES_NEAR_QUOTA,
+              AuditMode.ALL_SUMMARIES));
+  public static final ProtoEnums<PurgeStage> PURGE_STAGE =
+      new ProtoEnums<>(
+          List.of(
+              PurgeStage.EARLIER_OUTPUT,
+              PurgeStage.SUCCESSES,
+              PurgeStage.CANCELLATIONS,
+              PurgeStage.LAST_LOGS,
+              PurgeStage.LAST_TRACES));
   public static final ProtoEnums<Dialect> DIALECT =
       new ProtoEnums<>(List.of(Dialect.UNIX, Dialect.QUARTZ, Dialect.SPRING));
   public static final ProtoEnums<DstRules.Gap> DST_GAP =

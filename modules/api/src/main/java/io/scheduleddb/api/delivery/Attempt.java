@@ -49,6 +49,20 @@ public record Attempt(
     return new Attempt(number, node, fence, lateness, stripped, waited, worker);
   }
 
+  /// Returns a copy without the excerpt of the response.
+  public Attempt withoutExcerpt() {
+    Result stripped =
+        new Result(
+            result.startedAt,
+            result.endedAt,
+            result.httpStatus,
+            null,
+            result.errorType,
+            result.errorMessage,
+            result.retryAfter);
+    return new Attempt(number, node, fence, lateness, stripped, waited, worker);
+  }
+
   /// Returns the approximate size of the attempt's text, in characters.
   public int length() {
     int length = node.length() + (worker == null ? 0 : worker.length());

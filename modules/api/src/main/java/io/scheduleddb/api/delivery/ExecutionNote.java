@@ -76,6 +76,11 @@ public record ExecutionNote(String key) {
     return new ExecutionNote("!failure:" + predecessor);
   }
 
+  /// Returns the notes for all parts of an [AttemptOutput].
+  public static List<ExecutionNote> output(int attempt) {
+    return List.of(log(attempt), stackTrace(attempt), result(attempt));
+  }
+
   /// Returns the note for [AttemptOutput#log].
   public static ExecutionNote log(int attempt) {
     return new ExecutionNote("!log:" + attempt);

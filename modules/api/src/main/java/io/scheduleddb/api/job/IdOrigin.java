@@ -11,7 +11,8 @@ public enum IdOrigin {
   CALLER,
   /// The server. No repeated request has the ID.
   SERVER,
-  /// A client library, which repeats the request for at most a minute.
+  /// A client library, which repeats the request for at most a minute, or an outbox that has
+  /// confirmed the request.
   LIBRARY;
 
   /// Begins the stored fingerprint of a job with a generated ID.

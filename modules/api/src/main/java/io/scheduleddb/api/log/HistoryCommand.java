@@ -11,6 +11,7 @@ import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.job.PurgeStage;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,23 @@ public sealed interface HistoryCommand extends Command {
     }
   }
 
-  /// An execution whose outcome was recorded at `at`.
+  /// Removes what `stage` covers from these executions, unless they have changed.
+  record PurgeEarly(PurgeStage stage, List<Recorded> executions) implements HistoryCommand {
+    public PurgeEarly {
+      executions = List.copyOf(executions);
+    }
+  }
+
+  /// Notes that the creates with these [outbox keys][IdempotencyKey#isOfOutbox] won't be repeated,
+  /// so that their jobs need no lasting purge mark.
+  record ConfirmCreates(List<String> keys) implements HistoryCommand, ClientCommand<Reply.Done> {
+    public ConfirmCreates {
+      keys = List.copyOf(keys);
+    }
+  }
+
+  /// An execution whose outcome was recorded at `at`. For [PurgeStage#EARLIER_OUTPUT], it may be
+  /// open, and `at` has no meaning.
   ///
   /// @param job the job's number
   record Recorded(long job, Instant due, Instant at) {}
@@ -75,6 +92,29 @@ public sealed interface HistoryCommand extends Command {
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
+            CommandType.define(160, PurgeEarly.class)
+                .write((out, it) -> {
+                  out.number(1, ProtoEnums.PURGE_STAGE.number(it.stage()));
+                  out.messages(2, it.executions(), ManualRunCommand.Types::writeRecorded);
+                })
+                .read(in ->
+                    new PurgeEarly(
+                        in.has(1)
+                            ? in.constant(1, ProtoEnums.PURGE_STAGE)
+                            : PurgeStage.EARLIER_OUTPUT,
+                        in.messages(2, ManualRunCommand.Types::readRecorded)))
+                .since(LogFormat.VERSION_1_3)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(161, ConfirmCreates.class)
+                .write((out, it) -> it.keys().forEach(key -> out.maybeText(1, key)))
+                .read(in -> new ConfirmCreates(in.all(1, ProtoReader::text)))
+                .since(LogFormat.VERSION_1_3)
+                .notAudited()
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
             CommandType.define(86, NoteAudit.class)
                 .write((out, it) -> out.messages(1, it.entries(), Types::writeEntry))
                 .read(in -> new NoteAudit(in.messages(1, Types::readEntry)))
@@ -88,7 +128,8 @@ public sealed interface HistoryCommand extends Command {
                 .read(in ->
                     new SetAuditMode(
                         in.has(1) ? in.constant(1, ProtoEnums.AUDIT_MODE) : AuditMode.DETAILED))
-                .since(LogFormat.VERSION_1_2)
+                .since(
+                    it -> it.mode().coversAllJobs() ? LogFormat.VERSION_1_3 : LogFormat.VERSION_1_2)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),

@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Identifies a repeated request.
 ///
@@ -17,6 +18,8 @@ public record IdempotencyKey(String value, String fingerprint) {
 
   /// How long a request may still be on its way after its client has stopped retrying.
   public static final Duration MAX_DELAY = Duration.ofMinutes(10);
+
+  public static final String OUTBOX_PREFIX = "sdb-outbox.";
 
   /// A key that a client library has generated states for how many seconds it is retried. To older
   /// nodes, it is an ordinary key.
@@ -34,6 +37,12 @@ public record IdempotencyKey(String value, String fingerprint) {
 
   public static boolean isGenerated(String value) {
     return GENERATED.matcher(local(value)).lookingAt();
+  }
+
+  /// Returns whether a key states that its job's ID was generated for this request, which may be
+  /// repeated until it is [confirmed][HistoryCommand.ConfirmCreates].
+  public static boolean isOfOutbox(@Nullable String value) {
+    return value != null && local(value).startsWith(OUTBOX_PREFIX);
   }
 
   /// Returns the client's part of a stored key, which follows the namespace and a double quote.

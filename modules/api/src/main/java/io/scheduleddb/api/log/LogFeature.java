@@ -104,6 +104,10 @@ public enum LogFeature {
   /// A one-time dependent job that waits again doesn't wait for a predecessor that can't signal it.
   REVIVED_DEPENDENTS(VERSION_1_3),
 
+  /// A new cluster purges and summarizes everything that it can. A byte quota keeps the last
+  /// failure of each job, and leaves purge marks.
+  HISTORY_BUDGET(VERSION_1_3),
+
   /// A redelivery makes a one-time job pending even in the millisecond in which the job finished.
   IMMEDIATE_REDELIVERY(VERSION_1_3);
 

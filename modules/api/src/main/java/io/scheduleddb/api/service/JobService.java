@@ -52,6 +52,9 @@ public interface JobService {
   /// belongs to a different request. Each part also needs its own key.
   void use(IdempotencyKey key);
 
+  /// Notes that the creates with these outbox keys won't be repeated. Ignores unknown keys.
+  void confirm(List<String> keys);
+
   /// Returns the job that [#create] would store, with its first scheduled times.
   Preview preview(JobDraft draft, int count);
 

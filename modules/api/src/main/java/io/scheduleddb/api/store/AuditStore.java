@@ -23,13 +23,26 @@ public interface AuditStore {
     Settings settings();
   }
 
-  /// The replicated settings of the audit log.
-  ///
-  /// @param isNewCluster whether the cluster stored its first job in log format 19 or later
-  record Settings(boolean isNewCluster, AuditMode mode) {
-    public static final Settings UPGRADED = new Settings(false, AuditMode.DETAILED);
-    public static final Settings NEW = new Settings(true, AuditMode.SUMMARIES_NEAR_QUOTA);
+  /// The release under which a cluster stored its first job, which decides the defaults that an
+  /// upgrade must not change. The store keeps the ordinal.
+  enum FirstRelease {
+    BEFORE_1_2,
+    V1_2,
+    SINCE_1_3
   }
+
+  /// The replicated settings of the audit log.
+  record Settings(FirstRelease firstRelease, AuditMode mode) {
+    public static final Settings UPGRADED =
+        new Settings(FirstRelease.BEFORE_1_2, AuditMode.DETAILED);
+    public static final Settings NEW_IN_1_2 =
+        new Settings(FirstRelease.V1_2, AuditMode.SUMMARIES_NEAR_QUOTA);
+    public static final Settings NEW =
+        new Settings(FirstRelease.SINCE_1_3, AuditMode.ALL_SUMMARIES_NEAR_QUOTA);
+  }
+
+  /// A number of creates that isn't in the audit log yet.
+  record Pending(Instant minute, AuditedRequest request, int count) {}
 
   /// @param next the `before` value with which to continue; 0 at the end
   record Found(List<AuditRecord> records, long next) {
@@ -47,12 +60,15 @@ public interface AuditStore {
 
     void put(Settings settings);
 
-    /// Counts a create toward the pending summary of a minute, and returns whether it is the first.
+    /// Counts a create toward the pending count of a minute, and returns whether it is the first.
     boolean countCreate(Instant minute, AuditedRequest request);
 
-    /// Removes and returns up to `limit` pending summaries of the minutes before `minute`, oldest
-    /// first.
-    List<AuditEntry> takeSummaries(Instant minute, int limit);
+    /// Returns the actions that have a pending count for the caller of `request` in a minute.
+    List<String> pendingActions(Instant minute, AuditedRequest request);
+
+    /// Removes and returns up to `limit` pending counts of the minutes before `minute`, ordered by
+    /// minute, caller and action.
+    List<Pending> takePending(Instant minute, int limit);
 
     /// Removes up to `limit` records older than `before`, oldest first, and returns how many.
     /// Always keeps the newest record, because the hash chain continues from it.

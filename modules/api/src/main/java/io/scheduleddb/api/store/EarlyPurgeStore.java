@@ -3,13 +3,13 @@ package io.scheduleddb.api.store;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a [JobStore] that purges successful executions before their retention period has
-/// ended.
+/// The part of a [JobStore] that purges history before its retention period has ended.
 ///
 /// The history normally prevents a job from being called twice for one scheduled time. When history
 /// is purged early, a *purge mark* takes over that role. The mark is the time up to which the job's
@@ -26,12 +26,22 @@ public interface EarlyPurgeStore {
     /// Returns the time up to which executions of a job were purged early; null if none were.
     @Nullable Instant purgedThrough(JobId id);
 
-    /// Examines up to `limit` executions across all namespaces, oldest first, and returns those
-    /// that are completed and belong to `namespace`. Skips jobs that have an unsent notification.
+    /// Examines up to `limit` executions across all namespaces, oldest first, and returns those of
+    /// `namespace` from which `stage` can remove something. Skips jobs that have an unsent
+    /// notification.
+    ///
+    /// For [PurgeStage#EARLIER_OUTPUT], it instead examines about `limit` attempts of the
+    /// namespace, in the order of their jobs, including those of open executions.
     ///
     /// @param after where the previous scan ended; null to start with the oldest
-    /// @param before only executions that ended before this time are examined
-    Scan scan(NamespaceName namespace, @Nullable Recorded after, Instant before, int limit);
+    /// @param before only what ended before this time is returned
+    /// @return a scan whose `last` is null if nothing was examined
+    Scan scan(
+        PurgeStage stage,
+        NamespaceName namespace,
+        @Nullable Recorded after,
+        Instant before,
+        int limit);
 
     /// Returns the names of the queues with `keep_completed`, in order.
     List<String> queuesWithRetention();
@@ -67,6 +77,9 @@ public interface EarlyPurgeStore {
     /// returns how many.
     int expireMarks(Instant before, Instant now, int limit);
 
+    /// Returns whether a job has an outcome for a scheduled time after `due`.
+    boolean hasLaterOutcome(long job, Instant due);
+
     /// Removes the outcome and the attempts of an execution.
     void removeExecution(long job, Instant due);
 
@@ -77,9 +90,9 @@ public interface EarlyPurgeStore {
   /// The result of [Reader#scan].
   ///
   /// @param last the last execution that was examined; null if there was none
-  record Scan(List<Recorded> completed, @Nullable Recorded last) {
+  record Scan(List<Recorded> executions, @Nullable Recorded last) {
     public Scan {
-      completed = List.copyOf(completed);
+      executions = List.copyOf(executions);
     }
   }
 }

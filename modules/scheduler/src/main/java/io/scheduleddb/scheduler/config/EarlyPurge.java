@@ -1,10 +1,35 @@
 package io.scheduleddb.scheduler.config;
 
-/// Whether the history of successful executions is purged before its retention period ends when
-/// disk space runs low.
+import io.scheduleddb.api.store.AuditStore;
+import io.scheduleddb.api.store.JobStore;
+
+/// Whether history is purged before its retention period ends when space runs short. An upgrade
+/// never makes a cluster keep less, so the result depends on the release that stored its first job.
 public enum EarlyPurge {
-  /// On for a new cluster. Off for a cluster that stored jobs while it ran release 1.0 or earlier.
+  /// Like [#ON], unless the cluster stored jobs while it ran release 1.0 or earlier.
   AUTO,
+  /// Like [#ALL], but only successes if the cluster stored jobs while it ran release 1.2 or
+  /// earlier.
   ON,
-  OFF
+  ALL,
+  OFF;
+
+  /// What a cluster purges early.
+  public enum Scope {
+    NOTHING,
+    SUCCESSES,
+    ALL
+  }
+
+  public Scope scope(JobStore.Reader store) {
+    return switch (this) {
+      case OFF -> Scope.NOTHING;
+      case AUTO -> store.earlyPurge().isNewCluster() ? ON.scope(store) : Scope.NOTHING;
+      case ON ->
+          store.audit().settings().firstRelease() == AuditStore.FirstRelease.SINCE_1_3
+              ? Scope.ALL
+              : Scope.SUCCESSES;
+      case ALL -> Scope.ALL;
+    };
+  }
 }

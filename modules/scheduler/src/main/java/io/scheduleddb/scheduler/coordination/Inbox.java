@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.coordination;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -75,6 +76,10 @@ public final class Inbox {
 
     /// Rows were purged. `all` is true if the purge reached its limit, so more rows may remain.
     record Purged(int rows, boolean all) implements ForTasks {}
+
+    /// A request for `jobs` new jobs was refused, because of the `max_jobs` of a namespace or, if
+    /// that is null, the limit of the cluster.
+    record RoomWanted(@Nullable NamespaceName namespace, int jobs) implements ForTasks {}
 
     /// The settings of a namespace have changed.
     record NamespacesChanged() implements ForEntries {}

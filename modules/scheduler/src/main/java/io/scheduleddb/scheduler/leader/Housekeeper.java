@@ -59,25 +59,15 @@ public final class Housekeeper implements LeaderTask {
   private void replicateAuditMode() {
     AuditStore.Reader audit = context.reader().audit();
     AuditStore.Settings settings = audit.settings();
-    boolean isEnabled =
-        switch (context.options().auditSummaries()) {
-          case ON -> true;
-          case OFF -> false;
-          case AUTO -> settings.isNewCluster();
-        };
     long bytes = audit.count() * RecordUsageStore.Kind.AUDIT_RECORD.typicalBytes();
     boolean isLarge = bytes > capacity.limitBytes() * AUDIT_SHARE;
-    AuditMode mode =
-        !isEnabled
-            ? AuditMode.DETAILED
-            : isLarge ? AuditMode.SUMMARIES : AuditMode.SUMMARIES_NEAR_QUOTA;
+    AuditMode mode = context.options().auditSummaries().mode(settings.firstRelease(), isLarge);
     if (mode != settings.mode()) {
       context.commandSender().sendOnce(new HistoryCommand.SetAuditMode(mode));
-      if (mode == AuditMode.SUMMARIES) {
+      if (isLarge && mode != AuditMode.DETAILED) {
         Event.of("audit-summarized")
             .with("bytes", bytes)
-            .warn(
-                "the audit log exceeds its share of the volume; summarizing creates of worker jobs");
+            .warn("the audit log exceeds its share of the volume; summarizing creates");
       }
     }
   }

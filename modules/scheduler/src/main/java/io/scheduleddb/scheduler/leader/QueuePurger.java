@@ -91,8 +91,8 @@ public final class QueuePurger implements LeaderTask {
             : reader
                 .earlyPurge()
                 .scanQueue(sweep.queue, sweep.after, sweep.began.minus(keep), now, WINDOW_ROWS);
-    if (!scan.completed().isEmpty()) {
-      reply = commandSender.submit(new HistoryCommand.PurgeSuccesses(scan.completed()));
+    if (!scan.executions().isEmpty()) {
+      reply = commandSender.submit(new HistoryCommand.PurgeSuccesses(scan.executions()));
     }
     if (scan.last() == null) {
       restsUntil.put(sweep.queue, now.plus(REST_PER_KEPT_ROW.multipliedBy(sweep.keptRows)));
@@ -102,7 +102,7 @@ public final class QueuePurger implements LeaderTask {
               sweep.queue,
               sweep.began,
               scan.last(),
-              sweep.keptRows + WINDOW_ROWS - scan.completed().size()));
+              sweep.keptRows + WINDOW_ROWS - scan.executions().size()));
     }
   }
 

@@ -15,6 +15,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
@@ -25,11 +26,11 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
-import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobScan;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.schedule.ScheduleCalculator;
+import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
@@ -66,7 +67,7 @@ public final class ReplicatedJobService implements JobService {
   private final SchedulerOptions options;
   private final CommandClient commandClient;
   private final JobStore.Reader reader;
-  private final Capacity capacity;
+  private final JobCapacity capacity;
   private final DueTimes dueTimes;
   private final PauseSettler pauseSettler;
   private final InFlightCalls calls;
@@ -80,7 +81,7 @@ public final class ReplicatedJobService implements JobService {
   public ReplicatedJobService(
       SchedulerOptions options,
       CommandClient commandClient,
-      Capacity capacity,
+      JobCapacity capacity,
       DueTimes dueTimes,
       InFlightCalls calls,
       InstantSource clock,
@@ -174,21 +175,16 @@ public final class ReplicatedJobService implements JobService {
     commandClient.submit(new JobCommand.UseKey(key));
   }
 
+  /// A cluster that hasn't opted in to all of early purging keeps its marks.
+  @Override
+  public void confirm(List<String> keys) {
+    if (options.earlyPurge().scope(reader) == EarlyPurge.Scope.ALL) {
+      commandClient.submit(new HistoryCommand.ConfirmCreates(keys));
+    }
+  }
+
   void checkCapacity(int more) {
-    String shortage = capacity.shortage();
-    if (shortage != null) {
-      throw new ProblemException(Problem.Kind.CAPACITY, shortage);
-    }
-    long jobs = 0;
-    for (long count : counts().values()) {
-      jobs += count;
-    }
-    if (jobs + more > options.jobLimit()) {
-      throw new ProblemException(
-          Problem.Kind.CAPACITY,
-          "limit: %d jobs, current: %d; delete jobs, set keep_completed or raise QUEUE_JOB_LIMIT"
-              .formatted(options.jobLimit(), jobs));
-    }
+    capacity.check(more);
   }
 
   @Override

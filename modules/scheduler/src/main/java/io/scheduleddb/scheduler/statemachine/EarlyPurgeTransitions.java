@@ -1,88 +1,192 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Purges successful executions early, and ensures that purging never causes a repeated call.
+/// Purges history early, and ensures that purging never causes a repeated call.
 ///
 /// Three requests use the history to avoid a second call: creating a job with an existing ID,
 /// replacing a job with a time at which it has already run, and a backfill. Purging therefore
-/// leaves a *purge mark* for the job: the time up to which its successes may have been removed. The
-/// three requests check the mark, which is kept until the purged history would have expired anyway.
-/// If the whole job is purged and its ID was generated, only the retries of a client library need a
-/// mark.
+/// leaves a *purge mark* for the job: the time up to which its executions may have been removed.
+/// The three requests check the mark, which is kept until the purged history would have expired
+/// anyway. If the whole job is purged and its ID was generated, only the retries of a client
+/// library need a mark. An outbox can retry for as long as a caller, until it confirms that its row
+/// is gone.
 public final class EarlyPurgeTransitions {
   /// How long after a job's creation a request can arrive with the ID that a library generated.
   private static final Duration RETRY_WINDOW = IdempotencyKey.MAX_DELAY.plusMinutes(1);
 
   private EarlyPurgeTransitions() {}
 
-  static Reply purge(HistoryCommand.PurgeSuccesses command, ApplyContext context) {
+  static Reply purge(
+      PurgeStage stage, List<HistoryCommand.Recorded> selected, ApplyContext context) {
     int executions = 0;
-    for (HistoryCommand.Recorded execution : command.executions()) {
+    for (HistoryCommand.Recorded execution : selected) {
       Job job = context.writer().job(execution.job());
-      if (job != null && isPurgeable(job, execution, context)) {
+      if (job != null && purge(stage, job, execution, context)) {
         executions++;
-        remove(job, execution, context);
       }
     }
-    context.telemetry().purgedEarly(executions);
+    if (stage.removesExecutions()) {
+      context.telemetry().purgedEarly(executions);
+    }
     return new Reply.Purged(executions);
   }
 
-  /// Returns whether an execution that the leader selected can still be purged. It can't be purged
-  /// if it was redelivered in the meantime, or if the job hasn't advanced past the execution's
-  /// scheduled time. In the second case, only the recorded outcome prevents a second run at that
-  /// time. A job is also kept during its `unique_for`, because duplicates return it.
-  private static boolean isPurgeable(
-      Job job, HistoryCommand.Recorded execution, ApplyContext context) {
+  private static boolean purge(
+      PurgeStage stage, Job job, HistoryCommand.Recorded execution, ApplyContext context) {
     Instant due = execution.due();
+    return switch (stage) {
+      case EARLIER_OUTPUT -> OutputPurge.earlier(job.number(), due, context) > 0;
+      case SUCCESSES, CANCELLATIONS -> {
+        boolean isPurgeable =
+            isUnchanged(stage, execution, context)
+                && (stage == PurgeStage.SUCCESSES
+                    ? hasPassed(job, due, context)
+                    : isUnneeded(job, due, context))
+                && isIdle(job, due, context);
+        if (isPurgeable) {
+          remove(job, execution, stage, context);
+        }
+        yield isPurgeable;
+      }
+      case LAST_LOGS ->
+          isUnchanged(stage, execution, context)
+              && OutputPurge.last(ExecutionNote::log, job.number(), due, context) > 0;
+      case LAST_TRACES ->
+          isUnchanged(stage, execution, context)
+              && OutputPurge.last(ExecutionNote::stackTrace, job.number(), due, context) > 0;
+    };
+  }
+
+  /// Returns false if an execution was redelivered after the leader selected it.
+  private static boolean isUnchanged(
+      PurgeStage stage, HistoryCommand.Recorded execution, ApplyContext context) {
+    Outcome outcome = context.writer().outcome(execution.job(), execution.due());
+    return outcome != null
+        && stage.appliesTo(outcome)
+        && execution
+            .at()
+            .equals(context.writer().redeliveries().recordedAt(execution.job(), execution.due()));
+  }
+
+  /// Returns whether the job and the clock have advanced past a scheduled time. Until then, only
+  /// the recorded outcome prevents a second run at that time.
+  static boolean hasPassed(Job job, Instant due, ApplyContext context) {
     Instant next = job.status().isFinal() ? null : job.nextDue();
-    return context.writer().outcome(job.number(), due) == Outcome.COMPLETED
-        && execution.at().equals(context.writer().redeliveries().recordedAt(job.number(), due))
-        && (next == null || due.isBefore(next))
-        && due.isBefore(context.now())
-        && !Uniqueness.isInWindow(job, context.now())
+    return (next == null || due.isBefore(next)) && due.isBefore(context.now());
+  }
+
+  /// Returns whether nothing is in progress for an execution. A job is also kept during its
+  /// `unique_for`, because duplicates return it.
+  private static boolean isIdle(Job job, Instant due, ApplyContext context) {
+    return !Uniqueness.isInWindow(job, context.now())
         && context.entry(job, due) == null
         // A purge would delete the records of all its children at once.
         && Stream.ofNullable(context.steps(job.number(), due))
             .noneMatch(records -> StepOperations.isDeletingObsoleteSteps(records, context));
   }
 
-  private static void remove(Job job, HistoryCommand.Recorded execution, ApplyContext context) {
+  /// Returns whether a cancelled or skipped execution is only of historical interest. It isn't if a
+  /// redelivery would continue it, or would repeat it together with its parent or its graph.
+  ///
+  /// A purge mark can't stand for a time in the future. Until that time, the execution therefore
+  /// stays if a caller could repeat the job's definition and so undo the cancellation.
+  static boolean isUnneeded(Job job, Instant due, ApplyContext context) {
+    boolean isOneTime = !job.spec().schedule().recurring();
+    if (isOneTime && (job.status() == JobStatus.FAILED || job.status() == JobStatus.TIMEOUT)) {
+      return false;
+    }
+    return (hasPassed(job, due, context)
+            || (isOver(job, PurgeStage.CANCELLATIONS, context)
+                && origin(job, context) != IdOrigin.CALLER))
+        && !(job.spec().schedule() instanceof Schedule.After)
+        && !hasDependents(job, context)
+        && Stream.of(ExecutionNote.STEPS, ExecutionNote.CHECKPOINT, ExecutionNote.ABANDONED)
+            .allMatch(note -> context.notes().note(job.number(), due, note) == null);
+  }
+
+  static boolean hasDependents(Job job, ApplyContext context) {
+    return !context.dependencies().dependents(job.number(), 0, 1).isEmpty();
+  }
+
+  /// Returns whether a job goes with its last execution.
+  private static boolean isOver(Job job, PurgeStage stage, ApplyContext context) {
+    return (job.status() == JobStatus.COMPLETED
+            || (job.status() == JobStatus.CANCELLED && stage == PurgeStage.CANCELLATIONS))
+        && !job.spec().schedule().recurring()
+        && !context.hasOpen(job.number());
+  }
+
+  private static IdOrigin origin(Job job, ApplyContext context) {
+    return IdOrigin.of(context.writer().fingerprint(job.number()));
+  }
+
+  private static void remove(
+      Job job, HistoryCommand.Recorded execution, PurgeStage stage, ApplyContext context) {
     EarlyPurgeStore.Writer store = context.writer().earlyPurge();
     store.removeExecution(job.number(), execution.due());
-    Instant through = execution.at().isAfter(execution.due()) ? execution.at() : execution.due();
-    boolean isOver =
-        job.status() == JobStatus.COMPLETED
-            && !job.spec().schedule().recurring()
-            && !context.hasOpen(job.number());
-    String fingerprint = isOver ? context.writer().fingerprint(job.number()) : null;
+    boolean isOver = isOver(job, stage, context);
+    IdOrigin origin = isOver ? origin(job, context) : IdOrigin.CALLER;
     boolean isRemoved = isOver && store.removeIfWithoutHistory(job);
-    switch (isRemoved ? IdOrigin.of(fingerprint) : IdOrigin.CALLER) {
-      case CALLER -> mark(job.id(), through, context);
-      case LIBRARY -> markForRetries(job, through, context);
+    switch (isRemoved ? origin : IdOrigin.CALLER) {
+      case CALLER -> mark(job, execution, context);
+      case LIBRARY -> markForRetries(job, through(execution, context), context);
       case SERVER -> {}
     }
   }
 
-  private static void mark(JobId id, Instant through, ApplyContext context) {
+  /// Returns the time up to which a mark must cover an execution.
+  private static Instant through(HistoryCommand.Recorded execution, ApplyContext context) {
+    Instant due = execution.due();
+    return due.isAfter(execution.at()) && due.isBefore(context.now()) ? due : execution.at();
+  }
+
+  /// Treats the IDs of the jobs that these keys have created like those of a client library. The
+  /// key must outlive any request that is still on its way, so a late confirmation has no effect.
+  static Reply confirm(HistoryCommand.ConfirmCreates confirm, ApplyContext context) {
+    Instant oldest = context.now().minus(IdempotencyKey.RETENTION).plus(RETRY_WINDOW);
+    for (String key : confirm.keys()) {
+      KeyUse use = context.writer().idempotencyKey(key);
+      // The use of a duplicate has a time, and names the job of another request.
+      Job job = use == null || use.due() != null ? null : context.writer().job(use.job());
+      if (job != null && job.createdAt().isAfter(oldest) && !job.spec().schedule().recurring()) {
+        String fingerprint = context.writer().fingerprint(job.number());
+        // A replacement changes the fingerprint, and makes the ID the caller's.
+        if (fingerprint != null && fingerprint.equals(Objects.requireNonNull(use).fingerprint())) {
+          context.writer().replace(job, job, IdOrigin.LIBRARY.stored(fingerprint));
+        }
+      }
+    }
+    return new Reply.Done();
+  }
+
+  /// Leaves the lasting mark for an execution that is being purged.
+  static void mark(Job job, HistoryCommand.Recorded execution, ApplyContext context) {
+    JobId id = job.id();
+    Instant through = through(execution, context);
     Instant before = context.writer().earlyPurge().purgedThrough(id);
     if (!isPurged(through, before)) {
       context.writer().earlyPurge().mark(id, through);
@@ -123,7 +227,7 @@ public final class EarlyPurgeTransitions {
         ? null
         : Refusals.refused(
             Problem.Code.JOB_PURGED,
-            ("job \"%s\" completed at %s and was purged early; to run it again,"
+            ("job \"%s\" ended at %s and was purged early; to run it again,"
                     + " delete it first or use another id")
                 .formatted(id, through));
   }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,10 +46,11 @@ public final class NamespaceLimits {
       jobs--; // The overflow job is in addition to the quota.
     }
     if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs()) {
+      context.effects().add(new Inbox.Message.RoomWanted(name, more));
       return refused(
           Problem.limited(
               Problem.Code.MAX_JOBS_REACHED,
-              "max_jobs of namespace \"%s\" is %d, and it has %d"
+              "max_jobs of namespace \"%s\" is %d, and it has %d; delete jobs or raise max_jobs. Failed jobs count until they expire, and so do other finished jobs unless they are purged early"
                   .formatted(name, quota.maxJobs(), jobs),
               RETRY_AFTER));
     }

@@ -1,25 +1,36 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /// Purges history before its retention ends, in namespaces that approach their `max_bytes`.
 ///
 /// Stored jobs keep running at the quota, so their history would otherwise grow past it and block
 /// every new job until the retention ends. Executions are purged oldest first, while the namespace
 /// uses more than 90% of its quota and history alone takes more than 10%.
+///
+/// This is the last resort after `EarlyPurger`, which starts at the same usage and knows what is
+/// least valuable. Executions other than successes therefore go only above 95%. If a job's last
+/// execution has failed or is still needed, only its output goes.
 ///
 /// No index orders one namespace's history by age, so each command takes a sample of jobs and
 /// purges the oldest executions among them. The sample depends on the log index alone, and is
@@ -65,19 +76,69 @@ final class QuotaPurge {
     NamespaceStore.Writer store = context.writer().namespaces();
     Instant before = context.now().minus(MIN_AGE);
     PriorityQueue<HistoryCommand.Recorded> oldest = sample(namespace.name(), context);
+    List<HistoryCommand.Recorded> kept = new ArrayList<>();
     int rows = 0;
     while (rows < limit
         && !oldest.isEmpty()
         && oldest.element().at().isBefore(before)
         && needsPurge(namespace, store)) {
       HistoryCommand.Recorded execution = oldest.remove();
+      Job job = context.writer().job(execution.job());
+      if (job != null && context.has(LogFeature.HISTORY_BUDGET)) {
+        boolean isSuccess =
+            context.writer().outcome(job.number(), execution.due()) == Outcome.COMPLETED;
+        if (!isSuccess && !isAlmostFull(namespace, store)) {
+          continue;
+        }
+        if (mustStay(job, execution.due(), isSuccess, context)) {
+          kept.add(execution);
+          continue;
+        }
+        EarlyPurgeTransitions.mark(job, execution, context);
+      }
       rows += store.purgeExecution(execution.job(), execution.due(), limit - rows);
       HistoryCommand.Recorded next = store.firstOutcome(namespace.name(), execution.job());
       if (next != null && next.job() == execution.job()) {
         oldest.add(next);
       }
     }
-    return rows;
+    return rows + purgeOutput(namespace, kept, limit - rows, context);
+  }
+
+  private static boolean isAlmostFull(Namespace namespace, NamespaceStore.Writer store) {
+    return store.usage(namespace.name()).total() > 19 * (namespace.quota().maxBytes() / 20);
+  }
+
+  private static boolean mustStay(Job job, Instant due, boolean isSuccess, ApplyContext context) {
+    if (context.writer().earlyPurge().hasLaterOutcome(job.number(), due)) {
+      return !EarlyPurgeTransitions.hasPassed(job, due, context);
+    }
+    if (isSuccess) {
+      return !EarlyPurgeTransitions.hasPassed(job, due, context)
+          || EarlyPurgeTransitions.hasDependents(job, context);
+    }
+    Outcome outcome = Objects.requireNonNull(context.writer().outcome(job.number(), due));
+    return !PurgeStage.CANCELLATIONS.appliesTo(outcome)
+        || !EarlyPurgeTransitions.isUnneeded(job, due, context);
+  }
+
+  /// Purges the output of executions that stay, with their last stack traces at the end.
+  private static int purgeOutput(
+      Namespace namespace, List<HistoryCommand.Recorded> kept, int limit, ApplyContext context) {
+    List<ToIntFunction<HistoryCommand.Recorded>> stages =
+        List.of(
+            each -> OutputPurge.earlier(each.job(), each.due(), context),
+            each -> OutputPurge.last(ExecutionNote::log, each.job(), each.due(), context),
+            each -> OutputPurge.last(ExecutionNote::stackTrace, each.job(), each.due(), context));
+    int rows = 0;
+    for (ToIntFunction<HistoryCommand.Recorded> stage : stages) {
+      for (HistoryCommand.Recorded execution : kept) {
+        if (rows < limit && isAlmostFull(namespace, context.writer().namespaces())) {
+          rows += stage.applyAsInt(execution);
+        }
+      }
+    }
+    return Math.min(rows, limit);
   }
 
   /// Returns the oldest execution of each job in the sample. The sample contains all jobs of the

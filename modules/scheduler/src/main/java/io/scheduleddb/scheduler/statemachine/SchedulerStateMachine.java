@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
@@ -203,10 +204,14 @@ public final class SchedulerStateMachine implements StateMachine {
   /// Records that a cluster is new, which enables the defaults that an upgrade must not change.
   private static void markNewCluster(ApplyContext context) {
     AuditStore.Writer audit = context.writer().audit();
-    if (context.writer().earlyPurge().markNewIfUnused()
-        && RequestRecords.areBounded(context)
-        && !audit.settings().isNewCluster()) {
-      audit.put(AuditStore.Settings.NEW);
+    if (context.writer().earlyPurge().markNewIfUnused() && RequestRecords.areBounded(context)) {
+      AuditStore.Settings defaults =
+          context.has(LogFeature.HISTORY_BUDGET)
+              ? AuditStore.Settings.NEW
+              : AuditStore.Settings.NEW_IN_1_2;
+      if (audit.settings().firstRelease().compareTo(defaults.firstRelease()) < 0) {
+        audit.put(defaults);
+      }
     }
   }
 
@@ -310,7 +315,11 @@ public final class SchedulerStateMachine implements StateMachine {
         context.writer().setZoneData(version);
         yield new Reply.Done();
       }
-      case HistoryCommand.PurgeSuccesses purge -> EarlyPurgeTransitions.purge(purge, context);
+      case HistoryCommand.PurgeSuccesses(var executions) ->
+          EarlyPurgeTransitions.purge(PurgeStage.SUCCESSES, executions, context);
+      case HistoryCommand.PurgeEarly(var stage, var executions) ->
+          EarlyPurgeTransitions.purge(stage, executions, context);
+      case HistoryCommand.ConfirmCreates confirm -> EarlyPurgeTransitions.confirm(confirm, context);
       case HistoryCommand.PurgeHistory purge -> purge(purge, context);
     };
   }
@@ -365,7 +374,7 @@ public final class SchedulerStateMachine implements StateMachine {
             .earlyPurge()
             .expireMarks(command.before(), context.now(), command.limit() - rows);
     rows += RequestRecords.expire(command, command.limit() - rows, context);
-    rows += AuditTransitions.writeSummaries(command.limit() - rows, context);
+    rows += SummarizedCreates.write(command.limit() - rows, context);
     rows += NamespaceTransitions.purge(command.limit() - rows, context);
     rows += QuotaPurge.run(command.limit() - rows, context);
     rows += context.writer().statistics().compact(context.now(), command.limit() - rows);

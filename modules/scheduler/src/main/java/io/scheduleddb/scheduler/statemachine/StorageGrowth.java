@@ -135,6 +135,7 @@ record StorageGrowth(
           PauseCommand.PauseDeliveries _,
           PauseCommand.ResumeDeliveries _,
           HistoryCommand.CheckContent _,
+          HistoryCommand.ConfirmCreates _,
           LeaseCommand _ ->
           StorageDemand.NONE;
       case JobCommand.CancelJob cancel -> {

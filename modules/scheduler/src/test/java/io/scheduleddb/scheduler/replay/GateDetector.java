@@ -36,6 +36,8 @@ public final class GateDetector implements Predicate<String> {
           "RevivedJobsTest#aRepeatedJobKeepsWaitingDuringARollingUpgrade",
           "RevivedJobsTest#aSkippedJobKeepsWaitingDuringARollingUpgrade",
           "RevivedJobsTest#anImmediateRedeliveryKeepsTheStatusDuringARollingUpgrade",
+          "HistoryBudgetTest#aClusterFromRelease12PurgesOnlySuccessesUntilItOptsIn",
+          "HistoryBudgetTest#aByteQuotaPurgesFailuresDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,7 @@ public final class Outbox implements AutoCloseable {
   private final ScheduledDbClient client;
   private final OutboxTable table;
   private final OutboxTransactions transactions;
+  private final Confirmations confirmations;
   private final InstantSource clock;
   private final OutboxThread thread;
   private final Duration flushTimeout;
@@ -50,6 +52,7 @@ public final class Outbox implements AutoCloseable {
     client = builder.client;
     table = new OutboxTable(builder.table);
     transactions = new OutboxTransactions(builder.dataSource);
+    confirmations = new Confirmations(client);
     clock = builder.clock;
     thread = new OutboxThread(() -> sendUnlocked(Long.MAX_VALUE), builder.pollInterval);
     flushTimeout = builder.flushTimeout;
@@ -192,7 +195,9 @@ public final class Outbox implements AutoCloseable {
     if (operation.isHidden()) {
       hasWrittenHiddenRows = true;
     }
-    return new WrittenRow(id, table.insert(connection, operation, id, fixed, now));
+    String key = job.value("id") == null ? Confirmations.newKey(now) : UUID.randomUUID().toString();
+    table.insert(connection, operation, id, fixed, key, now);
+    return new WrittenRow(id, key);
   }
 
   /**
@@ -203,7 +208,7 @@ public final class Outbox implements AutoCloseable {
    */
   public void cancel(Connection connection, String jobId) throws SQLException {
     FieldRules.check("id", Objects.requireNonNullElse(jobId, ""));
-    table.insert(connection, Operation.CANCEL, jobId, null, clock.instant());
+    table.insertCancellation(connection, jobId, clock.instant());
   }
 
   /** Has the thread look for new rows now. Call this after a commit to avoid the poll interval. */
@@ -261,7 +266,7 @@ public final class Outbox implements AutoCloseable {
     boolean hasProgressed = false;
     OutboxRelay pass;
     do {
-      pass = new OutboxRelay(client.jobs().async(), table, transactions, maxId);
+      pass = new OutboxRelay(client.jobs().async(), table, transactions, confirmations, maxId);
       boolean hasMore = true;
       while (hasMore) {
         hasMore = pass.sendPage();

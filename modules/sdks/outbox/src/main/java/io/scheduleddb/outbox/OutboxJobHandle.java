@@ -102,7 +102,7 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   public void cancel() {
     if (isPending()) {
       run(connection -> {
-        table.insert(connection, Operation.CANCEL, id(), null, clock.instant());
+        table.insertCancellation(connection, id(), clock.instant());
         return true;
       });
       thread.wake();

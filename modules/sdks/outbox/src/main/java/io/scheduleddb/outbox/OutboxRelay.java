@@ -29,17 +29,27 @@ final class OutboxRelay {
   private final RowSender sender;
   private final OutboxTable table;
   private final OutboxTransactions transactions;
+  private final Confirmations confirmations;
   private final long maxId;
   private long lastId = Long.MIN_VALUE;
 
   /** The jobs of the previous page. Their other rows have to wait, so the next page skips them. */
   private List<String> previousJobs = List.of();
 
+  /** The rows that the current transaction deletes. */
+  private final List<OutboxRow> deleted = new ArrayList<>();
+
   private int settled;
   private boolean isUnreachable;
   private @Nullable RuntimeException failure;
 
-  OutboxRelay(AsyncJobs jobs, OutboxTable table, OutboxTransactions transactions, long maxId) {
+  OutboxRelay(
+      AsyncJobs jobs,
+      OutboxTable table,
+      OutboxTransactions transactions,
+      Confirmations confirmations,
+      long maxId) {
+    this.confirmations = confirmations;
     this.sender = new RowSender(jobs);
     this.maxId = maxId;
     this.table = table;
@@ -58,6 +68,13 @@ final class OutboxRelay {
 
   /** Sends the next page of rows in one transaction, and returns whether more may follow. */
   boolean sendPage() throws SQLException {
+    deleted.clear();
+    boolean hasMore = sendAndCommitPage();
+    confirmations.add(deleted);
+    return hasMore;
+  }
+
+  private boolean sendAndCommitPage() throws SQLException {
     return transactions.run(connection -> {
       List<OutboxTable.Position> candidates =
           table.pending(connection, lastId, maxId, previousJobs, PAGE_ROWS);
@@ -120,6 +137,7 @@ final class OutboxRelay {
       }
     }
     table.deleteApplied(connection, done);
+    deleted.addAll(done);
     settled += done.size();
   }
 

@@ -84,15 +84,19 @@ final class OutboxTable {
     }
   }
 
-  /** Adds a row, and returns its key. {@code job} is null for a cancellation. */
-  String insert(
+  void insertCancellation(Connection connection, String jobId, Instant now) throws SQLException {
+    insert(connection, Operation.CANCEL, jobId, null, UUID.randomUUID().toString(), now);
+  }
+
+  /** Adds a row. {@code job} is null for a cancellation. */
+  void insert(
       Connection connection,
       Operation operation,
       String jobId,
       @Nullable JsonObject job,
+      String rowKey,
       Instant now)
       throws SQLException {
-    String rowKey = UUID.randomUUID().toString();
     update(
         connection,
         "INSERT INTO {table} (job_id, operation, body, row_key, written, problem)"
@@ -103,7 +107,6 @@ final class OutboxTable {
         rowKey,
         now.toEpochMilli(),
         operation.initialProblem());
-    return rowKey;
   }
 
   /** Returns the ID of the last pending row, up to {@code maxId}. */

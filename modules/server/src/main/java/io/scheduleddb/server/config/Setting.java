@@ -128,12 +128,12 @@ public enum Setting {
   EXECUTION_HISTORY_RETENTION(
       "how long finished jobs and the execution history are kept; default 720h"),
   EARLY_HISTORY_PURGE(
-      "purge the oldest successful history when space runs short: on, off or auto; default auto,"
-          + " which is on unless the cluster was upgraded from 1.0"),
+      "purge the least valuable history when space runs short: all, on, off or auto; default auto,"
+          + " which is all for a new cluster, and keeps the behavior of an upgraded one"),
   AUDIT_RETENTION("how long the audit log is kept; default 720h"),
   AUDIT_SUMMARIES(
-      "summarize creates of worker jobs once the audit log is large: on, off or auto; default auto,"
-          + " which is on unless the cluster was upgraded from 1.1 or earlier"),
+      "summarize creates with generated IDs once the audit log is large: all, on, off or auto; default auto,"
+          + " which is all for a new cluster, and keeps the behavior of an upgraded one"),
   MAX_EXECUTION_ATTEMPTS(
       "attempts for jobs without retry settings, 1 to 100, with a backoff that starts at one second; default: 14"
           + " in three days"),

@@ -48,6 +48,8 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
       "UPDATE audit_summary SET count = count + 1" + OF_SUMMARY;
   private static final String ADD_SUMMARY = "INSERT INTO audit_summary VALUES (?, ?, ?, ?, ?, 1)";
   private static final String REMOVE_SUMMARY = "DELETE FROM audit_summary" + OF_SUMMARY;
+  private static final String ACTIONS =
+      "SELECT action FROM audit_summary WHERE minute = ? AND actor = ? AND key = ? AND address = ?";
   private static final String SUMMARIES =
       "SELECT minute, actor, nullif(key, ''), address, action, count FROM audit_summary"
           + " WHERE minute < ? ORDER BY minute, actor, key, address, action LIMIT ?";
@@ -173,7 +175,10 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
           Objects.requireNonNullElse(
               session
                   .sql(SETTINGS)
-                  .first(row -> new AuditStore.Settings(row.flag(), AuditMode.valueOf(row.text()))),
+                  .first(row ->
+                      new AuditStore.Settings(
+                          AuditStore.FirstRelease.values()[row.code()],
+                          AuditMode.valueOf(row.text()))),
               AuditStore.Settings.UPGRADED);
     }
     return settings;
@@ -181,7 +186,11 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
 
   @Override
   public void put(AuditStore.Settings changed) {
-    session.sql(PUT_SETTINGS).flag(changed.isNewCluster()).text(changed.mode().name()).run();
+    session
+        .sql(PUT_SETTINGS)
+        .number(changed.firstRelease().ordinal())
+        .text(changed.mode().name())
+        .run();
     settings = changed;
   }
 
@@ -192,33 +201,36 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
   }
 
   @Override
-  public List<AuditEntry> takeSummaries(Instant minute, int limit) {
-    record Summary(Instant minute, AuditedRequest request, int count) {}
-    List<Summary> ended =
+  public List<String> pendingActions(Instant minute, AuditedRequest request) {
+    return ofCaller(ACTIONS, minute, request).all(Row::text);
+  }
+
+  @Override
+  public List<AuditStore.Pending> takePending(Instant minute, int limit) {
+    List<AuditStore.Pending> ended =
         session
             .sql(SUMMARIES)
             .instant(minute)
             .number(limit)
             .all(row ->
-                new Summary(
+                new AuditStore.Pending(
                     row.instant(),
                     new AuditedRequest(row.text(), row.textOrNull(), row.text(), row.text()),
                     row.code()));
-    ended.forEach(each -> changeSummary(REMOVE_SUMMARY, each.minute, each.request));
-    return ended.stream()
-        .map(each -> new AuditEntry(each.request, null, AuditEntry.Result.DONE, each.count))
-        .toList();
+    ended.forEach(each -> changeSummary(REMOVE_SUMMARY, each.minute(), each.request()));
+    return ended;
   }
 
   private boolean changeSummary(String change, Instant minute, AuditedRequest request) {
+    return ofCaller(change, minute, request).text(request.action()).run() > 0;
+  }
+
+  private SqlStatement ofCaller(String sql, Instant minute, AuditedRequest request) {
     return session
-            .sql(change)
-            .instant(minute)
-            .text(request.actor())
-            .text(Objects.requireNonNullElse(request.key(), ""))
-            .text(request.address())
-            .text(request.action())
-            .run()
-        > 0;
+        .sql(sql)
+        .instant(minute)
+        .text(request.actor())
+        .text(Objects.requireNonNullElse(request.key(), ""))
+        .text(request.address());
   }
 }

@@ -3,6 +3,7 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.storage.sqlite.Row;
@@ -16,8 +17,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The tables `purge_mark`, `retry_mark` and `new_cluster`, and the scan that finds successful
-/// executions to purge early.
+/// The tables `purge_mark`, `retry_mark` and `new_cluster`, and the scans that find history to
+/// purge early.
 public final class EarlyPurgeTable {
   private static final String IS_NEW = "SELECT one FROM new_cluster";
   private static final String MARK_NEW = "INSERT OR IGNORE INTO new_cluster VALUES (1)";
@@ -46,15 +47,44 @@ public final class EarlyPurgeTable {
         OR EXISTS (SELECT 1 FROM attempt WHERE job = ?1)\
       """;
 
-  /// Selects executions by age, with a flag for those that are completed (outcome 0) and belong to
-  /// the namespace. For rows of other namespaces, SQLite needs only the index and doesn't read the
+  private static final String HAS_LATER = "SELECT 1 FROM ledger WHERE job = ? AND due > ? LIMIT 1";
+
+  /// Selects executions by age, with a flag for those that belong to the namespace and meet a
+  /// condition. For rows of other namespaces, SQLite needs only the index and doesn't read the
   /// table.
-  private static final String SCAN =
+  private static final String BY_AGE =
       """
-      SELECT job, due, recorded_at, CASE WHEN job BETWEEN ?1 AND ?2 THEN outcome = 0 ELSE 0 END
-      FROM ledger INDEXED BY ledger_by_age
+      SELECT job, due, recorded_at, CASE WHEN job BETWEEN ?1 AND ?2 THEN %s ELSE 0 END
+      FROM ledger l INDEXED BY ledger_by_age
       WHERE (recorded_at, job, due) > (?3, ?4, ?5) AND recorded_at < ?6
       ORDER BY recorded_at, job, due LIMIT ?7\
+      """;
+
+  private static final String HAS_LAST_NOTE =
+      """
+      outcome <> 0 AND EXISTS (SELECT 1 FROM execution_input i
+        WHERE i.job = l.job AND i.due = l.due AND name = '%s' || l.number)\
+      """;
+
+  private static final String SUCCESSES = BY_AGE.formatted("outcome = 0");
+  private static final String CANCELLATIONS = BY_AGE.formatted("outcome IN (3, 4)");
+  private static final String LAST_LOGS = BY_AGE.formatted(HAS_LAST_NOTE.formatted("!log:"));
+  private static final String LAST_TRACES = BY_AGE.formatted(HAS_LAST_NOTE.formatted("!trace:"));
+
+  /// Selects the executions in `attempt`, which lacks the last attempt of those that have ended,
+  /// with a flag for those in which an attempt has output and a successor.
+  private static final String EARLIER_OUTPUT =
+      """
+      SELECT job, due, max(ended_at), max(ended_at < ?4
+          AND (coalesce(excerpt <> '', 0) OR EXISTS (SELECT 1 FROM execution_input i
+            WHERE i.job = a.job AND i.due = a.due
+              AND name IN ('!log:' || a.number, '!trace:' || a.number, '!result:' || a.number)))
+          AND (EXISTS (SELECT 1 FROM ledger l WHERE l.job = a.job AND l.due = a.due)
+            OR EXISTS (SELECT 1 FROM attempt b
+              WHERE b.job = a.job AND b.due = a.due AND b.number > a.number))),
+        count(*)
+      FROM attempt a WHERE (job, due) > (?1, ?2) AND job <= ?3
+      GROUP BY job, due ORDER BY job, due\
       """;
 
   private static final String RETENTIONS =
@@ -136,6 +166,10 @@ public final class EarlyPurgeTable {
     return Boolean.TRUE.equals(session.sql(HAS_HISTORY).number(job).first(Row::flag));
   }
 
+  public boolean hasLaterOutcome(long job, Instant due) {
+    return session.sql(HAS_LATER).number(job).instant(due).first(Row::number) != null;
+  }
+
   private record Examined(Recorded execution, boolean wanted) {
     static Examined read(Row row) {
       return new Examined(new Recorded(row.number(), row.instant(), row.instant()), row.flag());
@@ -144,21 +178,55 @@ public final class EarlyPurgeTable {
 
   /// Implements [EarlyPurgeStore.Reader#scan].
   public EarlyPurgeStore.Scan scan(
-      NamespaceName namespace, @Nullable Recorded after, Instant before, int limit) {
+      PurgeStage stage,
+      NamespaceName namespace,
+      @Nullable Recorded after,
+      Instant before,
+      int limit) {
     JobNumbers numbers = JobNumbers.of(namespace, session);
-    Recorded from = Objects.requireNonNullElse(after, START);
     List<Examined> rows =
-        session
-            .sql(SCAN)
-            .number(numbers.first())
-            .number(numbers.last())
-            .instant(from.at())
-            .number(from.job())
-            .instant(from.due())
-            .instant(before)
-            .number(limit)
-            .all(Examined::read);
+        switch (stage) {
+          case EARLIER_OUTPUT -> byJob(numbers, after, before, limit);
+          case SUCCESSES -> byAge(SUCCESSES, numbers, after, before, limit);
+          case CANCELLATIONS -> byAge(CANCELLATIONS, numbers, after, before, limit);
+          case LAST_LOGS -> byAge(LAST_LOGS, numbers, after, before, limit);
+          case LAST_TRACES -> byAge(LAST_TRACES, numbers, after, before, limit);
+        };
     return result(rows, rows.isEmpty());
+  }
+
+  private List<Examined> byAge(
+      String query, JobNumbers numbers, @Nullable Recorded after, Instant before, int limit) {
+    Recorded from = Objects.requireNonNullElse(after, START);
+    return session
+        .sql(query)
+        .number(numbers.first())
+        .number(numbers.last())
+        .instant(from.at())
+        .number(from.job())
+        .instant(from.due())
+        .instant(before)
+        .number(limit)
+        .all(Examined::read);
+  }
+
+  private List<Examined> byJob(
+      JobNumbers numbers, @Nullable Recorded after, Instant before, int limit) {
+    boolean continues = after != null && after.job() >= numbers.first();
+    List<Examined> rows = new ArrayList<>();
+    long[] attempts = {0};
+    session
+        .sql(EARLIER_OUTPUT)
+        .number(continues ? Objects.requireNonNull(after).job() : numbers.first())
+        .number(continues ? Objects.requireNonNull(after).due().toEpochMilli() : Long.MIN_VALUE)
+        .number(numbers.last())
+        .instant(before)
+        .each(row -> {
+          rows.add(Examined.read(row));
+          attempts[0] += row.number();
+          return attempts[0] < limit;
+        });
+    return rows;
   }
 
   public List<String> queuesWithRetention() {

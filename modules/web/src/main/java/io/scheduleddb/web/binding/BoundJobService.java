@@ -105,6 +105,12 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
+  public void confirm(List<String> keys) {
+    // Only the caller that created a job knows its random key.
+    jobs.all().confirm(keys);
+  }
+
+  @Override
   public Preview preview(JobDraft draft, int count) {
     jobs.require(draft);
     return jobs.all().preview(draft, count);

@@ -8,8 +8,10 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.web.json.FieldErrors;
+import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.ObjectReader.FieldReader;
@@ -17,6 +19,7 @@ import io.scheduleddb.web.json.Scalars;
 import jakarta.json.stream.JsonParser.Event;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// request accepts a subset of the fields, and the body is optional.
 public final class ControlForm {
   static final int MAX_REASON = 500;
+  private static final int MAX_KEYS = 1_000;
 
   private static final Duration MAX_PAUSE = Duration.ofDays(3650);
 
@@ -53,6 +57,11 @@ public final class ControlForm {
                   (form, v) -> form.payload = v)),
           Map.entry("include_completed", field(Scalars::bool, (form, v) -> form.completed = v)),
           Map.entry("include_dependents", field(Scalars::bool, (form, v) -> form.dependents = v)),
+          Map.entry(
+              "idempotency_keys",
+              field(
+                  in -> Scalars.list(in, MAX_KEYS, ControlForm::outboxKey),
+                  (form, v) -> form.keys = v)),
           Map.entry("resume", field(Scalars::bool, (form, v) -> form.resume = v)),
           Map.entry("restart", field(Scalars::bool, (form, v) -> form.restart = v)),
           Map.entry("failed_children", field(Scalars::bool, (form, v) -> form.failedChildren = v)));
@@ -62,6 +71,7 @@ public final class ControlForm {
   public @Nullable String payload;
   public @Nullable Instant from;
   public @Nullable Instant to;
+  public @Nullable List<String> keys;
   public boolean completed;
   public boolean dependents;
   public boolean resume;
@@ -72,6 +82,16 @@ public final class ControlForm {
 
   /// The value of `until` if it was given as a duration from now.
   public @Nullable Duration span;
+
+  private static String outboxKey(JsonInput in) {
+    String key = Scalars.text(in, 255);
+    if (!key.startsWith(IdempotencyKey.OUTBOX_PREFIX) || key.contains("\"")) {
+      throw new InvalidFieldException(
+          "must begin with \"%s\" and contain no quotes, but is \"%s\""
+              .formatted(IdempotencyKey.OUTBOX_PREFIX, key));
+    }
+    return key;
+  }
 
   private static void readUntil(JsonInput in, ControlForm form) {
     // "18:00:00" could also be a time of day, so it isn't read as a duration.

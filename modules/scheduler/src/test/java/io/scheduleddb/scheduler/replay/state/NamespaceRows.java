@@ -55,11 +55,15 @@ final class NamespaceRows {
   }
 
   private static Fields fields(AuditStore.Settings settings) {
-    Fields fields = new Fields().add("new_cluster", settings.isNewCluster());
+    Fields fields =
+        new Fields()
+            .add("new_cluster", settings.firstRelease() != AuditStore.FirstRelease.BEFORE_1_2);
     return switch (settings.mode()) {
       case DETAILED -> fields;
       case SUMMARIES_NEAR_QUOTA -> fields.add("summaries", "near_quota");
       case SUMMARIES -> fields.add("summaries", "all");
+      case ALL_SUMMARIES_NEAR_QUOTA -> fields.add("summaries", "every_kind_near_quota");
+      case ALL_SUMMARIES -> fields.add("summaries", "every_kind");
     };
   }
 

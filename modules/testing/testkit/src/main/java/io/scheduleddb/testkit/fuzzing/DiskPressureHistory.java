@@ -52,6 +52,7 @@ final class DiskPressureHistory {
     random = setup.random;
     trace = setup.trace;
     cluster = setup.start(true);
+    cluster.purgesAllHistory = true;
     cluster.receiver = (_, call) -> receive(call);
   }
 

@@ -24,6 +24,9 @@ public enum HistoryKind {
   REPAIRS(40, 17, setup -> new RepairsHistory(setup).play()),
   RESUMABLE(20, 14, setup -> new ResumableHistory(setup).play()),
   STEADY_STATE(40, 5, setup -> new SteadyStateHistory(setup).play()),
+
+  /// The order of early purging, and outbox rows that are resent after it.
+  PURGE_ORDER(40, 25, setup -> new PurgeOrderHistory(setup).play()),
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play());
 
   private final int everyNthSeed;

@@ -54,6 +54,9 @@ public final class SimulatedCluster implements AutoCloseable {
   /// Whether a voter's disk is under pressure.
   public boolean diskPressure;
 
+  /// Whether early purging may remove more than successes, which most checkers need to read.
+  public boolean purgesAllHistory;
+
   /// Like [SimulatedCallSender.Receiver], but also gets the node that makes the call.
   @FunctionalInterface
   public interface Receiver {

@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.FrozenState;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.service.JobService;
@@ -59,6 +60,13 @@ public final class SimulatedNode implements AutoCloseable {
     boot();
   }
 
+  private CompletableFuture<Reply> propose(Command command) {
+    return command instanceof HistoryCommand.PurgeEarly && !cluster.purgesAllHistory
+        ? CompletableFuture.failedFuture(
+            new ProblemException(Problem.Kind.NOT_UPGRADED, "only successes are purged"))
+        : submit(command);
+  }
+
   /// Starts the process.
   public void boot() {
     process++;
@@ -66,7 +74,7 @@ public final class SimulatedNode implements AutoCloseable {
         cluster.schedulers().create(limits, store, this::clock, cluster.random());
     stateMachine = parts.stateMachine();
     log =
-        new SimulatedLog(this::submit, replica::readable, replica::mayDeliver)
+        new SimulatedLog(this::propose, replica::readable, replica::mayDeliver)
             .withDiskPressure(() -> cluster.diskPressure);
     scheduler =
         parts.connect(

@@ -77,26 +77,37 @@ record MemoryAudit(Tables tables, MemoryWriter writer) implements AuditStore.Wri
 
   @Override
   public boolean countCreate(Instant minute, AuditedRequest request) {
-    String key =
-        String.join(
-            "\n",
-            minute.toString(),
-            request.actor(),
-            Objects.toString(request.key(), ""),
-            request.address(),
-            request.action());
-    AuditEntry before = tables.auditSummaries.get(key);
+    String key = caller(minute, request) + request.action();
+    AuditStore.Pending before = tables.auditSummaries.get(key);
     writer.set(
         tables.auditSummaries,
         key,
-        new AuditEntry(
-            request, null, AuditEntry.Result.DONE, before == null ? 1 : before.count() + 1));
+        new AuditStore.Pending(minute, request, before == null ? 1 : before.count() + 1));
     return before == null;
   }
 
+  private static String caller(Instant minute, AuditedRequest request) {
+    return String.join(
+        "\n",
+        minute.toString(),
+        request.actor(),
+        Objects.toString(request.key(), ""),
+        request.address(),
+        "");
+  }
+
   @Override
-  public List<AuditEntry> takeSummaries(Instant minute, int limit) {
-    Map<String, AuditEntry> ended = new TreeMap<>(tables.auditSummaries.headMap(minute.toString()));
+  public List<String> pendingActions(Instant minute, AuditedRequest request) {
+    String caller = caller(minute, request);
+    return tables.auditSummaries.subMap(caller, caller + Character.MAX_VALUE).values().stream()
+        .map(each -> each.request().action())
+        .toList();
+  }
+
+  @Override
+  public List<AuditStore.Pending> takePending(Instant minute, int limit) {
+    Map<String, AuditStore.Pending> ended =
+        new TreeMap<>(tables.auditSummaries.headMap(minute.toString()));
     ended.keySet().stream()
         .limit(limit)
         .forEach(key -> writer.set(tables.auditSummaries, key, null));

@@ -1,9 +1,11 @@
 package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
@@ -14,6 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Early purging in one transaction. The marks that record how far each job's history has been
@@ -23,6 +27,9 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
       Comparator.comparing(Recorded::at)
           .thenComparingLong(Recorded::job)
           .thenComparing(Recorded::due);
+
+  private static final Comparator<Recorded> BY_JOB =
+      Comparator.comparingLong(Recorded::job).thenComparing(Recorded::due);
 
   record RetryMark(String id, Instant through, Instant expiry) {}
 
@@ -47,22 +54,63 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
 
     @Override
     public EarlyPurgeStore.Scan scan(
-        NamespaceName namespace, @Nullable Recorded after, Instant before, int limit) {
-      return store.committed(tables -> {
-        List<Recorded> examined =
-            tables.history.entrySet().stream()
-                .map(each ->
-                    new Recorded(
-                        each.getKey().job(), each.getKey().due(), each.getValue().recordedAt()))
-                .filter(each -> each.at().isBefore(before))
-                .filter(each -> after == null || OLDEST.compare(each, after) > 0)
-                .sorted(OLDEST)
-                .limit(limit)
-                .toList();
-        return new EarlyPurgeStore.Scan(
-            examined.stream().filter(each -> isWanted(tables, namespace, each)).toList(),
-            examined.isEmpty() ? null : examined.getLast());
-      });
+        PurgeStage stage,
+        NamespaceName namespace,
+        @Nullable Recorded after,
+        Instant before,
+        int limit) {
+      boolean byJob = stage == PurgeStage.EARLIER_OUTPUT;
+      Comparator<Recorded> order = byJob ? BY_JOB : OLDEST;
+      List<Recorded> examined =
+          store.committed(tables ->
+              (byJob ? attempted(tables) : ended(tables, before))
+                  .filter(each -> after == null || order.compare(each, after) > 0)
+                  .sorted(order)
+                  .limit(limit)
+                  .toList());
+      return new EarlyPurgeStore.Scan(
+          examined.stream()
+              .filter(each -> store.committed(tables -> isWanted(tables, stage, namespace, each)))
+              .filter(each -> stage.removesExecutions() || hasOutput(stage, each, before))
+              .toList(),
+          examined.isEmpty() ? null : examined.getLast());
+    }
+
+    private static Stream<Recorded> ended(Tables tables, Instant before) {
+      return tables.history.entrySet().stream()
+          .map(each ->
+              new Recorded(each.getKey().job(), each.getKey().due(), each.getValue().recordedAt()))
+          .filter(each -> each.at().isBefore(before));
+    }
+
+    private static Stream<Recorded> attempted(Tables tables) {
+      return tables.attempts.keySet().stream()
+          .map(each -> new Recorded(each.execution().job(), each.execution().due(), Instant.EPOCH))
+          .distinct();
+    }
+
+    private boolean hasOutput(PurgeStage stage, Recorded execution, Instant before) {
+      List<Attempt> attempts =
+          store.committed(tables ->
+              List.copyOf(
+                  tables.attempts(execution.job(), execution.due(), execution.due()).values()));
+      Predicate<ExecutionNote> exists =
+          note -> store.reader().notes().note(execution.job(), execution.due(), note) != null;
+      if (attempts.isEmpty()) {
+        return false;
+      }
+      if (stage != PurgeStage.EARLIER_OUTPUT) {
+        int last = attempts.getLast().number();
+        return exists.test(
+            stage == PurgeStage.LAST_LOGS
+                ? ExecutionNote.log(last)
+                : ExecutionNote.stackTrace(last));
+      }
+      return attempts.subList(0, attempts.size() - 1).stream()
+          .filter(each -> each.result().endedAt().isBefore(before))
+          .anyMatch(each ->
+              !Objects.toString(each.result().excerpt(), "").isEmpty()
+                  || ExecutionNote.output(each.number()).stream().anyMatch(exists));
     }
 
     @Override
@@ -79,7 +127,9 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
     public EarlyPurgeStore.Scan scanQueue(
         String queue, @Nullable Recorded after, Instant before, Instant now, int limit) {
       List<Recorded> completed =
-          scan(NamespaceName.of(queue), null, before, Integer.MAX_VALUE).completed().stream()
+          scan(PurgeStage.SUCCESSES, NamespaceName.of(queue), null, before, Integer.MAX_VALUE)
+              .executions()
+              .stream()
               .filter(each -> {
                 Job job = store.reader().job(each.job());
                 return job != null
@@ -91,12 +141,13 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
       return new EarlyPurgeStore.Scan(completed, null);
     }
 
-    private static boolean isWanted(Tables tables, NamespaceName namespace, Recorded execution) {
+    private static boolean isWanted(
+        Tables tables, PurgeStage stage, NamespaceName namespace, Recorded execution) {
       Job job = tables.jobs.get(execution.job());
       Tables.Ending ending = tables.history.get(new ExecutionKey(execution.job(), execution.due()));
       return job != null
           && job.id().namespace().equals(namespace)
-          && Objects.requireNonNull(ending).outcome() == Outcome.COMPLETED
+          && (ending == null || stage.appliesTo(ending.outcome()))
           && tables.notifications.keySet().stream().noneMatch(place -> place.job() == job.number());
     }
   }
@@ -151,6 +202,12 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
             .toList();
     expired.forEach(mark -> writer.set(tables.retryMarks, mark.id, null));
     return old.size() + expired.size();
+  }
+
+  @Override
+  public boolean hasLaterOutcome(long job, Instant due) {
+    ExecutionKey next = tables.history.higherKey(new ExecutionKey(job, due));
+    return next != null && next.job() == job;
   }
 
   @Override

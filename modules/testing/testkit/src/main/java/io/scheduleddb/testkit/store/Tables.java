@@ -1,7 +1,6 @@
 package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.access.ApiKey;
-import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
@@ -85,7 +84,7 @@ final class Tables {
   final NavigableMap<String, MemoryEarlyPurge.RetryMark> retryMarks = new TreeMap<>();
   final NavigableMap<String, Long> uniqueKeys = new TreeMap<>();
   final NavigableMap<String, AuditStore.Settings> auditSettings = new TreeMap<>();
-  final NavigableMap<String, AuditEntry> auditSummaries = new TreeMap<>();
+  final NavigableMap<String, AuditStore.Pending> auditSummaries = new TreeMap<>();
   final NavigableMap<String, Boolean> metered = new TreeMap<>();
   final NavigableMap<String, MemoryRecordUsage.Sum> recordUsage = new TreeMap<>();
   final NavigableMap<String, Instant> purgeMarks = new TreeMap<>();

@@ -5,6 +5,7 @@ import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
@@ -22,6 +23,8 @@ import io.scheduleddb.web.http.RequestPath;
 import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobWriter;
+import java.util.List;
+import java.util.Objects;
 
 /// The endpoints that create, cancel and delete a job.
 public final class JobWriteEndpoints {
@@ -98,6 +101,22 @@ public final class JobWriteEndpoints {
     out.close('}').name("next").open('[');
     preview.outlook().next().forEach(out::instant);
     return ApiResponse.ok(out.close(']').close('}'));
+  }
+
+  public static ApiResponse confirm(ApiRequest exchange) {
+    List<String> keys =
+        ControlForm.read(exchange.content().requiredText(), "idempotency_keys").keys;
+    if (keys == null) {
+      throw new ProblemException(Problem.field("/idempotency_keys", "is required"));
+    }
+    exchange
+        .parts()
+        .scheduling()
+        .confirm(
+            keys.stream()
+                .map(key -> Objects.requireNonNull(LocalNames.key(key, exchange.namespace())))
+                .toList());
+    return ApiResponse.noContent();
   }
 
   public static ApiResponse cancel(ApiRequest exchange) {

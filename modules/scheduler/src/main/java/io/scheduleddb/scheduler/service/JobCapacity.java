@@ -1,0 +1,54 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.store.Capacity;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.config.EarlyPurge;
+import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.coordination.Inbox;
+import java.util.Map;
+
+/// Refuses new jobs at the limits of the cluster, and tells the client what frees them.
+public record JobCapacity(
+    SchedulerOptions options, Capacity capacity, JobStore.Reader reader, Inbox inbox) {
+
+  /// Throws unless the cluster has room for `more` jobs.
+  void check(int more) {
+    String shortage = capacity.shortage();
+    if (shortage != null) {
+      throw new ProblemException(Problem.Kind.CAPACITY, shortage);
+    }
+    Map<JobStatus, Long> counts = reader.counts();
+    long jobs = 0;
+    for (long count : counts.values()) {
+      jobs += count;
+    }
+    if (jobs + more > options.jobLimit()) {
+      inbox.put(new Inbox.Message.RoomWanted(null, more));
+      throw new ProblemException(
+          Problem.Kind.CAPACITY,
+          "limit: %d jobs, current: %d; %s"
+              .formatted(options.jobLimit(), jobs, advice(counts, jobs)));
+    }
+  }
+
+  private String advice(Map<JobStatus, Long> counts, long jobs) {
+    long completed = counts.getOrDefault(JobStatus.COMPLETED, 0L);
+    long cancelled = counts.getOrDefault(JobStatus.CANCELLED, 0L);
+    long failed =
+        counts.getOrDefault(JobStatus.FAILED, 0L) + counts.getOrDefault(JobStatus.TIMEOUT, 0L);
+    EarlyPurge.Scope scope = options.earlyPurge().scope(reader);
+    String advice = "delete jobs or raise QUEUE_JOB_LIMIT";
+    if (completed > 0 && scope == EarlyPurge.Scope.NOTHING) {
+      advice = "set EARLY_HISTORY_PURGE=on or keep_completed, " + advice;
+    } else if (cancelled > 0 && scope != EarlyPurge.Scope.ALL) {
+      advice = "set EARLY_HISTORY_PURGE=all, " + advice;
+    } else if (completed > 0) {
+      advice += ", or retry when completed one-time jobs are a minute old";
+    }
+    return "%d are unfinished, %d completed, %d cancelled and %d failed; %s"
+        .formatted(jobs - completed - cancelled - failed, completed, cancelled, failed, advice);
+  }
+}

@@ -1,0 +1,94 @@
+package io.scheduleddb.outbox;
+
+import io.scheduleddb.client.ApiRequest;
+import io.scheduleddb.client.ScheduledDbClient;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the cluster which rows are gone. Until then, it must remember each job's ID for its whole
+ * retention, because the row could be sent again. A lost confirmation costs only that space, so
+ * this class never blocks, and drops what it can't send. Thread-safe.
+ */
+final class Confirmations {
+  /**
+   * Begins the key of a row whose job has a generated ID. Older nodes take it for any other key.
+   */
+  private static final String PREFIX = "sdb-outbox.";
+
+  private static final int KEYS_PER_REQUEST = 1_000;
+  private static final int MAX_WAITING_KEYS = 10_000;
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
+
+  private final ScheduledDbClient client;
+  private final List<String> waiting = new ArrayList<>();
+  private boolean isSending;
+
+  Confirmations(ScheduledDbClient client) {
+    this.client = client;
+  }
+
+  /**
+   * Returns the key for a row whose job has a generated ID. It has the length of a UUID, and begins
+   * with the time, so that the cluster stores consecutive keys together.
+   */
+  static String newKey(Instant now) {
+    long random = UUID.randomUUID().getLeastSignificantBits() & ((1L << 56) - 1);
+    return PREFIX + "%011x%014x".formatted(now.toEpochMilli() & ((1L << 44) - 1), random);
+  }
+
+  /** Confirms rows whose deletion has been committed. */
+  void add(List<OutboxRow> deleted) {
+    synchronized (this) {
+      deleted.stream()
+          // Otherwise a substitute was sent, and a later row still relies on the ID.
+          .filter(row -> !row.isCancelledLater() && row.laterReplacement() == null)
+          .map(OutboxRow::key)
+          .filter(key -> key.startsWith(PREFIX))
+          .limit((long) MAX_WAITING_KEYS - waiting.size())
+          .toList()
+          .forEach(waiting::add);
+      if (isSending) {
+        return;
+      }
+      isSending = true;
+    }
+    sendNext();
+  }
+
+  private void sendNext() {
+    List<String> keys;
+    synchronized (this) {
+      List<String> first = waiting.subList(0, Math.min(KEYS_PER_REQUEST, waiting.size()));
+      keys = List.copyOf(first);
+      first.clear();
+      isSending = !keys.isEmpty();
+    }
+    if (!keys.isEmpty()) {
+      ApiRequest request =
+          ApiRequest.post("/jobs/confirm").field("idempotency_keys", keys).repeatable();
+      var unused =
+          CompletableFuture.completedFuture(request)
+              .thenCompose(client::sendAsync)
+              .whenComplete((response, thrown) -> continueAfter(thrown));
+    }
+  }
+
+  private void continueAfter(@Nullable Throwable failure) {
+    if (failure == null) {
+      sendNext();
+    } else {
+      // A node before release 1.3 refuses every confirmation.
+      OutboxRelay.LOG.log(Level.DEBUG, "Could not confirm outbox rows", failure);
+      CompletableFuture.delayedExecutor(PAUSE_AFTER_FAILURE.toMillis(), TimeUnit.MILLISECONDS)
+          .execute(this::sendNext);
+    }
+  }
+}
