@@ -856,6 +856,73 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /jobs/{id}/executions/{occurrence}/events:
+    parameters:
+      - {$ref: '#/components/parameters/id'}
+      - {$ref: '#/components/parameters/occurrence'}
+    post:
+      tags: [executions]
+      operationId: sendEvent
+      summary: Send an event to an execution
+      description: |
+        Stores a value for a handler that waits for this name, now or later. The first value is kept, so the request is safe
+        to repeat. It gets 409 if the execution isn't due, has ended, or has stopped waiting after a timeout. It needs the
+        scope `trigger`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EventRequest'}
+      responses:
+        '200':
+          description: The event is stored
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EventReceipt'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
+  /jobs/{id}/events:
+    parameters:
+      - {$ref: '#/components/parameters/id'}
+    post:
+      tags: [executions]
+      operationId: sendJobEvent
+      summary: Send an event to a one-time job
+      description: |
+        Like sending an event to the job's execution. A recurring job gets 409.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EventRequest'}
+      responses:
+        '200':
+          description: The event is stored
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EventReceipt'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /jobs/{id}/executions/{occurrence}/steps:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -865,7 +932,7 @@ paths:
       operationId: listSteps
       summary: List the steps of an execution
       description: |
-        Returns its steps, sleeps and groups of children, in the order of creation.
+        Returns its steps, sleeps, groups of children and events, in the order of creation.
       parameters:
         - {$ref: '#/components/parameters/consistency'}
       responses:
@@ -1810,6 +1877,35 @@ paths:
         '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
+  /leases/{token}/wait:
+    parameters:
+      - {$ref: '#/components/parameters/leaseToken'}
+    post:
+      tags: [leases]
+      operationId: beginWaits
+      summary: Begin waits, and keep the lease
+      description: |
+        Starts the deadlines of waits while steps are running, and returns the waits that have ended. The request also
+        acts as a heartbeat. Send it only if the lease has `last_order`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/WaitRequest'}
+      responses:
+        '200':
+          description: The waits have begun
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/WaitReceipt'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /leases/{token}/suspend:
     parameters:
       - {$ref: '#/components/parameters/leaseToken'}
@@ -1818,7 +1914,7 @@ paths:
       operationId: suspendLease
       summary: Suspend an execution
       description: |
-        Ends the lease without using up an attempt. The execution is leased again when the wait is over.
+        Ends the lease without using up an attempt. The execution is leased again when any of its waits is over.
       requestBody:
         required: true
         content:
@@ -1875,9 +1971,10 @@ paths:
       operationId: listChildren
       summary: List the children of a group
       description: |
-        Returns their outcomes and results, ordered by key. The lease must be open.
+        Returns their outcomes, results and errors, in the order of creation. The lease must be open.
       parameters:
         - {name: name, in: query, required: true, description: The name of the group, schema: {type: string}}
+        - {name: use, in: query, description: 'Which use of the name is meant. The default is 1', schema: {type: integer, format: int32, minimum: 1, maximum: 1000}}
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
       responses:
@@ -3669,7 +3766,7 @@ components:
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
         state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
-        waiting_for: {type: string, description: '`queue`, `worker`, `sleep`, `children`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
+        waiting_for: {type: string, description: '`queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
         next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
         job_name: {type: string}
         queue: {type: string}
@@ -3694,7 +3791,7 @@ components:
         reason: {type: string}
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
         state: {type: string, description: 'The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open'}
-        waiting_for: {type: string, description: '`queue`, `worker`, `sleep`, `children`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
+        waiting_for: {type: string, description: '`queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity`'}
         next_attempt_at: {type: string, format: date-time, description: When a retrying or scheduled execution starts its next attempt}
         attempts_limit: {type: integer, format: int32, description: The number of an open execution's last possible attempt}
         request: {$ref: '#/components/schemas/AttemptRequest'}
@@ -4287,6 +4384,8 @@ components:
         max_log_bytes: {type: integer, format: int32, description: 'How much of `log` and `stack_trace` a failure keeps. Omitted while a node rejects those fields'}
         steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: 'Present if the poll was `resumable` and all nodes support steps'}
         restarts: {type: integer, format: int32, description: 'How often a redelivery has discarded the steps'}
+        failures: {type: integer, format: int32, description: 'How many earlier attempts count toward `max_attempts`. Progress resets it'}
+        last_order: {type: integer, format: int32, description: 'The highest `order` so far. Present once all nodes support several waits, events and `use`'}
         last_attempt: {type: boolean, description: 'Present and true if the retry policy allows no further attempt. `retry.max_age` or the next execution of a recurring job can also end the retries without this notice'}
         at_most_once: {type: boolean, description: 'Present and true if the job has this `delivery`, which rules out steps and waits'}
     LeasePage:
@@ -4380,7 +4479,7 @@ components:
       required: [token, action]
       properties:
         token: {type: string}
-        action: {type: string, enum: [heartbeat, complete, fail, release, step, suspend], description: 'Each action accepts the fields of its own route'}
+        action: {type: string, enum: [heartbeat, complete, fail, release, step, wait, suspend], description: 'Each action accepts the fields of its own route'}
         failure: {type: boolean, description: 'Whether the step threw an error, which `result` describes. It gets the kind `failure`'}
         progress: {type: number, format: double, minimum: 0, maximum: 1, description: 'The fraction of the work that is done'}
         message: {type: string, maxLength: 1024, description: 'Describes the progress'}
@@ -4396,9 +4495,13 @@ components:
         stack_trace: {type: string, description: 'Send it only if the lease has `max_log_bytes`'}
         result_truncated: {type: boolean, description: 'Replaces a `result` that is too large to send'}
         name: {type: string, minLength: 1, maxLength: 128, description: 'The name of the step or sleep'}
+        use: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Which use of the name is meant, for a name in a loop. The default is 1'}
+        event: {type: string, minLength: 1, maxLength: 128, description: 'The name of the event to wait for. Requires `timeout`'}
+        waits: {type: array, maxItems: 1000, x-nullable: true, items: {$ref: '#/components/schemas/Wait'}, description: 'Waits that begin together, unless they have begun before'}
+        after: {type: integer, format: int32, minimum: 0, description: 'Asks for the waits that have ended with a higher `order`'}
         until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
         children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
-        timeout: {type: string, description: 'How long to wait for the group. By default, the wait ends 24 hours after all children are due'}
+        timeout: {type: string, description: 'How long to wait for the group or event. By default, the wait for a group ends 24 hours after all children are due'}
     LeaseReportResults:
       type: object
       additionalProperties: true
@@ -4418,6 +4521,9 @@ components:
         outcome: {$ref: '#/components/schemas/Outcome'}
         next_attempt_at: {type: string, format: date-time, description: 'When a failed execution is retried'}
         result_truncated: {type: boolean, description: 'True if `result` was too large, or storage was short. Only its excerpt was kept'}
+        order: {type: integer, format: int32, description: 'The position of the step in the order of finishing'}
+        steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: 'The sleeps, groups and events that `after` asks for'}
+        check_after_ms: {type: integer, format: int64, description: 'When to ask again which waits have ended. Omitted if none is open'}
         problem: {$ref: '#/components/schemas/Problem'}
         result: {description: The stored result of a step}
     StepRequest:
@@ -4426,6 +4532,8 @@ components:
       required: [name]
       properties:
         name: {type: string, minLength: 1, maxLength: 128}
+        use: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Which use of the name is meant, for a name in a loop. The default is 1'}
+        after: {type: integer, format: int32, minimum: 0, description: 'Asks for the waits that have ended with a higher `order`'}
         result: {description: Any JSON value of at most 256 KB}
         failure: {type: boolean, description: 'Whether the step threw an error, which `result` describes. It gets the kind `failure`'}
 
@@ -4436,18 +4544,69 @@ components:
       properties:
         applied: {type: boolean, description: False if the step already had a result}
         result: {description: The stored result}
+        order: {type: integer, format: int32, description: 'The position of the step in the order of finishing'}
+        steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: 'The sleeps, groups and events that `after` asks for'}
         expires_at: {type: string, format: date-time}
         stop: {type: string, x-extensible-enum: [cancelled, replaced], description: 'Why the holder should stop: `cancelled` or `replaced`'}
+
+    Wait:
+      type: object
+      additionalProperties: false
+      description: 'A sleep has `name` with `delay` or `until`, a group has `children`, and an event has `event` and `timeout`'
+      properties:
+        name: {type: string, minLength: 1, maxLength: 128, description: 'The name of a sleep'}
+        delay: {type: string, description: 'The length of a sleep'}
+        until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
+        children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
+        event: {type: string, minLength: 1, maxLength: 128, description: 'The name of the event to wait for. Requires `timeout`'}
+        use: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Which use of the name is meant, for a name in a loop. The default is 1'}
+        timeout: {type: string, description: 'How long to wait for the group or event'}
+
+    WaitRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        waits: {type: array, maxItems: 1000, x-nullable: true, items: {$ref: '#/components/schemas/Wait'}, description: 'Waits that begin together, unless they have begun before'}
+        after: {type: integer, format: int32, minimum: 0, description: 'Asks for the waits that have ended with a higher `order`'}
+
+    WaitReceipt:
+      type: object
+      additionalProperties: true
+      required: [expires_at]
+      properties:
+        steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: 'The sleeps, groups and events that `after` asks for'}
+        check_after_ms: {type: integer, format: int64, description: 'When to ask again which waits have ended. Omitted if none is open'}
+        expires_at: {type: string, format: date-time}
+        stop: {type: string, x-extensible-enum: [cancelled, replaced], description: 'Why the holder should stop: `cancelled` or `replaced`'}
+
+    EventRequest:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties:
+        name: {type: string, minLength: 1, maxLength: 128}
+        value: {description: Any JSON value of at most 256 KB. The default is null}
+
+    EventReceipt:
+      type: object
+      additionalProperties: true
+      required: [applied]
+      properties:
+        applied: {type: boolean, description: False if the name already had a value}
+        value: {description: 'The stored value. Omitted once the execution has completed, or if it differs from the one sent and the key lacks the scope `read`'}
 
     SuspendRequest:
       type: object
       additionalProperties: false
       properties:
         name: {type: string, minLength: 1, maxLength: 128, description: 'The name of the step or sleep'}
+        use: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Which use of the name is meant, for a name in a loop. The default is 1'}
+        event: {type: string, minLength: 1, maxLength: 128, description: 'The name of the event to wait for. Requires `timeout`'}
+        waits: {type: array, maxItems: 1000, x-nullable: true, items: {$ref: '#/components/schemas/Wait'}, description: 'Waits that begin together, unless they have begun before'}
         until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
         children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
-        timeout: {type: string, description: 'How long to wait for the group. By default, the wait ends 24 hours after all children are due'}
-        delay: {type: string, description: 'The length of a sleep or, without `name`, of a snooze'}
+        timeout: {type: string, description: 'How long to wait for the group or event. By default, the wait for a group ends 24 hours after all children are due'}
+        delay: {type: string, description: 'The length of a sleep or, without `name`, of a snooze. Beside `waits`, it can be 0'}
         checkpoint: {description: The checkpoint of a snooze}
         log: {type: string, description: 'The last lines of the log of this lease'}
 
@@ -4457,6 +4616,7 @@ components:
       required: [name, jobs]
       properties:
         name: {type: string, minLength: 1, maxLength: 128}
+        use: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Which use of the name is meant, for a name in a loop. The default is 1'}
         jobs: {type: array, maxItems: 1000, items: {type: object, additionalProperties: true}, description: 'One-time jobs, each with a `key` instead of an `id`. A job without a time is due now'}
 
     CreatedChildren:
@@ -4492,7 +4652,8 @@ components:
         key: {type: string}
         job_id: {type: string}
         outcome: {$ref: '#/components/schemas/Outcome'}
-        result: {description: The result of a completed child}
+        error: {type: string, description: Why the child didn't complete}
+        result: {description: The result of a completed child or of a failure}
         result_truncated: {type: boolean, description: Present instead of a `result` that was too large}
         result_omitted: {type: boolean, description: Present instead of `result` once the results exceed their total limit}
 
@@ -4510,13 +4671,16 @@ components:
       required: [name, kind, done, attempt, started_at]
       properties:
         name: {type: string}
-        kind: {type: string, x-extensible-enum: [step, sleep, children, failure], description: '`step`, `sleep`, `children`, or `failure` for a step whose error the handler has caught'}
+        use: {type: integer, format: int32, description: 'From 2, if the handler has used the name before'}
+        kind: {type: string, x-extensible-enum: [step, sleep, children, event, failure], description: '`step`, `sleep`, `children`, `event`, or `failure` for a step whose error the handler has caught'}
         done: {type: boolean, description: False until its wait is over}
+        order: {type: integer, format: int32, description: 'Its position in the order of finishing, once it is done'}
+        failures: {type: array, items: {$ref: '#/components/schemas/Child'}, description: 'The first three unsuccessful children of a group, with the start of their errors'}
         attempt: {type: integer, format: int32}
         started_at: {type: string, format: date-time, description: 'For the kind `step`, the end of the previous step or the start of the lease'}
         ended_at: {type: string, format: date-time}
         until: {type: string, format: date-time, description: 'The deadline of its wait'}
-        result: {description: The value of a step. It is deleted when the execution completes}
+        result: {description: The value of a step or event. It is deleted when the execution completes}
         sealed: {type: boolean, description: Whether the group has been awaited and so accepts no new keys}
         timed_out: {type: boolean}
         total: {type: integer, format: int32}
@@ -4538,6 +4702,7 @@ components:
         webhook_id: {type: string}
         scheduled_at: {type: string, format: date-time}
         group: {type: string}
+        use: {type: integer, format: int32, description: 'From 2, if the parent has used the name of the group before'}
         key: {type: string}
 
     QueueWorker:
@@ -4960,13 +5125,13 @@ components:
           x-extensible-enum: [schedule, field, interval, rule, timestamp, clock_forward, clock_back, start, end, excluded, max_occurrences,
                               zone_unknown, jitter, requested, earlier_schedule, attempt, outcome, queue,
                               concurrency_key, unique_key, dependency, overlap, misfire, cancelled, paused, deliveries_paused, over, uncertain, retry,
-                              grant, under_way, worker, lease, sleep, children, scheduled, ahead, reckoned_otherwise, creation, no_record]
+                              grant, under_way, worker, lease, sleep, children, event, scheduled, ahead, reckoned_otherwise, creation, no_record]
           description: |
             One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
             `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
             `queue`, `concurrency_key`, `unique_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
             `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`, `worker`,
-            `sleep`, `children`,
+            `sleep`, `children`, `event`,
             `lease`, `dependency`
         text: {type: string}
         parameters: {type: object, description: 'The values in `text` in machine-readable form: strings, numbers and times'}

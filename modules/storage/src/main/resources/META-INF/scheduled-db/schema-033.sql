@@ -31,3 +31,13 @@ CREATE TABLE long_value_migration (
   key3 ANY,
   key4 ANY
 ) STRICT, WITHOUT ROWID;
+
+-- The earliest deadline among the open waits of each execution that isn't suspended.
+CREATE TABLE wait_deadline (
+  job      INTEGER NOT NULL,
+  due      INTEGER NOT NULL,
+  at       INTEGER NOT NULL,
+  checksum INTEGER,
+  PRIMARY KEY (job, due)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX wait_deadline_by_time ON wait_deadline (at, job, due);

@@ -414,6 +414,13 @@ CREATE TABLE unique_key (
   window_end INTEGER NOT NULL,
   checksum   INTEGER
 ) STRICT;
+CREATE TABLE wait_deadline (
+  job      INTEGER NOT NULL,
+  due      INTEGER NOT NULL,
+  at       INTEGER NOT NULL,
+  checksum INTEGER,
+  PRIMARY KEY (job, due)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE zone_data (
   one     INTEGER PRIMARY KEY CHECK (one = 1),
   version TEXT
@@ -452,3 +459,4 @@ CREATE INDEX ticket_by_deadline ON slot_entry (deadline, job, due) WHERE deadlin
 CREATE INDEX ticket_by_key ON slot_entry (queue, key, stage, level, since, job, due) WHERE key IS NOT NULL;
 CREATE INDEX ticket_by_stage ON slot_entry (stage, queue, level, rank, job, due) WHERE stage IS NOT NULL;
 CREATE INDEX ticket_ready ON slot_entry (queue, handler, level, rank, job, due) WHERE stage = 5;
+CREATE INDEX wait_deadline_by_time ON wait_deadline (at, job, due);

@@ -89,7 +89,22 @@ final class LeaseSamples {
                     new LeaseReport.Snooze(minute, "4"))
                 .map(action -> new LeaseCommand.Report(id, action, null))
                 .toList()));
+    List<LeaseReport.Wait> waits =
+        List.of(
+            new LeaseReport.Sleep("settle", minute, time),
+            new LeaseReport.AwaitChildren("sync", minute),
+            new LeaseReport.AwaitEvent("approval", minute));
+    all.put(
+        "report-waits",
+        new LeaseCommand.ReportLeases(
+            List.of(
+                new LeaseCommand.Report(id, new LeaseReport.BeginWaits(waits), null),
+                new LeaseCommand.Report(
+                    id,
+                    new LeaseReport.AwaitAny(waits, new LeaseReport.Snooze(minute, "4")),
+                    null))));
     JobId job = new JobId("export");
+    all.put("send-event", new ManualRunCommand.SendEvent(job, time, "approval", "true"));
     all.put(
         "create-children",
         new JobCommand.CreateChildren(

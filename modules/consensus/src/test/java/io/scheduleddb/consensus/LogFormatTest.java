@@ -126,7 +126,9 @@ class LogFormatTest {
                     .replace(Character.toString(name.length()) + name, prefix + ":")
                     .getBytes(StandardCharsets.ISO_8859_1);
             assertEquals(
-                19, LogFormat.of(CommandCodec.read(new ProtoReader(renamed))), sample + " " + name);
+                Math.max(19, LogFormat.of(command)),
+                LogFormat.of(CommandCodec.read(new ProtoReader(renamed))),
+                sample + " " + name);
             checked.add(command.unwrapped().getClass().getSimpleName());
           }
         });

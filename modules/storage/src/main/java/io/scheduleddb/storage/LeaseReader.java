@@ -6,6 +6,7 @@ import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.step.WaitDeadline;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.storage.table.LeaseTable;
 import java.time.Instant;
@@ -47,6 +48,11 @@ record LeaseReader(SqliteJobStore store) implements LeaseStore.Reader {
   @Override
   public List<QueueTicket> ticketDeadlines(int limit) {
     return read(table -> table.ticketDeadlines(limit));
+  }
+
+  @Override
+  public List<WaitDeadline> waitDeadlines(int limit) {
+    return read(table -> table.waitDeadlines(limit));
   }
 
   @Override

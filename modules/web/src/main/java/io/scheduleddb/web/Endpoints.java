@@ -22,6 +22,7 @@ import io.scheduleddb.web.endpoint.ZoneEndpoints;
 import io.scheduleddb.web.endpoint.execution.BackfillEndpoints;
 import io.scheduleddb.web.endpoint.execution.BacklogEndpoints;
 import io.scheduleddb.web.endpoint.execution.ErrorGroupEndpoints;
+import io.scheduleddb.web.endpoint.execution.EventEndpoints;
 import io.scheduleddb.web.endpoint.execution.ExecutionEndpoints;
 import io.scheduleddb.web.endpoint.execution.ExecutionListEndpoints;
 import io.scheduleddb.web.endpoint.execution.LeaseEndpoints;
@@ -160,17 +161,25 @@ final class Endpoints {
         LeaseReportEndpoints.single(ReportForm.Kind.FAIL),
         LeaseReportEndpoints.single(ReportForm.Kind.RELEASE),
         LeaseReportEndpoints.single(ReportForm.Kind.STEP),
+        LeaseReportEndpoints.single(ReportForm.Kind.WAIT),
         LeaseReportEndpoints.single(ReportForm.Kind.SUSPEND),
         Endpoint.post("/leases/{token}/children", Set.of(), StepEndpoints::createChildren),
         Endpoint.get(
                 "/leases/{token}/children",
-                Set.of("name", "cursor", "limit"),
+                Set.of("name", "use", "cursor", "limit"),
                 StepEndpoints::children)
             .needing(Permission.NONE),
         Endpoint.get(
             "/jobs/{id}/executions/{occurrence}/steps",
             Set.of(QueryParameters.CONSISTENCY),
             StepEndpoints::steps),
+        Endpoint.post(
+                "/jobs/{id}/executions/{occurrence}/events",
+                Set.of(),
+                EventEndpoints::sendToExecution)
+            .needing(Permission.TRIGGER),
+        Endpoint.post("/jobs/{id}/events", Set.of(), EventEndpoints::sendToJob)
+            .needing(Permission.TRIGGER),
         Endpoint.post("/notifications/test", Set.of(), NotificationEndpoints::test),
         Endpoint.get(
                 "/slots",

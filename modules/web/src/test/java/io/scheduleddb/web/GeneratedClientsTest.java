@@ -63,7 +63,7 @@ class GeneratedClientsTest {
   private static final String HARMLESS_IF_UNSET =
       """
       CalendarRequest.dates CalendarRequest.hours CalendarRequest.periods CalendarRequest.rules
-      CalendarRequest.weekdays CalendarRequest.yearly ExclusionRule.except
+      CalendarRequest.weekdays CalendarRequest.yearly EventRequest.value ExclusionRule.except
       Exclusions.dates Exclusions.hours Exclusions.periods Exclusions.rules Exclusions.weekdays
       Exclusions.yearly JobRequest.exclude_calendars JobRequest.labels JobRequest.webhook_headers
       KeyRequest.labels KeyRequest.namespaces KeyRequest.queues KeyRequest.scopes

@@ -49,6 +49,26 @@ record HttpWorker(KeyedClient client) {
     return poll("").getFirst();
   }
 
+  /// Takes the next lease as a worker that supports steps.
+  JsonObject resume() {
+    return poll(",'resumable':true").getFirst();
+  }
+
+  boolean isIdle() {
+    return poll(",'resumable':true").isEmpty();
+  }
+
+  /// Returns each step as its name, use and order, such as `poll#2=3`.
+  static String orders(JsonObject json) {
+    return json.getJsonArray("steps").getValuesAs(JsonObject.class).stream()
+        .map(step ->
+            step.getString("name")
+                + (step.containsKey("use") ? "#" + step.getInt("use") : "")
+                + "="
+                + at(step, "/order"))
+        .collect(Collectors.joining(" "));
+  }
+
   JsonObject report(int status, JsonObject lease, String action, String body) {
     return send(status, "POST", "/leases/" + lease.getString("token") + "/" + action, body);
   }

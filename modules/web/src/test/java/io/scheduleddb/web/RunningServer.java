@@ -282,10 +282,10 @@ public final class RunningServer implements AutoCloseable {
     }
     return RELEASED.clientIncompatibilities(request, response).stream()
         .filter(each -> !each.contains("required property 'webhook_"))
-        // Only dependent and unique jobs, which the first release can't create, have these reasons.
+        // Only jobs that the first release can't create have these reasons.
         .filter(each ->
             !each.matches(
-                ".*/code: does not have a value .*\"code\":\"(dependency|unique_key)\".*"))
+                ".*/code: does not have a value .*\"code\":\"(dependency|unique_key|event)\".*"))
         // Only jobs with leases, which the first release can't create, have these error types.
         .filter(each ->
             !each.matches(

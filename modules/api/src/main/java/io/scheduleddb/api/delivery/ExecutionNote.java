@@ -36,7 +36,7 @@ public record ExecutionNote(String key) {
   /// Its running attempt has an outdated payload, so that attempt's checkpoint must not be kept.
   public static final ExecutionNote OUTDATED_PAYLOAD = new ExecutionNote("!outdated");
 
-  /// The number of its attempts that a worker's shutdown has ended.
+  /// The number of its attempts that a worker's shutdown has ended since its last progress.
   public static final ExecutionNote SHUTDOWNS = new ExecutionNote("!shutdowns");
 
   /// The last checkpoint of an execution that has ended without completing.
@@ -44,6 +44,9 @@ public record ExecutionNote(String key) {
 
   /// The total size of its predecessors' results that exceed an excerpt, in bytes.
   public static final ExecutionNote LARGE_INPUTS = new ExecutionNote("!large");
+
+  /// The number of the last attempt before the one in which it last made progress.
+  public static final ExecutionNote PROGRESS = new ExecutionNote("!progress");
 
   /// The state of its steps and suspensions.
   public static final ExecutionNote STEPS = new ExecutionNote("!steps");

@@ -1,5 +1,6 @@
 package io.scheduleddb.api.delivery;
 
+import io.scheduleddb.api.step.StoredStep;
 import java.time.Instant;
 import java.util.Locale;
 
@@ -49,8 +50,11 @@ public sealed interface ExecutionProgress {
   /// The next attempt is due but can't start yet.
   record Waiting(Obstacle obstacle) implements ExecutionProgress {}
 
-  /// The attempt waits for children, or else for the end of a sleep or snooze.
-  record Suspended(boolean awaitsChildren, Instant until) implements ExecutionProgress {}
+  /// The attempt has no lease until a wait or snooze ends.
+  ///
+  /// @param awaited the first of `EVENT`, `CHILDREN` and `SLEEP` that applies
+  /// @param until the earliest deadline
+  record Suspended(StoredStep.Kind awaited, Instant until) implements ExecutionProgress {}
 
   default Kind kind() {
     return switch (this) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param acceptsOutput whether all nodes accept a log and a stack trace in its reports
 /// @param steps null unless the worker and all nodes support steps
 /// @param isLastAttempt whether the retry policy allows no further attempt
+/// @param failures how many earlier attempts count toward the retry policy
 /// @param isAtMostOnce whether the job's delivery rules out steps and waits
 public record GrantedLease(
     String token,
@@ -38,6 +39,7 @@ public record GrantedLease(
     boolean acceptsOutput,
     @Nullable StepList steps,
     boolean isLastAttempt,
+    int failures,
     boolean isAtMostOnce) {
 
   @Override

@@ -3,13 +3,16 @@ package io.scheduleddb.api.lease;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A message from the holder of a lease. Checkpoints and results are compact JSON text. A null
 /// checkpoint, progress or message leaves the stored value as it is.
 ///
 /// @param token as the holder sent it, so it may be forged or malformed
-public record LeaseReport(String token, Action action, AttemptOutput output) {
+/// @param after asks for the waits that have ended after this `StoredStep.order`; null for none
+public record LeaseReport(
+    String token, Action action, AttemptOutput output, @Nullable Integer after) {
   public static final int MAX_CHECKPOINT_BYTES = 4_096;
   public static final int MAX_MESSAGE_LENGTH = 1_024;
 
@@ -18,6 +21,10 @@ public record LeaseReport(String token, Action action, AttemptOutput output) {
 
   public LeaseReport(String token, Action action) {
     this(token, action, AttemptOutput.NONE);
+  }
+
+  public LeaseReport(String token, Action action, AttemptOutput output) {
+    this(token, action, output, null);
   }
 
   /// What the holder reports.
@@ -86,21 +93,54 @@ public record LeaseReport(String token, Action action, AttemptOutput output) {
     }
   }
 
-  /// Ends the lease without ending the attempt. The handler runs again when the wait is over.
-  public sealed interface Suspend extends Action {}
+  /// A named wait. Its deadline is stored the first time that it is reported.
+  public sealed interface Wait {
+    String name();
+  }
 
-  /// Waits for a deadline, which is stored the first time.
+  /// Begins waits without ending the lease, and acts as a heartbeat.
+  public record BeginWaits(List<Wait> waits) implements Action {
+    public BeginWaits {
+      waits = List.copyOf(waits);
+    }
+  }
+
+  /// Ends the lease without ending the attempt. The handler runs again when any wait is over.
+  public sealed interface Suspend extends Action {
+    /// Returns the waits that begin with it, unless they have begun before.
+    default List<Wait> waits() {
+      return this instanceof Wait wait ? List.of(wait) : List.of();
+    }
+
+    /// Returns the snooze that is part of it, or null.
+    default @Nullable Snooze snooze() {
+      return this instanceof Snooze snooze ? snooze : null;
+    }
+  }
+
+  /// Waits for a deadline.
   ///
   /// @param until null to use `delay`
-  public record Sleep(String name, Duration delay, @Nullable Instant until) implements Suspend {}
+  public record Sleep(String name, Duration delay, @Nullable Instant until)
+      implements Suspend, Wait {}
 
   /// Seals a group, and waits until all of its children have ended.
   ///
   /// @param timeout null for the default, which counts from the time of the latest child
-  public record AwaitChildren(String name, @Nullable Duration timeout) implements Suspend {}
+  public record AwaitChildren(String name, @Nullable Duration timeout) implements Suspend, Wait {}
+
+  /// Waits until another caller stores a value under this name.
+  public record AwaitEvent(String name, Duration timeout) implements Wait {}
 
   /// Waits without storing a step.
   public record Snooze(Duration delay, @Nullable String checkpoint) implements Suspend {}
+
+  /// Waits for the first of several waits, and at most until the end of the snooze.
+  public record AwaitAny(List<Wait> waits, @Nullable Snooze snooze) implements Suspend {
+    public AwaitAny {
+      waits = List.copyOf(waits);
+    }
+  }
 
   @Override
   public String toString() {

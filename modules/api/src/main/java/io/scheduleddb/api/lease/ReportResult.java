@@ -2,6 +2,8 @@ package io.scheduleddb.api.lease;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.step.StepList;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,17 @@ public sealed interface ReportResult {
   ///
   /// @param applied false if it had one before
   /// @param value null in the state machine's reply, to save memory
-  record StepSaved(boolean applied, @Nullable String value, Extended lease)
+  /// @param order its position in the order of finishing
+  /// @param ended the waits that [LeaseReport#after] asks for, or null
+  record StepSaved(
+      boolean applied, @Nullable String value, Extended lease, int order, @Nullable StepList ended)
+      implements ReportResult {}
+
+  /// Waits have begun, and the lease continues.
+  ///
+  /// @param checkAfter when to ask again which waits have ended; null if none is open
+  /// @param ended as in [StepSaved]
+  record WaitsBegun(Extended lease, @Nullable Duration checkAfter, @Nullable StepList ended)
       implements ReportResult {}
 
   /// A completion, failure, release or suspension was accepted.

@@ -64,8 +64,8 @@ public sealed interface LeaseCommand extends Command {
   /// Postpones the end of a lease whose holder may have been unable to reach the cluster.
   record ExtendLease(LeaseId lease, Instant until) implements LeaseCommand {}
 
-  /// Ends a batch of the executions that have waited too long for a worker, and wakes those whose
-  /// suspension is over.
+  /// Ends a batch of the executions that have waited too long for a worker, and the waits and
+  /// snoozes whose deadlines have passed.
   ///
   /// @param absent the handlers in the batch that have no worker, not even a busy one
   record ExpireWaiting(List<QueueHandler> absent) implements LeaseCommand {
@@ -87,9 +87,9 @@ public sealed interface LeaseCommand extends Command {
             define(101, TakeLeases.class).write(Types::writeTake).read(Types::readTake),
             define(102, ReportLeases.class)
                 .since(it ->
-                    it.reports().stream().anyMatch(Types::isNewerThanRelease11)
-                        ? LogFormat.VERSION_1_2
-                        : LogFormat.VERSION_1_1)
+                    it.reports().stream()
+                        .mapToInt(Types::format)
+                        .reduce(LogFormat.VERSION_1_1, Math::max))
                 .write((out, it) -> out.messages(1, it.reports(), LeaseReportCodec::write))
                 .read(in -> new ReportLeases(in.messages(1, LeaseReportCodec::read))),
             define(103, ExpireLease.class)
@@ -127,6 +127,14 @@ public sealed interface LeaseCommand extends Command {
           .takesNoLock()
           .exemptFromStorageLimits()
           .advancesNoJob();
+    }
+
+    private static int format(Report report) {
+      if (report.action() instanceof LeaseReport.BeginWaits
+          || report.action() instanceof LeaseReport.AwaitAny) {
+        return LogFormat.VERSION_1_3;
+      }
+      return isNewerThanRelease11(report) ? LogFormat.VERSION_1_2 : LogFormat.VERSION_1_1;
     }
 
     private static boolean isNewerThanRelease11(Report report) {

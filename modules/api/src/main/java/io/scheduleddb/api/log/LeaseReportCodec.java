@@ -43,35 +43,55 @@ final class LeaseReportCodec {
                 o.text(2, step.value());
                 o.flag(3, step.isFailure());
               });
-      case LeaseReport.Sleep it ->
+      case LeaseReport.Sleep it -> out.message(17, it, LeaseReportCodec::writeSleep);
+      case LeaseReport.AwaitChildren it -> out.message(18, it, LeaseReportCodec::writeGroup);
+      case LeaseReport.Snooze it -> out.message(19, it, LeaseReportCodec::writeSnooze);
+      case LeaseReport.BeginWaits it ->
           out.message(
-              17,
-              it,
-              (o, sleep) -> {
-                o.text(1, sleep.name());
-                o.span(2, sleep.delay());
-                o.maybeTime(3, sleep.until());
-              });
-      case LeaseReport.AwaitChildren it ->
+              20, it.waits(), (o, waits) -> o.messages(1, waits, LeaseReportCodec::writeWait));
+      case LeaseReport.AwaitAny it ->
           out.message(
-              18,
+              21,
               it,
-              (o, await) -> {
-                o.text(1, await.name());
-                o.maybeSpan(2, await.timeout());
-              });
-      case LeaseReport.Snooze it ->
-          out.message(
-              19,
-              it,
-              (o, snooze) -> {
-                o.span(1, snooze.delay());
-                o.maybeText(2, snooze.checkpoint());
+              (o, any) -> {
+                o.messages(1, any.waits(), LeaseReportCodec::writeWait);
+                o.maybeMessage(2, any.snooze(), LeaseReportCodec::writeSnooze);
               });
     }
     out.maybeText(13, report.output().log());
     out.maybeText(14, report.output().stackTrace());
     out.maybeText(15, report.output().result());
+  }
+
+  private static void writeWait(ProtoWriter out, LeaseReport.Wait wait) {
+    switch (wait) {
+      case LeaseReport.Sleep it -> out.message(1, it, LeaseReportCodec::writeSleep);
+      case LeaseReport.AwaitChildren it -> out.message(2, it, LeaseReportCodec::writeGroup);
+      case LeaseReport.AwaitEvent it ->
+          out.message(
+              3,
+              it,
+              (o, event) -> {
+                o.text(1, event.name());
+                o.span(2, event.timeout());
+              });
+    }
+  }
+
+  private static void writeSleep(ProtoWriter out, LeaseReport.Sleep sleep) {
+    out.text(1, sleep.name());
+    out.span(2, sleep.delay());
+    out.maybeTime(3, sleep.until());
+  }
+
+  private static void writeGroup(ProtoWriter out, LeaseReport.AwaitChildren group) {
+    out.text(1, group.name());
+    out.maybeSpan(2, group.timeout());
+  }
+
+  private static void writeSnooze(ProtoWriter out, LeaseReport.Snooze snooze) {
+    out.span(1, snooze.delay());
+    out.maybeText(2, snooze.checkpoint());
   }
 
   private static void writeHeartbeat(ProtoWriter out, LeaseReport.Heartbeat heartbeat) {
@@ -129,18 +149,52 @@ final class LeaseReportCodec {
       return new LeaseReport.SaveStep(in.text(1), in.text(2), in.flag(3));
     }
     if (report.has(17)) {
-      ProtoFields in = report.message(17, ProtoReader::fields);
-      return new LeaseReport.Sleep(in.text(1), in.span(2), in.maybeTime(3));
+      return report.message(17, LeaseReportCodec::readSleep);
     }
     if (report.has(18)) {
-      ProtoFields in = report.message(18, ProtoReader::fields);
-      return new LeaseReport.AwaitChildren(in.text(1), in.maybe(2, ProtoReader::span));
+      return report.message(18, LeaseReportCodec::readGroup);
     }
     if (report.has(19)) {
-      ProtoFields in = report.message(19, ProtoReader::fields);
-      return new LeaseReport.Snooze(in.span(1), in.maybeText(2));
+      return report.message(19, LeaseReportCodec::readSnooze);
+    }
+    if (report.has(20)) {
+      ProtoFields in = report.message(20, ProtoReader::fields);
+      return new LeaseReport.BeginWaits(in.messages(1, LeaseReportCodec::readWait));
+    }
+    if (report.has(21)) {
+      ProtoFields in = report.message(21, ProtoReader::fields);
+      return new LeaseReport.AwaitAny(
+          in.messages(1, LeaseReportCodec::readWait),
+          in.maybeMessage(2, LeaseReportCodec::readSnooze));
     }
     ProtoFields in = report.message(10, ProtoReader::fields);
     return new LeaseReport.Release(in.span(1), in.maybeText(2));
+  }
+
+  private static LeaseReport.Wait readWait(ProtoReader message) {
+    ProtoFields wait = message.fields();
+    if (wait.has(1)) {
+      return wait.message(1, LeaseReportCodec::readSleep);
+    }
+    if (wait.has(2)) {
+      return wait.message(2, LeaseReportCodec::readGroup);
+    }
+    ProtoFields in = wait.message(3, ProtoReader::fields);
+    return new LeaseReport.AwaitEvent(in.text(1), in.span(2));
+  }
+
+  private static LeaseReport.Sleep readSleep(ProtoReader message) {
+    ProtoFields in = message.fields();
+    return new LeaseReport.Sleep(in.text(1), in.span(2), in.maybeTime(3));
+  }
+
+  private static LeaseReport.AwaitChildren readGroup(ProtoReader message) {
+    ProtoFields in = message.fields();
+    return new LeaseReport.AwaitChildren(in.text(1), in.maybe(2, ProtoReader::span));
+  }
+
+  private static LeaseReport.Snooze readSnooze(ProtoReader message) {
+    ProtoFields in = message.fields();
+    return new LeaseReport.Snooze(in.span(1), in.maybeText(2));
   }
 }

@@ -94,6 +94,10 @@ public enum LogFeature {
   /// Leases offer steps.
   STEPS(VERSION_1_2),
 
+  /// Steps are numbered in the order of finishing, an execution can have several waits, progress
+  /// resets its retry budget, and a group keeps the order and the errors of its children.
+  CONCURRENT_WAITS(VERSION_1_3),
+
   /// A snooze releases its concurrency key if it may be a wait for children.
   SNOOZE_RELEASES_KEY(VERSION_1_3),
 

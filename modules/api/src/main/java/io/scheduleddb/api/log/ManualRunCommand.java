@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The commands that start or stop single executions on request.
+/// The commands that start, continue or stop single executions on request.
 public sealed interface ManualRunCommand extends Command {
   /// Runs a job now, regardless of its schedule. For a one-time job that is still pending, this
   /// replaces its scheduled execution.
@@ -73,6 +73,12 @@ public sealed interface ManualRunCommand extends Command {
       inFlight = List.copyOf(inFlight);
     }
   }
+
+  /// Stores the value of an event for an open execution, unless the name has one.
+  ///
+  /// @param value JSON text
+  record SendEvent(JobId id, Instant due, String name, String value)
+      implements ManualRunCommand, ClientCommand<Reply.EventSent>, StoringCommand {}
 
   /// Redelivers a finished execution.
   record RedeliverExecution(
@@ -192,6 +198,20 @@ public sealed interface ManualRunCommand extends Command {
                         new CancelExecution(
                             it.id(), it.due(), it.reason(), calls.of(it.id()), it.waitingIn()))
                 .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(170, SendEvent.class)
+                .write((out, it) -> {
+                  out.text(1, it.id().value());
+                  out.time(2, it.due());
+                  out.text(3, it.name());
+                  out.text(4, it.value());
+                })
+                .read(
+                    in -> new SendEvent(new JobId(in.text(1)), in.time(2), in.text(3), in.text(4)))
+                .since(LogFormat.VERSION_1_3)
+                .auditSubject(it -> it.id().value())
+                .takesNoLock()
+                .stores(it -> it.value().length())
                 .advancesNoJob(),
             CommandType.define(60, RedeliverExecution.class)
                 .write((out, it) -> {

@@ -75,6 +75,9 @@ public sealed interface Reply {
   /// @param total the size of their group
   record ChildrenCreated(List<JobId> ids, Set<Integer> created, int total) implements Reply {}
 
+  /// The job with this number has an event. `applied` is false if the name already had a value.
+  record EventSent(long job, boolean applied) implements Reply {}
+
   /// The job was deleted.
   record Deleted() implements Reply {}
 

@@ -9,6 +9,7 @@ public sealed interface StoringCommand
         JobCommand.ReplaceJob,
         ManualRunCommand.BackfillJob,
         ManualRunCommand.TriggerJob,
+        ManualRunCommand.SendEvent,
         CalendarCommand.PutCalendar,
         CredentialCommand.PutSecret,
         QueueCommand.PutQueue,

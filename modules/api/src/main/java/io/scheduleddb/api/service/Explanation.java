@@ -148,6 +148,8 @@ public record Explanation(
     SLEEP,
     /// The execution is suspended until its children have ended.
     CHILDREN,
+    /// The execution is suspended until it receives an event.
+    EVENT,
     /// The execution is scheduled to start on time.
     SCHEDULED,
     /// The job hasn't reached that time yet.

@@ -2,6 +2,8 @@ package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.step.ChildResult;
@@ -22,9 +24,23 @@ public interface StepService {
   Reply.ChildrenCreated createChildren(
       String token, NamespaceName namespace, String group, SequencedMap<String, JobDraft> drafts);
 
-  /// Returns the children of an open lease's group whose keys follow `after`, ordered by key. A
-  /// page with large results has fewer than `limit`.
+  /// Returns the children of an open lease's group, in the order of creation. A page with large
+  /// results has fewer than `limit`.
+  ///
+  /// @param after a [ChildResult#cursor], or empty for the first page
   JobService.Page<ChildResult> children(String token, String group, String after, int limit);
+
+  /// The stored value of an event.
+  ///
+  /// @param applied false if the name had a value before
+  /// @param value JSON text, or null if the execution has completed since
+  record Event(boolean applied, @Nullable String value) {}
+
+  /// Stores the value of an event, and ends the wait for it.
+  ///
+  /// @param due null for the execution of a one-time job
+  Event sendEvent(
+      JobId id, @Nullable Instant due, String name, String value, Precondition expected);
 
   /// Returns when an execution with steps or suspensions first started, or null for any other.
   ///

@@ -5,7 +5,7 @@ import java.time.Duration;
 /// The limits of a resumable execution. The state machine enforces most, so a change needs a new
 /// log format.
 public final class StepLimits {
-  /// Sleeps and groups count as steps.
+  /// Sleeps, groups and events count as steps.
   public static final int MAX_STEPS = 1_000;
 
   public static final int MAX_NAME_LENGTH = 128;

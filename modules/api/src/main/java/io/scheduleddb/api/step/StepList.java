@@ -2,11 +2,25 @@ package io.scheduleddb.api.step;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The steps of an execution, in the order of creation.
 ///
 /// @param restarts how often its steps have been discarded
-/// @param values the JSON text of each step's value, by name. A completed execution has none
-public record StepList(int restarts, List<StoredStep> steps, Map<String, String> values) {
-  public static final StepList EMPTY = new StepList(0, List.of(), Map.of());
+/// @param values the JSON text of the value of each step and event, by name. A completed execution
+///   has none
+/// @param failures the first unsuccessful children of each group that has any, without results
+/// @param lastOrder the highest [StoredStep#order] so far. Only a lease has it, once all nodes
+///   support concurrent waits
+public record StepList(
+    int restarts,
+    List<StoredStep> steps,
+    Map<String, String> values,
+    Map<String, List<ChildResult>> failures,
+    @Nullable Integer lastOrder) {
+  public static final StepList EMPTY = new StepList(0, List.of(), Map.of(), Map.of(), null);
+
+  public StepList withLastOrder(int order) {
+    return new StepList(restarts, steps, values, failures, order);
+  }
 }

@@ -4,13 +4,15 @@ import java.time.Instant;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// A named step, sleep or group of an execution, without its value.
+/// A named step, sleep, group or event of an execution, without its value.
 ///
 /// @param number its position in the order of creation, from 1
 /// @param attempt the attempt that created it
 /// @param endedAt null until its wait is over
 /// @param until the deadline of its wait, or null
 /// @param group empty unless `kind` is `CHILDREN`
+/// @param storedOrder see [#order]; 0 if it isn't done, or if release 1.2 stored it
+/// @param isExpiredEvent whether it is a wait for an event that has timed out
 public record StoredStep(
     String name,
     Kind kind,
@@ -19,19 +21,39 @@ public record StoredStep(
     Instant startedAt,
     @Nullable Instant endedAt,
     @Nullable Instant until,
-    ChildGroup group) {
+    ChildGroup group,
+    int storedOrder,
+    boolean isExpiredEvent) {
   /// What the name stands for.
   public enum Kind {
     STEP,
     SLEEP,
     CHILDREN,
     /// A step that threw, and whose handler continued to a wait. Its value describes the error.
-    FAILURE;
+    FAILURE,
+    /// A step whose value another caller stores.
+    EVENT;
+
+    public boolean isWait() {
+      return this != STEP && this != FAILURE;
+    }
 
     /// Returns the name used in the API.
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  /// Returns a step that isn't done, and whose wait hasn't begun.
+  public static StoredStep of(String name, Kind kind, int number, int attempt, Instant startedAt) {
+    return new StoredStep(
+        name, kind, number, attempt, startedAt, null, null, ChildGroup.EMPTY, 0, false);
+  }
+
+  /// Returns the position of a step that is done in the order of finishing, from 1. Release 1.2
+  /// created a step when it finished, and had one wait at a time.
+  public int order() {
+    return storedOrder == 0 ? number : storedOrder;
   }
 
   public boolean isDone() {
@@ -56,7 +78,37 @@ public record StoredStep(
   }
 
   private StoredStep with(@Nullable Instant end, @Nullable Instant deadline, ChildGroup children) {
-    return new StoredStep(name, kind, number, attempt, startedAt, end, deadline, children);
+    return new StoredStep(
+        name,
+        kind,
+        number,
+        attempt,
+        startedAt,
+        end,
+        deadline,
+        children,
+        end == null ? 0 : storedOrder,
+        isExpiredEvent);
+  }
+
+  public StoredStep withOrder(int order) {
+    return new StoredStep(
+        name, kind, number, attempt, startedAt, endedAt, until, group, order, isExpiredEvent);
+  }
+
+  /// Returns a copy that has reached its deadline.
+  public StoredStep expired() {
+    return new StoredStep(
+        name,
+        kind,
+        number,
+        attempt,
+        startedAt,
+        endedAt,
+        until,
+        group,
+        storedOrder,
+        kind == Kind.EVENT);
   }
 
   /// Returns a copy whose wait has begun.

@@ -7,6 +7,7 @@ import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.step.WaitDeadline;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,9 @@ public interface LeaseStore {
     /// Returns the first `limit` tickets that have a deadline, ordered by it.
     List<QueueTicket> ticketDeadlines(int limit);
 
+    /// Returns the first `limit` deadlines of waits, ordered by time, job and scheduled time.
+    List<WaitDeadline> waitDeadlines(int limit);
+
     /// Returns the key that authenticates tokens, or null if the log hasn't set one yet.
     @Nullable String tokenKey();
   }
@@ -67,6 +71,9 @@ public interface LeaseStore {
 
     /// Stores the state of a namespace's rate limit (see [LeaseLimits.Pace]); 0 removes it.
     void nextStart(NamespaceName namespace, long micros);
+
+    /// Stores the [WaitDeadline] of an execution, or removes it if `at` is null.
+    void waitDeadline(long job, Instant due, @Nullable Instant at);
 
     void tokenKey(String key);
   }

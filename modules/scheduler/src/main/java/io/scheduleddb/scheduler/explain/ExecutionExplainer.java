@@ -163,7 +163,7 @@ public final class ExecutionExplainer {
       return Verdict.OPEN;
     }
     if (lease != null && entry.state() == LEASED) {
-      reasons.add(LeaseExplainer.suspended(lease, reader));
+      reasons.addAll(LeaseExplainer.suspended(lease, reader));
       return Verdict.OPEN;
     }
     boolean deliveriesPaused =

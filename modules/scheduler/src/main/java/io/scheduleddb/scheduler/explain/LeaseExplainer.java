@@ -10,16 +10,22 @@ import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.step.ChildCounts;
 import io.scheduleddb.api.step.ResumableHandlers;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Explains the attempts that are leases.
 final class LeaseExplainer {
+  private static final int MAX_WAITS = 10;
+
   private LeaseExplainer() {}
 
   /// Explains an open lease: who holds it, and when it expires.
@@ -48,33 +54,50 @@ final class LeaseExplainer {
         .with("stop", stopText);
   }
 
-  /// Explains what a suspended execution waits for.
-  static Reason suspended(StoredLease lease, JobStore.Reader reader) {
+  /// Explains what a suspended execution waits for, the earliest deadline first.
+  static List<Reason> suspended(StoredLease lease, JobStore.Reader reader) {
     StepRecords records = StepRecords.of(reader.notes(), lease.job(), lease.due());
-    StoredStep step = records == null ? null : records.awaited();
-    Instant until = lease.timing().expiresAt();
-    if (step == null) {
-      return Reason.of(Code.SLEEP, "it is snoozing until " + until).with("until", until);
+    List<StoredStep> waits = records == null ? List.of() : records.openWaits();
+    List<Reason> reasons = new ArrayList<>();
+    Instant until =
+        records == null || waits.isEmpty()
+            ? lease.timing().expiresAt()
+            : records.state().snoozedUntil;
+    if (until != null) {
+      reasons.add(Reason.of(Code.SLEEP, "it is snoozing until " + until).with("until", until));
     }
-    ChildCounts counts = step.group().current();
+    waits.stream().limit(MAX_WAITS).forEach(wait -> reasons.add(waiting(wait)));
+    return reasons;
+  }
+
+  private static Reason waiting(StoredStep wait) {
+    String name = StepNames.quoted(wait.name());
+    Instant until = Objects.requireNonNull(wait.until());
+    ChildCounts counts = wait.group().current();
     Reason reason =
-        step.kind() == StoredStep.Kind.SLEEP
-            ? Reason.of(
-                Code.SLEEP, "it is sleeping in step \"%s\" until %s".formatted(step.name(), until))
-            : Reason.of(
-                    Code.CHILDREN,
-                    "it is waiting for %d of the %d children in group \"%s\" (%d completed, %d unsuccessful), until %s at the latest"
-                        .formatted(
-                            counts.open(),
-                            counts.total(),
-                            step.name(),
-                            counts.of(Outcome.COMPLETED),
-                            counts.unsuccessful(),
-                            until))
-                .with("total", counts.total())
-                .with("open", counts.open())
-                .with("completed", counts.of(Outcome.COMPLETED));
-    return reason.with("step", step.name()).with("until", until);
+        switch (wait.kind()) {
+          case EVENT ->
+              Reason.of(
+                  Code.EVENT,
+                  "it is waiting for the event %s, until %s at the latest".formatted(name, until));
+          case CHILDREN ->
+              Reason.of(
+                      Code.CHILDREN,
+                      "it is waiting for %d of the %d children in group %s (%d completed, %d unsuccessful), until %s at the latest"
+                          .formatted(
+                              counts.open(),
+                              counts.total(),
+                              name,
+                              counts.of(Outcome.COMPLETED),
+                              counts.unsuccessful(),
+                              until))
+                  .with("total", counts.total())
+                  .with("open", counts.open())
+                  .with("completed", counts.of(Outcome.COMPLETED));
+          case SLEEP, STEP, FAILURE ->
+              Reason.of(Code.SLEEP, "it is sleeping in step %s until %s".formatted(name, until));
+        };
+    return reason.with("step", StepNames.plain(wait.name())).with("until", until);
   }
 
   /// Explains an execution that waits for a worker.

@@ -7,6 +7,7 @@ import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LeaseCommand;
+import io.scheduleddb.api.step.WaitDeadline;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -20,9 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Expires leases, and the executions that have waited too long for a worker.
+/// Expires leases, waits, and the executions that have waited too long for a worker.
 ///
 /// The deadlines are kept only in the store. This class remembers the earliest one, and reads the
 /// store again at that time.
@@ -189,9 +191,13 @@ public final class LeaseTimer implements LeaderTask {
   }
 
   private Instant expireWaiting(Instant now) {
-    List<QueueTicket> first = reader.leases().ticketDeadlines(1);
     Instant earliest =
-        first.isEmpty() ? Instant.MAX : Objects.requireNonNull(first.getFirst().deadline());
+        Stream.concat(
+                reader.leases().ticketDeadlines(1).stream()
+                    .map(ticket -> Objects.requireNonNull(ticket.deadline())),
+                reader.leases().waitDeadlines(1).stream().map(WaitDeadline::at))
+            .min(Instant::compareTo)
+            .orElse(Instant.MAX);
     if (earliest.isAfter(now)) {
       return earliest;
     }

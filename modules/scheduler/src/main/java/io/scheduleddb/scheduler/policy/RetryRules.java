@@ -86,9 +86,7 @@ public final class RetryRules {
         yields && entry.cause().origin().isRedeliveryOrBackfill()
             ? spec.retry().shortened()
             : spec.retry();
-    int failures =
-        throttling.failures(
-            entry, new Attempt.Result(now, now, 0, null, ErrorType.WORK_FAILED, null, null));
+    int failures = failuresWith(entry, now);
     return spec.policies().delivery() == Guarantee.AT_MOST_ONCE
         || !spec.retry().on().includes(ErrorType.WORK_FAILED, 0)
         || failures >= policy.maxAttempts()
@@ -97,6 +95,12 @@ public final class RetryRules {
             policy,
             entry,
             store.notes());
+  }
+
+  /// Returns how many attempts count toward the retry policy if a handler fails now.
+  public int failuresWith(SlotEntry entry, Instant now) {
+    return throttling.failures(
+        entry, new Attempt.Result(now, now, 0, null, ErrorType.WORK_FAILED, null, null));
   }
 
   private boolean isRetried(JobSpec spec, ErrorType error, int status) {

@@ -10,8 +10,8 @@ import java.time.Instant;
 
 /// Limits how often a worker's shutdown can end an attempt without using it up.
 public final class ShutdownReturns {
-  /// The limit per execution. Without one, a handler that makes its worker shut down would run
-  /// forever.
+  /// The limit per execution, which progress renews. Without one, a handler that makes its worker
+  /// shut down would run forever.
   static final int MAX_PER_EXECUTION = 25;
 
   private ShutdownReturns() {}
@@ -25,8 +25,16 @@ public final class ShutdownReturns {
   /// Returns the number of an entry's attempt among those that count toward the retry policy.
   public static int countedAttempt(NoteStore.Reader notes, SlotEntry entry) {
     return entry.attempt()
-        - entry.cause().before()
+        - beforeBudget(notes, entry)
         - used(notes, entry.job(), entry.due(), entry.attempt());
+  }
+
+  /// Returns how many attempts preceded the entry's retry budget, which a redelivery or progress
+  /// renews.
+  public static int beforeBudget(NoteStore.Reader notes, SlotEntry entry) {
+    String progress =
+        entry.isFirst() ? null : notes.note(entry.job(), entry.due(), ExecutionNote.PROGRESS);
+    return Math.max(entry.cause().before(), progress == null ? 0 : Integer.parseInt(progress));
   }
 
   /// Returns how many returns the execution of a lease has left.

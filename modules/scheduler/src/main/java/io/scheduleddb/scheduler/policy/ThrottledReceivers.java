@@ -48,7 +48,7 @@ public record ThrottledReceivers(JobStore.Reader reader) {
 
   /// Returns how many attempts of an execution count as failures, including the one with `result`.
   int failures(SlotEntry entry, Attempt.Result result) {
-    int before = entry.cause().before();
+    int before = ShutdownReturns.beforeBudget(reader.notes(), entry);
     int made = ShutdownReturns.countedAttempt(reader.notes(), entry);
     List<Attempt.Result> earlier =
         made == 1

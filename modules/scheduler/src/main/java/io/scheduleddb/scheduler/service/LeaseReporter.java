@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.Utf8Text;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.Execution;
@@ -61,11 +60,7 @@ public record LeaseReporter(
     int bytes = 0;
     for (int end = 1; end <= reports.size(); end++) {
       LeaseReport report = reports.get(end - 1);
-      bytes +=
-          report.output().size()
-              + (report.action() instanceof LeaseReport.SaveStep step
-                  ? Utf8Text.size(step.value())
-                  : 0);
+      bytes += report.output().size() + StepReports.bytes(report.action());
       if (end == reports.size()
           || end - results.size() == MAX_PER_COMMAND
           || bytes >= MAX_OUTPUT_BYTES) {
@@ -162,6 +157,7 @@ public record LeaseReporter(
       case LeaseReport.Heartbeat _,
           LeaseReport.Complete _,
           LeaseReport.SaveStep _,
+          LeaseReport.BeginWaits _,
           LeaseReport.Suspend _ ->
           new LeaseCommand.Report(id, action, null, output);
       case LeaseReport.Release(var delay, var checkpoint) ->
@@ -221,7 +217,7 @@ public record LeaseReporter(
             : null;
     boolean repeated =
         switch (report.action()) {
-          case LeaseReport.Heartbeat _, LeaseReport.SaveStep _ -> false;
+          case LeaseReport.Heartbeat _, LeaseReport.SaveStep _, LeaseReport.BeginWaits _ -> false;
           case LeaseReport.Suspend _ ->
               latest != null && latest.id().equals(id) && latest.isSuspended();
           case LeaseReport.Complete _ ->

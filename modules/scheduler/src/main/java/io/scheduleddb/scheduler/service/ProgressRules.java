@@ -18,6 +18,8 @@ import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.policy.OverlapRules;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Derives the [ExecutionProgress] of open executions at one moment. The start of a call isn't
 /// replicated, so only the leader can tell a call in flight from one that waits for a limit. Other
@@ -71,9 +73,14 @@ record ProgressRules(
       return new ExecutionProgress.Running();
     }
     StepRecords records = StepRecords.of(store.notes(), entry.job(), entry.due());
-    StoredStep step = records == null ? null : records.awaited();
+    List<StoredStep.Kind> kinds =
+        records == null ? List.of() : records.openWaits().stream().map(StoredStep::kind).toList();
     return new ExecutionProgress.Suspended(
-        step != null && step.kind() == StoredStep.Kind.CHILDREN, lease.timing().expiresAt());
+        Stream.of(StoredStep.Kind.EVENT, StoredStep.Kind.CHILDREN)
+            .filter(kinds::contains)
+            .findFirst()
+            .orElse(StoredStep.Kind.SLEEP),
+        lease.timing().expiresAt());
   }
 
   private ExecutionProgress due(SlotEntry entry, JobId id) {

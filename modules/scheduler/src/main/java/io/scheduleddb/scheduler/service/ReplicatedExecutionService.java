@@ -30,6 +30,7 @@ import io.scheduleddb.api.store.StatisticsRange;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -87,7 +88,10 @@ public record ReplicatedExecutionService(
           Problem.Kind.NOT_FOUND, "job \"" + job.id() + "\" has no execution scheduled at " + due);
     }
     int limit =
-        Math.max(entry.cause().before() + job.spec().retry().maxAttempts(), entry.attempt());
+        Math.max(
+            ShutdownReturns.beforeBudget(reader().notes(), entry)
+                + job.spec().retry().maxAttempts(),
+            entry.attempt());
     ExecutionProgress progress = rules().of(entry, job.id(), job.status());
     Open open = new Open(entry, ProgressRules.refined(progress, entry, reader()), limit);
     return OpenExecutionLister.snapshot(job.id(), open, attempts);

@@ -128,6 +128,8 @@ public final class ReplicatedLeaseService implements LeaseService {
     }
     ExecutionInputs inputs =
         ExecutionInputs.of(reader, job.number(), job.spec(), lease.due(), taken.mayBeTriggered());
+    SlotEntry entry = entry(taken);
+    Instant leasedAt = lease.timing().leasedAt();
     return new GrantedLease(
         tokens.of(lease.id()),
         job.id(),
@@ -146,18 +148,17 @@ public final class ReplicatedLeaseService implements LeaseService {
             : 0,
         log.has(LogFeature.ATTEMPT_OUTPUT),
         isResumable && log.has(LogFeature.STEPS) ? steps(taken, job) : null,
-        isLastAttempt(taken, job),
+        entry != null && retries.isLastAttempt(job.spec(), entry, leasedAt),
+        entry == null ? 0 : retries.failuresWith(entry, leasedAt) - 1,
         job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE);
   }
 
-  private boolean isLastAttempt(Reply.LeasesTaken.Taken taken, Job job) {
+  private @Nullable SlotEntry entry(Reply.LeasesTaken.Taken taken) {
     StoredLease lease = taken.lease();
     // The entry of an ordinary first attempt is known without a query.
-    SlotEntry entry =
-        lease.attempt() == 1 && !taken.mayBeTriggered()
-            ? new SlotEntry(0, lease.due(), lease.job(), lease.due(), 1)
-            : reader.openExecutions().entry(lease.job(), lease.due());
-    return entry != null && retries.isLastAttempt(job.spec(), entry, lease.timing().leasedAt());
+    return lease.attempt() == 1 && !taken.mayBeTriggered()
+        ? new SlotEntry(0, lease.due(), lease.job(), lease.due(), 1)
+        : reader.openExecutions().entry(lease.job(), lease.due());
   }
 
   private StepList steps(Reply.LeasesTaken.Taken taken, Job job) {
@@ -166,7 +167,10 @@ public final class ReplicatedLeaseService implements LeaseService {
         taken.mayBeTriggered() || job.spec().schedule() instanceof Schedule.After
             ? StepRecords.of(reader.notes(), job.number(), taken.lease().due())
             : null;
-    return records == null ? StepList.EMPTY : records.list();
+    StepList list = records == null ? StepList.EMPTY : records.list();
+    return log.has(LogFeature.CONCURRENT_WAITS)
+        ? list.withLastOrder(records == null ? 0 : records.state().lastOrder())
+        : list;
   }
 
   @Override

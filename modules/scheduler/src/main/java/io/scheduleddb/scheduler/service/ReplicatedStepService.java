@@ -6,12 +6,16 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.Utf8Text;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
@@ -22,7 +26,9 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.api.step.ChildResult;
 import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StepList;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -38,7 +44,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Reads steps, and creates and lists children.
+/// Reads steps, creates and lists children, and sends events.
 public record ReplicatedStepService(
     CommandClient commandClient, LeaseTokens tokens, ReplicatedJobService jobs)
     implements StepService {
@@ -55,7 +61,7 @@ public record ReplicatedStepService(
         values.computeIfPresent(step.name(), (_, error) -> DiagnosticText.clean(error));
       }
     }
-    return new StepList(list.restarts(), list.steps(), values);
+    return new StepList(list.restarts(), list.steps(), values, list.failures(), null);
   }
 
   @Override
@@ -98,16 +104,66 @@ public record ReplicatedStepService(
     StoredStep step = records == null ? null : records.step(group);
     if (records == null || step == null || step.kind() != StoredStep.Kind.CHILDREN) {
       throw new ProblemException(
-          Problem.Kind.NOT_FOUND, "the execution has no group \"" + group + "\"");
+          Problem.Kind.NOT_FOUND, "the execution has no group " + StepNames.quoted(group));
     }
     List<ChildResult> page = new ArrayList<>();
-    Iterator<ChildResult> children = records.children(step, after, limit + 1).iterator();
+    Iterator<ChildResult> children = records.children(step).after(after, limit + 1).iterator();
     for (int bytes = 0;
         children.hasNext() && page.size() < limit && bytes < MAX_PAGE_RESULT_BYTES; ) {
       page.add(children.next());
-      bytes += Utf8Text.size(page.getLast().result());
+      bytes += Utf8Text.size(page.getLast().result()) + Utf8Text.size(page.getLast().error());
     }
     return new JobService.Page<>(page, children.hasNext());
+  }
+
+  @Override
+  public Event sendEvent(
+      JobId id, @Nullable Instant due, String name, String value, Precondition expected) {
+    int bytes = Utf8Text.size(value);
+    if (bytes > StepLimits.MAX_VALUE_BYTES) {
+      throw new ProblemException(
+          Problem.Kind.TOO_LARGE,
+          "the value of the event has %d bytes, and the limit is %d; store large data elsewhere, and send its location"
+              .formatted(bytes, StepLimits.MAX_VALUE_BYTES));
+    }
+    Instant execution = due == null ? onlyExecution(id) : due;
+    Reply.EventSent sent =
+        commandClient.submit(
+            id, expected, new ManualRunCommand.SendEvent(id, execution, name, value));
+    if (sent.applied()) {
+      return new Event(true, value);
+    }
+    StepRecords records = records(sent.job(), execution);
+    String stored = records == null || records.state().isCompleted ? null : records.value(name);
+    return new Event(false, stored == null ? null : LeaseTokenMask.mask(stored));
+  }
+
+  /// Returns the scheduled time of a one-time job's open execution, or else of its last one.
+  private Instant onlyExecution(JobId id) {
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    Job job = commandClient.job(id);
+    List<Instant> open =
+        job.spec().schedule().recurring()
+            ? List.of()
+            : commandClient.reader().entries(job.number()).stream().map(SlotEntry::due).toList();
+    if (job.spec().schedule().recurring() || open.size() > 1) {
+      throw new ProblemException(
+          Problem.Kind.CONFLICT,
+          "job \"%s\" %s; send the event to one execution, by its scheduled_at or webhook_id"
+              .formatted(
+                  id, open.isEmpty() ? "is recurring" : "has " + open.size() + " open executions"));
+    }
+    return open.stream()
+        .findFirst()
+        .or(() ->
+            commandClient.reader().executions(job.number(), null, 1).stream()
+                .map(Execution::due)
+                .findFirst())
+        .orElseThrow(() ->
+            new ProblemException(
+                Problem.Kind.CONFLICT,
+                "job \"%s\" has no execution that is due, so it can't receive an event"
+                    .formatted(id)));
   }
 
   @Override

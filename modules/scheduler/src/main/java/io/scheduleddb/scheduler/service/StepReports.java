@@ -6,6 +6,8 @@ import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StepList;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
@@ -16,6 +18,25 @@ import org.jspecify.annotations.Nullable;
 
 /// Handles the values of reported steps outside the state machine.
 record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
+  /// An estimate of a step or wait in a command or response, without its value.
+  private static final int STEP_BYTES = 512;
+
+  private static final ReportResult NO_ROOM =
+      new ReportResult.Rejected(
+          Problem.of(
+              Problem.Kind.UNAVAILABLE,
+              "this response can't include the stored results; send the report again"));
+
+  /// Estimates what the steps and waits of a report add to a command.
+  static int bytes(LeaseReport.Action action) {
+    return switch (action) {
+      case LeaseReport.SaveStep step -> Utf8Text.size(step.value());
+      case LeaseReport.BeginWaits(var waits) -> waits.size() * STEP_BYTES;
+      case LeaseReport.Suspend suspend -> suspend.waits().size() * STEP_BYTES;
+      default -> 0;
+    };
+  }
+
   /// Returns why a report isn't logged, or null. Unlike other reports, a step adds data.
   static @Nullable Problem obstacle(LeaseReport.Action action, Capacity capacity) {
     if (!(action instanceof LeaseReport.SaveStep step)) {
@@ -25,8 +46,8 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
     if (bytes > StepLimits.MAX_VALUE_BYTES) {
       return Problem.of(
           Problem.Kind.TOO_LARGE,
-          "the result of step \"%s\" has %d bytes, and the limit is %d; store large data elsewhere, and return its location"
-              .formatted(step.name(), bytes, StepLimits.MAX_VALUE_BYTES));
+          "the result of step %s has %d bytes, and the limit is %d; store large data elsewhere, and return its location"
+              .formatted(StepNames.quoted(step.name()), bytes, StepLimits.MAX_VALUE_BYTES));
     }
     // A small value may use the space that is reserved for existing work.
     String shortage = capacity.shortage();
@@ -36,33 +57,57 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
         : null;
   }
 
-  /// Adds the stored values to the results of steps.
+  /// Adds the stored values, and the waits that have ended, to the results of steps and waits.
   List<ReportResult> withValues(List<LeaseReport> reports, List<ReportResult> results) {
     int roomBytes = StepLimits.MAX_TOTAL_VALUE_BYTES;
     for (int i = 0; i < results.size(); i++) {
-      if (results.get(i) instanceof ReportResult.StepSaved saved
-          && reports.get(i).action() instanceof LeaseReport.SaveStep step) {
-        String value =
-            saved.applied()
-                ? step.value()
-                : roomBytes > 0 ? stored(reports.get(i).token(), step.name()) : null;
-        roomBytes -= saved.applied() ? 0 : Utf8Text.size(value);
-        results.set(
-            i,
-            value != null
-                ? new ReportResult.StepSaved(saved.applied(), value, saved.lease())
-                : new ReportResult.Rejected(
-                    Problem.of(
-                        Problem.Kind.UNAVAILABLE,
-                        "this response can't include the step's stored result; send the report again")));
+      LeaseReport report = reports.get(i);
+      ReportResult result = results.get(i);
+      boolean isRepeat = result instanceof ReportResult.StepSaved saved && !saved.applied();
+      boolean asksForWaits =
+          report.after() != null
+              && (result instanceof ReportResult.StepSaved
+                  || result instanceof ReportResult.WaitsBegun);
+      StepRecords records =
+          (isRepeat || asksForWaits) && roomBytes > 0 ? records(report.token()) : null;
+      StepList ended = null;
+      if (asksForWaits && roomBytes > 0) {
+        ended =
+            records == null
+                ? StepList.EMPTY
+                : records.waitsEndedAfter(Objects.requireNonNull(report.after()));
+        roomBytes -= records == null ? 0 : cost(ended, records);
       }
+      if (asksForWaits && ended == null) {
+        result = NO_ROOM;
+      } else if (result instanceof ReportResult.WaitsBegun begun) {
+        result = new ReportResult.WaitsBegun(begun.lease(), begun.checkAfter(), ended);
+      } else if (result instanceof ReportResult.StepSaved saved
+          && report.action() instanceof LeaseReport.SaveStep step) {
+        String value =
+            saved.applied() ? step.value() : records == null ? null : records.value(step.name());
+        roomBytes -= saved.applied() ? 0 : Utf8Text.size(value);
+        result =
+            value == null
+                ? NO_ROOM
+                : new ReportResult.StepSaved(
+                    saved.applied(), value, saved.lease(), saved.order(), ended);
+      }
+      results.set(i, result);
     }
     return results;
   }
 
-  private @Nullable String stored(String token, String name) {
+  /// Returns the size of the waits in a response, plus a share for the steps that were read to find
+  /// them.
+  private static int cost(StepList ended, StepRecords records) {
+    return ended.steps().size() * STEP_BYTES
+        + ended.values().values().stream().mapToInt(Utf8Text::size).sum()
+        + (ended.steps().isEmpty() ? 0 : records.state().steps * (STEP_BYTES / 16));
+  }
+
+  private @Nullable StepRecords records(String token) {
     LeaseId lease = Objects.requireNonNull(tokens.verify(token));
-    StepRecords records = StepRecords.of(reader.notes(), lease.job(), lease.due());
-    return records == null ? null : records.value(name);
+    return StepRecords.of(reader.notes(), lease.job(), lease.due());
   }
 }

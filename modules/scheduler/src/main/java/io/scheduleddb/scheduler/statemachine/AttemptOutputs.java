@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LeaseCommand;
@@ -91,6 +92,18 @@ final class AttemptOutputs {
     int attempt = context.writer().lastAttempts(job, due, 1).getLast().number();
     return Objects.requireNonNullElse(
         context.notes().note(job, due, ExecutionNote.result(attempt)), excerpt);
+  }
+
+  /// Returns the error of an execution's last attempt, or null.
+  static @Nullable String lastError(long job, Instant due, ApplyContext context) {
+    List<Attempt> attempts = context.writer().lastAttempts(job, due, 1);
+    if (attempts.isEmpty()) {
+      return null;
+    }
+    Attempt.Result last = attempts.getLast().result();
+    return last.errorMessage() == null && last.errorType() == ErrorType.HTTP_ERROR
+        ? "HTTP " + last.httpStatus()
+        : last.errorMessage();
   }
 
   private static @Nullable String heartbeatLog(StoredLease lease, ApplyContext context) {

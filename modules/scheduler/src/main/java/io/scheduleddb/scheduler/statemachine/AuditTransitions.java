@@ -39,6 +39,7 @@ final class AuditTransitions {
                   SummarizedCreates.count(request, create.jobs().get(index).spec(), context));
       case Reply.ChildrenCreated children ->
           note(request, command, new Reply.ExecutionsAdded(children.created().size()), context);
+      case Reply.EventSent sent when !sent.applied() -> {}
       case Reply.Rescheduled rescheduled when !rescheduled.moved() -> {}
       case Reply.ExecutionsAdded(int count) when count == 0 -> {}
       case Reply.ExecutionsAdded(int count) -> add(request, command, count, context);

@@ -16,12 +16,14 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.step.ChildCounts;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
+import io.scheduleddb.scheduler.step.ChildList;
 import io.scheduleddb.scheduler.step.ChildRecord;
 import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -74,8 +76,8 @@ final class ChildCreation {
       ChildRecord known = records.child(group, key);
       if (known == null && group.group().sealed()) {
         throw LeasedSteps.conflict(
-            "group \"%s\" has been awaited, so it can't get the new key \"%s\""
-                .formatted(group.name(), key));
+            "group %s has been awaited, so it can't get the new key \"%s\""
+                .formatted(StepNames.quoted(group.name()), key));
       }
       JobId id = known == null ? newId(steps, group, key) : known.id();
       if (known == null) {
@@ -90,6 +92,7 @@ final class ChildCreation {
       List<ParentLink.Ancestor> ancestors =
           own != null && context.has(LogFeature.OPEN_DESCENDANTS) ? own.lineage() : List.of();
       admit(added.values(), depth, ancestors.size(), steps);
+      list(added.keySet(), command.keys(), ids, records.children(group), context);
       added.forEach((index, spec) -> {
         String key = command.keys().get(index);
         Job child = NewJobs.store(command.jobs().get(index).with(spec), context).job();
@@ -106,7 +109,6 @@ final class ChildCreation {
                 ancestors);
         StepRecords.link(context.notes(), child.number(), link);
         OpenDescendants.add(context.notes(), child.number(), link);
-        records.putChild(context.notes(), group, key, ChildRecord.open(spec.id()));
       });
       Instant latestStart =
           added.entrySet().stream()
@@ -124,6 +126,26 @@ final class ChildCreation {
       }
     }
     return new Reply.ChildrenCreated(ids, new TreeSet<>(added.keySet()), counts.total());
+  }
+
+  /// Adds the children at these indexes of a request to their parent's records.
+  private static void list(
+      Collection<Integer> added,
+      List<String> keys,
+      List<JobId> ids,
+      ChildList children,
+      ApplyContext context) {
+    boolean keepsOrder = children.keepsOrder();
+    int position = children.group().group().current().total();
+    for (int index : added) {
+      children.put(
+          context.notes(),
+          keys.get(index),
+          ChildRecord.open(ids.get(index), keepsOrder ? ++position : 0));
+    }
+    if (keepsOrder) {
+      children.appendKeys(context.notes(), added.stream().map(keys::get).toList());
+    }
   }
 
   /// Returns whether an ancestor, unless it has been deleted, has the key of one of `children`.

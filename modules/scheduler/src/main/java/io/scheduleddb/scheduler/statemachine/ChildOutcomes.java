@@ -9,23 +9,36 @@ import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.step.ChildList;
 import io.scheduleddb.scheduler.step.ChildRecord;
 import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the records of a child's parent and other ancestors current, in the transaction that
 /// changes a child.
 final class ChildOutcomes {
+  /// What is kept of an error once the failures of a parent have reached their limit.
+  private static final int SHORT_ERROR_BYTES = 100;
+
   private ChildOutcomes() {}
+
+  /// The records of a child's parent, and the child's group if that has changed.
+  record Parent(StepRecords records, @Nullable StoredStep group) {}
 
   /// Records that a job has ended or, if `outcome` is null, has been reopened.
   ///
-  /// @return the records of its parent, or null if it has none
-  static @Nullable StepRecords changed(
-      Job child, Instant due, @Nullable Outcome outcome, ApplyContext context) {
+  /// @param reason the reason for the outcome, or null
+  /// @return null if it has no parent
+  static @Nullable Parent changed(
+      Job child,
+      Instant due,
+      @Nullable Outcome outcome,
+      @Nullable String reason,
+      ApplyContext context) {
     ParentLink link = StepRecords.parentOf(context.notes(), child);
     if (link == null) {
       return null;
@@ -47,11 +60,12 @@ final class ChildOutcomes {
     records.state().openChildren += outcome == null ? 1 : -1;
     StoredStep step = records.state().isCompleted ? null : records.step(link.group());
     ChildRecord known = step == null ? null : records.child(step, link.key());
+    StoredStep counted = null;
     // The parent may have used the result of a completed child, so that result stays.
     if (step != null && known != null && !(step.isDone() && known.outcome() == Outcome.COMPLETED)) {
-      records.putChild(context.notes(), step, link.key(), known.changed(outcome, step.group()));
-      records.putStep(
-          context.notes(), step.with(step.group().current().moved(known.outcome(), outcome)));
+      records.children(step).put(context.notes(), link.key(), known.changed(outcome, step.group()));
+      counted = step.with(step.group().current().moved(known.outcome(), outcome));
+      records.putStep(context.notes(), counted);
       String result =
           outcome == Outcome.COMPLETED
               ? AttemptOutputs.lastResult(child.number(), due, context)
@@ -59,9 +73,63 @@ final class ChildOutcomes {
       if (result != null || known.outcome() == Outcome.COMPLETED) {
         copy(result, link, step, records, context);
       }
+      // The parent sees the children that a timeout has cancelled as open.
+      boolean hasFailed =
+          outcome != null
+              && outcome != Outcome.COMPLETED
+              && !(step.isDone() && outcome == Outcome.CANCELLED);
+      if (records.state().isOrdered && (hasFailed || known.outcome() != null)) {
+        copy(
+            hasFailed
+                ? failure(child, due, Objects.requireNonNull(outcome), reason, context)
+                : null,
+            link,
+            known,
+            records.children(step),
+            context);
+      }
     }
     records.save(context.notes());
-    return records;
+    return new Parent(records, counted);
+  }
+
+  private static ChildList.Failure failure(
+      Job child, Instant due, Outcome outcome, @Nullable String reason, ApplyContext context) {
+    String error =
+        outcome == Outcome.CANCELLED && reason != null
+            ? reason
+            : AttemptOutputs.lastError(child.number(), due, context);
+    return new ChildList.Failure(
+        error != null ? error : Objects.requireNonNullElse(reason, outcome.text()),
+        AttemptOutputs.lastResult(child.number(), due, context));
+  }
+
+  /// Replaces the failure of a child, unless the parent may have seen it.
+  private static void copy(
+      ChildList.@Nullable Failure failure,
+      ParentLink link,
+      ChildRecord child,
+      ChildList children,
+      ApplyContext context) {
+    ChildList.Failure before = children.failure(link.key(), child);
+    if (before != null && children.group().isDone()) {
+      return;
+    }
+    StepState state = children.records().state();
+    state.childFailureBytes -= before == null ? 0 : before.bytes();
+    ChildList.Failure copy =
+        failure == null
+                || fits(
+                    state.childFailureBytes + Utf8Text.size(failure.error()),
+                    failure.result(),
+                    link,
+                    context)
+            ? failure
+            : new ChildList.Failure(
+                Utf8Text.head(failure.error(), SHORT_ERROR_BYTES),
+                failure.result() == null ? null : AttemptOutput.OMITTED);
+    state.childFailureBytes += copy == null ? 0 : copy.bytes();
+    children.putFailure(context.notes(), link.key(), child, copy);
   }
 
   private static void copy(
@@ -71,14 +139,20 @@ final class ChildOutcomes {
       StepRecords records,
       ApplyContext context) {
     StepState state = records.state();
-    state.childResultBytes -= Utf8Text.size(records.childResult(group, link.key()));
-    int bytes = Utf8Text.size(result);
-    boolean fits =
-        state.childResultBytes + bytes <= StepLimits.MAX_TOTAL_CHILD_RESULT_BYTES
-            && (bytes <= LeaseReport.MAX_EXCERPT_BYTES
-                || context.hasRoom(link.id().namespace(), bytes));
-    String copy = fits || result == null ? result : AttemptOutput.OMITTED;
+    state.childResultBytes -= Utf8Text.size(records.children(group).result(link.key()));
+    String copy =
+        result == null || fits(state.childResultBytes, result, link, context)
+            ? result
+            : AttemptOutput.OMITTED;
     state.childResultBytes += Utf8Text.size(copy);
-    records.putChildResult(context.notes(), group, link.key(), copy);
+    records.children(group).putResult(context.notes(), link.key(), copy);
+  }
+
+  private static boolean fits(
+      int usedBytes, @Nullable String result, ParentLink link, ApplyContext context) {
+    int bytes = Utf8Text.size(result);
+    return usedBytes + bytes <= StepLimits.MAX_TOTAL_CHILD_RESULT_BYTES
+        && (bytes <= LeaseReport.MAX_EXCERPT_BYTES
+            || context.hasRoom(link.id().namespace(), bytes));
   }
 }

@@ -81,11 +81,24 @@ final class LeaseReportTransitions {
           withSteps(
               lease,
               context,
-              steps ->
-                  new ReportResult.StepSaved(
-                      steps.saveValue(name, value, isFailure),
-                      null,
-                      extend(lease, lease.progress(), context)));
+              steps -> {
+                LeasedSteps.Saved saved = steps.saveValue(name, value, isFailure);
+                return new ReportResult.StepSaved(
+                    saved.applied(),
+                    null,
+                    extend(lease, lease.progress(), context),
+                    saved.order(),
+                    null);
+              });
+      case LeaseReport.BeginWaits(var waits) ->
+          withSteps(
+              lease,
+              context,
+              steps -> {
+                Duration checkAfter = Waits.beginAndContinue(steps, waits, context);
+                return new ReportResult.WaitsBegun(
+                    extend(lease, lease.progress(), context), checkAfter, null);
+              });
       case LeaseReport.Suspend _ when lease.isOfWorker() && lease.phase().stop() != null ->
           release(lease, Duration.ZERO, context);
       case LeaseReport.Suspend wait ->
@@ -145,7 +158,7 @@ final class LeaseReportTransitions {
           AttemptOutputs.store(lease, output, AttemptOutput.MAX_TEXT_BYTES, context);
         }
       }
-      case LeaseReport.SaveStep _, LeaseReport.Suspend _ -> {}
+      case LeaseReport.SaveStep _, LeaseReport.BeginWaits _, LeaseReport.Suspend _ -> {}
       case LeaseReport.Release _ ->
           AttemptOutputs.put(
               lease.id(),

@@ -9,8 +9,8 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.api.step.ChildGroup;
 import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -40,72 +40,110 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
       throw conflict(
           "a job with delivery at_most_once can't have steps or be suspended, because resuming runs its handler again");
     }
-    StepRecords records = context.steps(lease.job(), lease.due());
-    if (records == null) {
-      records = new StepRecords(context.notes(), lease.job(), lease.due(), new StepState());
-      records.state().generation = context.position().index();
-    }
+    StepRecords records = context.stepsOrEmpty(lease.job(), lease.due());
     records.state().handler = handler;
     records.state().startedAt =
         Objects.requireNonNullElse(records.state().startedAt, lease.timing().leasedAt());
     return new LeasedSteps(job, lease, records, context);
   }
 
-  /// Stores the value of a step, and returns false if it already has one.
-  boolean saveValue(String name, String value, boolean isFailure) {
+  /// A step that has a value.
+  ///
+  /// @param applied false if it had one before
+  record Saved(boolean applied, int order) {}
+
+  /// Stores the value of a step, unless it already has one.
+  Saved saveValue(String name, String value, boolean isFailure) {
     StoredStep step = step(name, isFailure ? StoredStep.Kind.FAILURE : StoredStep.Kind.STEP);
     if (step.isDone()) {
-      return false;
+      return new Saved(false, step.order());
     }
     int bytes = Utf8Text.size(value);
-
-    records.state().valueBytes += bytes;
-    checkLimit(
-        records.state().valueBytes,
-        StepLimits.MAX_TOTAL_VALUE_BYTES,
-        "bytes in the results of all steps");
+    countValue(records.state(), bytes);
     checkQuota(RECORD_BYTES + (long) bytes);
     records.putValue(context.notes(), name, value);
-    save(step.ended(context.now()));
-    return true;
+    int order = records.finish(context.notes(), step, context.now()).order();
+    if (!isFailure) {
+      resetRetryBudget(records, lease.attempt(), context);
+    }
+    actedOn(step);
+    save();
+    return new Saved(true, order);
+  }
+
+  /// Makes `attempt` the first that counts toward the retry policy. Progress can do that once per
+  /// step, so the attempts stay bounded.
+  static void resetRetryBudget(StepRecords records, int attempt, ApplyContext context) {
+    if (attempt > 1 && records.state().isOrdered) {
+      context.putNote(
+          records.job(), records.due(), ExecutionNote.PROGRESS, Integer.toString(attempt - 1));
+      context.putNote(records.job(), records.due(), ExecutionNote.SHUTDOWNS, null);
+    }
+  }
+
+  static void countValue(StepState state, int bytes) {
+    state.valueBytes += bytes;
+    if (state.valueBytes > StepLimits.MAX_TOTAL_VALUE_BYTES) {
+      throw new ProblemException(
+          Problem.Kind.TOO_LARGE,
+          "the execution would have %d bytes in the results of all steps, and the limit is %d; store large data elsewhere and return its location, or move work to children"
+              .formatted(state.valueBytes, StepLimits.MAX_TOTAL_VALUE_BYTES));
+    }
+  }
+
+  /// Counts a new step, and returns its number.
+  static int countStep(StepState state) {
+    checkLimit(++state.steps, StepLimits.MAX_STEPS, "steps, sleeps, groups and events");
+    return state.steps;
+  }
+
+  static void checkKind(@Nullable StoredStep stored, StoredStep.Kind kind) {
+    if (stored != null && stored.kind() != kind) {
+      throw conflict(
+          "the name %s is stored with the kind %s, and can't be used for the kind %s"
+              .formatted(StepNames.quoted(stored.name()), stored.kind().text(), kind.text()));
+    }
   }
 
   /// Returns the stored step with this name, or a new one for [#save].
   StoredStep step(String name, StoredStep.Kind kind) {
     StoredStep stored = records.step(name);
-    if (stored != null && stored.kind() != kind) {
-      throw conflict(
-          "the name \"%s\" is stored with the kind %s, and can't be used for the kind %s"
-              .formatted(name, stored.kind().text(), kind.text()));
-    }
+    checkKind(stored, kind);
     if (stored != null) {
       return stored;
     }
     StepState state = records.state();
-    checkLimit(++state.steps, StepLimits.MAX_STEPS, "steps, sleeps and groups");
     // Only the end of a step is reported, so it counts from the previous one.
     Instant leasedAt = lease.timing().leasedAt();
     Instant start =
         state.progressAt == null || state.progressAt.isBefore(leasedAt)
             ? leasedAt
             : state.progressAt;
-    return new StoredStep(
+    return StoredStep.of(
         name,
         kind,
-        state.steps,
+        countStep(state),
         lease.attempt(),
-        kind == StoredStep.Kind.STEP ? start : context.now(),
-        null,
-        null,
-        ChildGroup.EMPTY);
+        kind == StoredStep.Kind.STEP ? start : context.now());
   }
 
-  /// Stores the state, with a step unless that is null.
-  void save(@Nullable StoredStep step) {
-    if (step != null) {
-      records.putStep(context.notes(), step);
-      records.state().lastStep = step.name();
-    }
+  /// Notes that the handler has created or awaited a step.
+  void actedOn(StoredStep step) {
+    StepState state = records.state();
+    state.lastStep = step.name();
+    state.hasOnlyEvents = false;
+    state.actedOnOrder = state.isOrdered ? state.lastOrder() : 0;
+  }
+
+  /// Stores the state with a step.
+  void save(StoredStep step) {
+    records.putStep(context.notes(), step);
+    actedOn(step);
+    save();
+  }
+
+  /// Stores the state.
+  void save() {
     if (records.state().progressAt == null) {
       context.putNote(lease.job(), lease.due(), ExecutionNote.RESUMED, "");
     }

@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
@@ -8,7 +7,6 @@ import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
 import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.dependency.UpstreamFailure;
-import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -113,15 +111,9 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
   private String error(long predecessor, Outcome outcome) {
     Instant execution =
         due.equals(DependentRun.ONCE) ? context.dependencies().lastEnded(predecessor) : due;
-    List<Attempt> attempts =
-        execution == null ? List.of() : context.writer().lastAttempts(predecessor, execution, 1);
-    Attempt.Result last = attempts.isEmpty() ? null : attempts.getLast().result();
-    if (last != null && last.errorMessage() != null) {
-      return last.errorMessage();
-    }
-    return last != null && last.errorType() == ErrorType.HTTP_ERROR
-        ? "HTTP " + last.httpStatus()
-        : outcome.text();
+    String error =
+        execution == null ? null : AttemptOutputs.lastError(predecessor, execution, context);
+    return Objects.requireNonNullElse(error, outcome.text());
   }
 
   /// Returns whether a skipped one-time job wasn't needed: it is a failure job, or follows only

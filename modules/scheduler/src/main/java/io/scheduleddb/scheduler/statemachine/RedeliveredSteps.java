@@ -5,12 +5,14 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a redelivery does to the steps and children of an execution.
@@ -54,21 +56,33 @@ final class RedeliveredSteps {
 
   private static void reopened(long number, Instant due, boolean restart, ApplyContext context) {
     Job job = Objects.requireNonNull(context.writer().job(number));
-    var _ = ChildOutcomes.changed(job, due, null, context);
+    var _ = ChildOutcomes.changed(job, due, null, null, context);
     StepRecords records = context.steps(number, due);
     if (records != null && (restart || mustRestart(job, records.state()))) {
       restart(job, records, context);
     } else if (records != null) {
-      StoredStep last = records.step(records.state().lastStep);
-      if (last != null
-          && last.kind() == StoredStep.Kind.CHILDREN
-          && !last.group().counts().isComplete()) {
-        records.putStep(context.notes(), last.reopened());
-      }
+      lastSteps(records, context)
+          .filter(step ->
+              step.kind() == StoredStep.Kind.CHILDREN && !step.group().counts().isComplete())
+          .forEach(group -> records.putStep(context.notes(), group.reopened()));
       records.state().startedAt = null;
       records.state().queuedAt = null;
       records.save(context.notes());
     }
+  }
+
+  /// Returns the steps on whose results no stored step can depend.
+  private static Stream<StoredStep> lastSteps(StepRecords records, ApplyContext context) {
+    StepState state = records.state();
+    if (!state.isOrdered || state.children == 0) {
+      return Stream.ofNullable(records.step(state.lastStep));
+    }
+    context.events().workUnits -= state.steps / READS_PER_UNIT;
+    return records.steps().stream()
+        .filter(step ->
+            step.name().equals(state.lastStep)
+                || !step.isDone()
+                || step.order() > state.actedOnOrder);
   }
 
   private static void restart(Job job, StepRecords before, ApplyContext context) {
@@ -117,8 +131,8 @@ final class RedeliveredSteps {
     if (group.isDone() && context.entry(job, due) != null) {
       return Problem.of(
           Problem.Kind.CONFLICT,
-          "the execution has continued after group \"%s\"; repeat the request when it has finished"
-              .formatted(group.name()));
+          "the execution has continued after group %s; repeat the request when it has finished"
+              .formatted(StepNames.quoted(group.name())));
     }
     if (!records.state().isCompleted && mustRestart(job, records.state())) {
       return Problem.of(

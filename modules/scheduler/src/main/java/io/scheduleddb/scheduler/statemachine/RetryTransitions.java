@@ -79,7 +79,7 @@ final class RetryTransitions {
     for (SlotEntry entry : movable) {
       context.executions().move(job, entry, moved(entry, context).state());
     }
-    sleeping.forEach(entry -> Suspensions.wake(job, entry, context));
+    sleeping.forEach(entry -> Suspensions.endSleeps(entry, context));
     IdempotencyTransitions.note(retry.key(), job, null, context);
     return new Reply.Changed(job);
   }
@@ -99,7 +99,7 @@ final class RetryTransitions {
     if (context.entries(job).stream().anyMatch(context::isSuspended)) {
       return retry.keepsSleeps()
           ? "it is suspended"
-          : "it is waiting for its children, or for a worker to resume it";
+          : "it is waiting for its children, for an event, or for a worker to resume it";
     }
     boolean leased = context.entries(job).stream().anyMatch(entry -> entry.state() == LEASED);
     if (job.status() != JobStatus.CANCELLED && (leased || !retry.inFlight().isEmpty())) {

@@ -46,7 +46,6 @@ import io.scheduleddb.scheduler.statemachine.core.GrantTransitions;
 import io.scheduleddb.scheduler.statemachine.core.QueueCache;
 import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
 import io.scheduleddb.scheduler.statemachine.queue.QueueTransitions;
-import io.scheduleddb.scheduler.statemachine.queue.WaitingWork;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -252,6 +251,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case ManualRunCommand.CancelExecution cancel ->
           CancellationTransitions.cancel(cancel, context);
       case ManualRunCommand.RetryJob retry -> RetryTransitions.retryNow(retry, context);
+      case ManualRunCommand.SendEvent send -> EventTransitions.send(send, context);
       case PauseCommand.PauseDeliveries pause -> DeliveryPauseTransitions.pause(pause, context);
       case PauseCommand.ResumeDeliveries _ -> DeliveryPauseTransitions.resume(context);
       case ManualRunCommand.RedeliverExecution redeliver ->
@@ -284,9 +284,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case LeaseCommand.ReportLeases report -> LeaseReportTransitions.report(report, context);
       case LeaseCommand.ExpireLease expire -> LeaseTransitions.expire(expire, context);
       case LeaseCommand.ExtendLease extend -> LeaseTransitions.extend(extend, context);
-      case LeaseCommand.ExpireWaiting expire ->
-          WaitingWork.expire(
-              expire, (job, entry) -> Suspensions.wake(job, entry, context), context);
+      case LeaseCommand.ExpireWaiting expire -> WaitExpiry.expire(expire, context);
       case DependencyCommand.UnblockDependents _ -> SignalTransitions.unblock(context);
       case DependencyCommand.MarkRestored mark -> GraphTransitions.markRestored(mark, context);
       case QueueCommand.PutQueue put -> QueueTransitions.put(put, context);

@@ -35,7 +35,7 @@ final class StepOperationTransitions {
         store.remove(key);
         StepRecords records = context.steps(key.job(), key.due());
         if (records != null) {
-          Suspensions.wakeIfChildrenEnded(records, context);
+          Waits.endCompleteGroups(records, records.openWaits(), context);
         }
         return true;
       }

@@ -8,12 +8,14 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the end of an execution, and operations on its job, do to its parent, steps and children.
@@ -24,7 +26,7 @@ final class StepTransitions {
     Job job = context.writer().job(event.job());
     if (job != null) {
       endSteps(job, event.due(), event.outcome(), context);
-      notifyParent(job, event.due(), event.outcome(), context);
+      notifyParent(job, event.due(), event.outcome(), event.reason(), context);
     }
   }
 
@@ -32,14 +34,20 @@ final class StepTransitions {
   static void deleting(Job job, List<SlotEntry> open, ApplyContext context) {
     open.forEach(entry -> endSteps(job, entry.due(), Outcome.CANCELLED, context));
     if (!open.isEmpty() || !job.status().isFinal()) {
-      notifyParent(job, context.now(), Outcome.CANCELLED, context);
+      notifyParent(job, context.now(), Outcome.CANCELLED, "the job was deleted", context);
     }
   }
 
-  private static void notifyParent(Job job, Instant due, Outcome outcome, ApplyContext context) {
-    StepRecords parent = ChildOutcomes.changed(job, due, outcome, context);
+  private static void notifyParent(
+      Job job, Instant due, Outcome outcome, @Nullable String reason, ApplyContext context) {
+    ChildOutcomes.Parent parent = ChildOutcomes.changed(job, due, outcome, reason, context);
     if (parent != null) {
-      Suspensions.wakeIfChildrenEnded(parent, context);
+      StepRecords records = parent.records();
+      List<StoredStep> groups =
+          records.state().awaitsLastStep
+              ? records.openWaits()
+              : parent.group() == null ? List.of() : List.of(parent.group());
+      Waits.endCompleteGroups(records, groups, context);
     }
   }
 
@@ -50,7 +58,8 @@ final class StepTransitions {
       return;
     }
     StepState state = records.state();
-    state.awaitsLastStep = false;
+    records.abandonWaits(context.notes());
+    context.writer().leases().waitDeadline(job.number(), due, null);
     state.isCompleted = outcome == Outcome.COMPLETED;
     records.save(context.notes());
     if (state.isCompleted && state.valueBytes + state.children > 0) {

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
@@ -82,6 +83,7 @@ record StorageGrowth(
           backfill.dues().size() * (StoredSize.ofOutcome(backfill.reason()) + StoredSize.ATTEMPT);
       case ManualRunCommand.TriggerJob trigger ->
           trigger.payload() == null ? 0 : StoredSize.ofInput("", trigger.payload());
+      case ManualRunCommand.SendEvent send -> StoredSize.ofInput(send.name(), send.value());
       case CalendarCommand.PutCalendar put -> {
         Calendar before = calendars.apply(put.name());
         yield StoredSize.ofCalendar(put.name(), put.exclusions(), put.description())
@@ -151,6 +153,9 @@ record StorageGrowth(
       case ManualRunCommand.TriggerJob trigger -> dataIf(isNew(trigger.key()));
       case ManualRunCommand.RedeliverExecution redeliver -> dataIf(isNew(redeliver.key()));
       case ManualRunCommand.RedeliverExecutions _ -> StorageDemand.DATA;
+      // Like a small step, a small event lets existing work finish.
+      case ManualRunCommand.SendEvent send ->
+          dataIf(send.value().length() > LeaseReport.MAX_EXCERPT_BYTES);
       case JobCommand.UseKey use -> dataIf(isNew(use.key()));
       case StoringCommand storing -> dataIf(of(storing) > 0);
       default -> StorageDemand.RECORD;

@@ -52,6 +52,7 @@ final class StorageQuotas {
         yield tooLarge == null ? newJobs(create.jobs(), context) : tooLarge;
       }
       case JobCommand.CreateChildren _ -> null; // Only its transition knows which are new.
+      case ManualRunCommand.SendEvent _ -> null; // Likewise.
       case JobCommand.ReplaceJob replace ->
           IdempotencyTransitions.isUsed(replace.key(), context)
               ? null

@@ -2,8 +2,6 @@ package io.scheduleddb.scheduler.statemachine;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
@@ -11,7 +9,6 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.StoredLease;
-import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
@@ -20,48 +17,48 @@ import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /// Suspends and wakes executions.
 ///
 /// A suspension ends the lease but not the attempt. The execution stays `LEASED`, so overlap
 /// policies and pauses treat it as running, while it holds no queue capacity and no memory. Its
-/// ticket has the deadline. It wakes directly into its queue, and so never meets a misfire policy.
+/// ticket has the earliest deadline of its [Waits]. It wakes directly into its queue, and so never
+/// meets a misfire policy.
 final class Suspensions {
   private Suspensions() {}
 
-  static void suspend(LeasedSteps steps, LeaseReport.Suspend wait, ApplyContext context) {
-    StoredStep step =
-        switch (wait) {
-          case LeaseReport.Sleep sleep -> steps.step(sleep.name(), StoredStep.Kind.SLEEP);
-          case LeaseReport.AwaitChildren group ->
-              steps.step(group.name(), StoredStep.Kind.CHILDREN);
-          case LeaseReport.Snooze _ -> null;
-        };
-    StepState state = steps.records().state();
+  static void suspend(LeasedSteps steps, LeaseReport.Suspend report, ApplyContext context) {
+    StepRecords records = steps.records();
+    StepState state = records.state();
+    LeaseReport.Snooze snooze = report.snooze();
+    Instant snoozeEnd =
+        snooze == null ? null : Waits.withinLifetime(context.now().plus(snooze.delay()), state);
+    List<StoredStep> listed = Waits.begin(steps, report.waits());
     Instant until =
-        step != null && step.until() != null
-            ? step.until()
-            : deadline(wait, step, state, context.now());
-    state.resumedAt = context.now();
+        Stream.concat(
+                Stream.ofNullable(snoozeEnd),
+                Stream.concat(listed.stream(), records.openWaits().stream())
+                    .flatMap(step -> Stream.ofNullable(step.until())))
+            .min(Instant::compareTo)
+            .orElse(context.now());
     SlotEntry entry = Objects.requireNonNull(context.entry(steps.job(), steps.lease().due()));
     QueueTicket ticket = Leases.ticket(steps.lease(), entry, context);
+    state.resumedAt = context.now();
     state.queuedAt = ticket.since();
-    state.awaitsLastStep = step != null;
-    steps.save(step == null || step.isDone() ? step : step.awaited(until));
+    state.snoozedUntil = state.isOrdered ? snoozeEnd : null;
+    steps.save();
 
-    StoredLease lease =
-        wait instanceof LeaseReport.Snooze snooze
-            ? steps.lease().saving(snooze.checkpoint())
-            : steps.lease();
-
+    StoredLease lease = snooze == null ? steps.lease() : steps.lease().saving(snooze.checkpoint());
     context.writer().leases().put(lease.released(until).in(StoredLease.Phase.SUSPENDED));
+    context.writer().leases().waitDeadline(lease.job(), lease.due(), null);
     LeaseCheckpoints.attemptEnded(entry, context);
     Leases.free(lease, context);
 
     boolean keepsKey =
-        step == null
+        snooze != null
             && ticket.placement().jobKey() != null
             && context.queues().settings(ticket.placement().name()).keyConcurrency() > 0
             && !mayAwaitChildren(steps, context);
@@ -73,11 +70,11 @@ final class Suspensions {
                 .at(keepsKey ? Stage.RETRY : Stage.SUSPENDED)
                 .with(new QueueTicket.Work(state.handler, until)));
     context.free(ticket.placement());
-    if (!until.isAfter(context.now()) || (step != null && step.isDone())) {
-      wake(steps.job(), entry, context);
+    boolean hasEnded = Waits.endDue(steps.job(), records, context);
+    if (hasEnded || !until.isAfter(context.now()) || listed.stream().anyMatch(StoredStep::isDone)) {
+      update(records, true, context);
     } else {
       context.events().expiresAt(until);
-      wakeIfChildrenEnded(steps.records(), context);
     }
   }
 
@@ -95,78 +92,84 @@ final class Suspensions {
         || Long.toString(lease.fence()).equals(refusedUnder);
   }
 
-  private static Instant deadline(
-      LeaseReport.Suspend wait, @Nullable StoredStep step, StepState state, Instant now) {
-    Instant until =
-        switch (wait) {
-          case LeaseReport.Sleep sleep ->
-              Objects.requireNonNullElse(sleep.until(), now.plus(sleep.delay()));
-          case LeaseReport.AwaitChildren group ->
-              group.timeout() != null
-                  ? now.plus(group.timeout())
-                  : Objects.requireNonNull(step)
-                      .group()
-                      .allDueAt(now)
-                      .plus(StepLimits.DEFAULT_GROUP_TIMEOUT);
-          case LeaseReport.Snooze snooze -> now.plus(snooze.delay());
-        };
-    Instant latest = Objects.requireNonNull(state.startedAt).plus(StepLimits.MAX_LIFETIME);
-    if (until.isAfter(latest)) {
-      throw new ProblemException(
-          Problem.Kind.INVALID_REQUEST,
-          "the wait would end at %s, but must end by %s, %d days after the execution started"
-              .formatted(until, latest, StepLimits.MAX_LIFETIME.toDays()));
-    }
-    return until;
-  }
-
-  /// Wakes an execution that waits for a group without open children. Its state must be saved.
-  static void wakeIfChildrenEnded(StepRecords records, ApplyContext context) {
-    StoredStep step = records.awaited();
-    if (step != null
-        && step.kind() == StoredStep.Kind.CHILDREN
-        && step.group().current().open() == 0
-        && !StepOperations.isRedeliveringChildren(records, context)) {
-      SlotEntry entry = context.writer().entry(records.job(), records.due());
-      if (entry != null) {
-        wake(Objects.requireNonNull(context.writer().job(entry.job())), entry, context);
+  /// Saves the state after a change to the waits of an execution, and sets its next deadline. A
+  /// suspended execution wakes instead if `hasEnded`, or if it has nothing left to wait for.
+  static void update(StepRecords records, boolean hasEnded, ApplyContext context) {
+    StepState state = records.state();
+    SlotEntry entry = context.writer().entry(records.job(), records.due());
+    Instant next = records.openWaits().stream().findFirst().map(StoredStep::until).orElse(null);
+    if (entry != null && isWaiting(entry, context)) {
+      Instant snoozeEnd = state.snoozedUntil;
+      Instant until =
+          snoozeEnd != null && (next == null || snoozeEnd.isBefore(next)) ? snoozeEnd : next;
+      if (!hasEnded && until != null && until.isAfter(context.now())) {
+        records.save(context.notes());
+        moveDeadline(entry, until, context);
+        return;
       }
+      state.awaitsLastStep = false;
+      state.snoozedUntil = null;
+      state.resumedAt = context.now();
+      records.save(context.notes());
+      wake(Objects.requireNonNull(context.writer().job(entry.job())), entry, context);
+    } else {
+      records.save(context.notes());
+    }
+    context.writer().leases().waitDeadline(records.job(), records.due(), next);
+    if (next != null) {
+      context.events().expiresAt(next);
     }
   }
 
-  /// Returns whether an execution waits for the end of a sleep or snooze.
+  private static void moveDeadline(SlotEntry entry, Instant until, ApplyContext context) {
+    StoredLease lease =
+        Objects.requireNonNull(context.writer().leases().lease(entry.job(), entry.due()));
+    QueueTicket ticket = Objects.requireNonNull(context.ticket(entry));
+    context.writer().leases().put(lease.released(until).in(StoredLease.Phase.SUSPENDED));
+    context
+        .writer()
+        .queues()
+        .put(
+            ticket.with(
+                new QueueTicket.Work(Objects.requireNonNull(ticket.work()).handler(), until)));
+    context.events().expiresAt(until);
+  }
+
+  /// Returns whether an execution is suspended, and hasn't been woken.
+  private static boolean isWaiting(SlotEntry entry, ApplyContext context) {
+    return entry.state() == LEASED && context.isSuspended(entry);
+  }
+
+  /// Returns whether an execution is suspended for a sleep or snooze, among other waits or not.
   static boolean isSleeping(SlotEntry entry, ApplyContext context) {
     StepRecords records =
-        entry.state() == LEASED && context.isSuspended(entry)
-            ? context.steps(entry.job(), entry.due())
-            : null;
-    StoredStep step = records == null ? null : records.awaited();
-    return records != null && (step == null || step.kind() == StoredStep.Kind.SLEEP);
+        isWaiting(entry, context) ? context.steps(entry.job(), entry.due()) : null;
+    if (records == null) {
+      return false;
+    }
+    List<StoredStep> waits = records.openWaits();
+    return waits.isEmpty()
+        || records.state().snoozedUntil != null
+        || waits.stream().anyMatch(Suspensions::isSleep);
   }
 
-  /// Ends the wait of a suspended execution, unless it has already been woken, and queues it.
+  /// Ends the sleeps and the snooze of an execution for which [#isSleeping] holds.
+  static void endSleeps(SlotEntry entry, ApplyContext context) {
+    StepRecords records = Objects.requireNonNull(context.steps(entry.job(), entry.due()));
+    records.openWaits().stream()
+        .filter(Suspensions::isSleep)
+        .forEach(sleep -> Waits.end(sleep, records, context));
+    update(records, true, context);
+  }
+
+  private static boolean isSleep(StoredStep wait) {
+    return wait.kind() == StoredStep.Kind.SLEEP;
+  }
+
+  /// Queues a suspended execution, unless it has already been woken.
   static void wake(Job job, SlotEntry entry, ApplyContext context) {
-    if (entry.state() != LEASED) {
-      return;
+    if (isWaiting(entry, context)) {
+      QueueTicketTransitions.enqueueResumed(job, entry, context);
     }
-    // Only the repair of a damaged store can have removed the records.
-    StepRecords records = context.steps(entry.job(), entry.due());
-    if (records != null) {
-      endWait(job, records, context);
-    }
-    QueueTicketTransitions.enqueueResumed(job, entry, context);
-  }
-
-  private static void endWait(Job job, StepRecords records, ApplyContext context) {
-    StoredStep step = records.awaited();
-    if (step != null && !step.isDone()) {
-      records.putStep(context.notes(), step.ended(context.now()));
-      if (step.group().current().open() > 0) {
-        StepOperations.cancelChildren(job, records, step, context);
-      }
-    }
-    records.state().awaitsLastStep = false;
-    records.state().resumedAt = context.now();
-    records.save(context.notes());
   }
 }

@@ -75,7 +75,7 @@ public final class WorkerTransitions {
         .filter(lease ->
             request.isResumable()
                 || Stream.ofNullable(context.steps(lease.job(), lease.due()))
-                    .noneMatch(records -> records.state().steps > 0))
+                    .noneMatch(records -> records.state().hasSteps()))
         .forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null, true)));
     if (!taken.isEmpty()) {
       return new Reply.LeasesTaken(taken);
@@ -98,7 +98,9 @@ public final class WorkerTransitions {
         continue;
       }
       boolean hasSteps =
-          ResumableHandlers.isMarked(Objects.requireNonNull(ticket.work()).handler());
+          ResumableHandlers.isMarked(Objects.requireNonNull(ticket.work()).handler())
+              || (request.isResumable()
+                  && StepRecords.stateOf(context.notes(), entry).hasOnlyEvents);
       int size =
           (hasSteps ? stepBytes(entry, context) : 0)
               + job.spec().length()

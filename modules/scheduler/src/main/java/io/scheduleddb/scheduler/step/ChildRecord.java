@@ -10,10 +10,15 @@ import org.jspecify.annotations.Nullable;
 /// @param outcome the child's current outcome, or null while it is open
 /// @param resolvedOutcome its outcome when the group resolved in `round`
 /// @param round the [ChildGroup#round] after whose end the outcome last changed, or -1
+/// @param position in the order of creation, from 1; 0 in a group that release 1.2 has begun
 public record ChildRecord(
-    JobId id, @Nullable Outcome outcome, @Nullable Outcome resolvedOutcome, int round) {
-  public static ChildRecord open(JobId id) {
-    return new ChildRecord(id, null, null, -1);
+    JobId id,
+    @Nullable Outcome outcome,
+    @Nullable Outcome resolvedOutcome,
+    int round,
+    int position) {
+  public static ChildRecord open(JobId id, int position) {
+    return new ChildRecord(id, null, null, -1, position);
   }
 
   /// Returns the outcome that the parent sees, which doesn't change once the group has resolved.
@@ -23,7 +28,7 @@ public record ChildRecord(
 
   public ChildRecord changed(@Nullable Outcome next, ChildGroup group) {
     return group.resolved() == null
-        ? new ChildRecord(id, next, null, -1)
-        : new ChildRecord(id, next, seenIn(group), group.round());
+        ? new ChildRecord(id, next, null, -1, position)
+        : new ChildRecord(id, next, seenIn(group), group.round(), position);
   }
 }

@@ -25,7 +25,8 @@ final class StepCodec {
               StoredStep.Kind.STEP,
               StoredStep.Kind.SLEEP,
               StoredStep.Kind.CHILDREN,
-              StoredStep.Kind.FAILURE));
+              StoredStep.Kind.FAILURE,
+              StoredStep.Kind.EVENT));
 
   private StepCodec() {}
 
@@ -51,6 +52,8 @@ final class StepCodec {
     out.maybeMessage(9, step.group().resolved(), StepCodec::writeCounts);
     out.number(10, step.group().round());
     out.maybeTime(11, step.group().latestStart());
+    out.number(12, step.storedOrder());
+    out.flag(13, step.isExpiredEvent());
   }
 
   static void write(ProtoWriter out, ChildRecord child) {
@@ -58,6 +61,7 @@ final class StepCodec {
     writeOutcome(out, 2, child.outcome());
     writeOutcome(out, 3, child.resolvedOutcome());
     out.number(4, child.round() + 1L);
+    out.number(5, child.position());
   }
 
   static void write(ProtoWriter out, ParentLink link) {
@@ -87,7 +91,9 @@ final class StepCodec {
             in.message(8, StepCodec::readCounts),
             in.maybeMessage(9, StepCodec::readCounts),
             in.small(10),
-            in.maybeTime(11)));
+            in.maybeTime(11)),
+        in.small(12),
+        in.flag(13));
   }
 
   static ChildRecord child(String text) {
@@ -96,7 +102,8 @@ final class StepCodec {
         new JobId(in.text(1)),
         in.maybeConstant(2, ProtoEnums.OUTCOME),
         in.maybeConstant(3, ProtoEnums.OUTCOME),
-        in.small(4) - 1);
+        in.small(4) - 1,
+        in.small(5));
   }
 
   static ParentLink link(String text) {

@@ -4,20 +4,20 @@ import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.step.ChildResult;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.NoteStore;
-import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,16 +27,15 @@ import org.jspecify.annotations.Nullable;
 /// The keys have this order, in which a purge also deletes them:
 ///
 /// 1. The [StepState]. Without it, the other records are never read.
-/// 2. For each generation: values, children, [OpenDescendants], the results of children, and then
-///    the steps. So the records that a completion or a restart makes obsolete are one range, from
-///    [#FIRST_KEY].
+/// 2. For each generation: values, the records of [ChildList] and [OpenDescendants], the list of
+///    open waits, and then the steps. So the records that a completion or a restart makes obsolete
+///    are one range, from [#FIRST_KEY].
 public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepState state) {
   public static final String FIRST_KEY = "#";
 
   private static final ExecutionNote PARENT = new ExecutionNote("!parent");
   private static final String VALUE = "a";
-  private static final String CHILD = "c";
-  private static final String CHILD_RESULT = "r";
+  private static final String OPEN_WAIT = "o";
   private static final String STEP = "s";
 
   /// Returns the records of an execution, or null if it has never stored a step or suspended.
@@ -77,9 +76,56 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     return name == null || text == null ? null : StepCodec.step(name, text);
   }
 
-  /// Returns the sleep or group that the execution is suspended for, or null.
-  public @Nullable StoredStep awaited() {
-    return state.awaitsLastStep ? step(state.lastStep) : null;
+  /// Returns the waits that have begun and not ended, the earliest deadline first.
+  public List<StoredStep> openWaits() {
+    List<String> names = new ArrayList<>(range(OPEN_WAIT, "", StepLimits.MAX_STEPS).keySet());
+    if (state.awaitsLastStep) {
+      names.add(state.lastStep);
+    }
+    return names.stream()
+        .flatMap(name -> Stream.ofNullable(step(name)))
+        .filter(step -> !step.isDone())
+        .sorted(
+            Comparator.comparing((StoredStep step) -> Objects.requireNonNull(step.until()))
+                .thenComparingInt(StoredStep::number))
+        .toList();
+  }
+
+  /// Returns whether a step is among the [#openWaits].
+  public boolean isOpenWait(StoredStep step) {
+    return !step.isDone()
+        && step.until() != null
+        && ((state.awaitsLastStep && step.name().equals(state.lastStep))
+            || get(OPEN_WAIT, step.name()) != null);
+  }
+
+  /// Adds a wait, which must be [StepState#lastStep], to the [#openWaits].
+  public void open(NoteStore.Writer store, StoredStep wait) {
+    if (state.isOrdered) {
+      put(store, OPEN_WAIT, wait.name(), "");
+    } else {
+      state.awaitsLastStep = true;
+    }
+  }
+
+  /// Empties the [#openWaits]. Each keeps its deadline, in case a redelivery begins it again.
+  public void abandonWaits(NoteStore.Writer store) {
+    state.awaitsLastStep = false;
+    state.snoozedUntil = null;
+    range(OPEN_WAIT, "", StepLimits.MAX_STEPS)
+        .keySet()
+        .forEach(name -> put(store, OPEN_WAIT, name, null));
+  }
+
+  /// Stores that a step or wait has finished, with the next order, and returns it.
+  public StoredStep finish(NoteStore.Writer store, StoredStep step, Instant now) {
+    StoredStep done = step.ended(now).withOrder(state.nextOrder());
+    putStep(store, done);
+    if (step.kind().isWait()) {
+      state.lastWaitOrder = done.storedOrder();
+      put(store, OPEN_WAIT, step.name(), null);
+    }
+    return done;
   }
 
   /// Returns all steps, in the order of creation.
@@ -91,39 +137,43 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
   }
 
   public StepList list() {
-    return new StepList(
-        state.restarts,
-        steps(),
-        state.isCompleted ? Map.of() : range(VALUE, "", StepLimits.MAX_STEPS));
+    List<StoredStep> steps = steps();
+    return list(steps, state.isCompleted ? Map.of() : range(VALUE, "", StepLimits.MAX_STEPS));
+  }
+
+  /// Returns the waits that have ended with a higher order than `order`.
+  public StepList waitsEndedAfter(int order) {
+    List<StoredStep> ended =
+        state.lastWaitOrder <= order
+            ? List.of()
+            : steps().stream()
+                .filter(step -> step.kind().isWait() && step.isDone() && step.order() > order)
+                .toList();
+    Map<String, String> values = new LinkedHashMap<>();
+    ended.forEach(step -> values.computeIfAbsent(step.name(), this::value));
+    return list(ended, values);
+  }
+
+  private StepList list(List<StoredStep> steps, Map<String, String> values) {
+    Map<String, List<ChildResult>> failures = new LinkedHashMap<>();
+    for (StoredStep step : steps) {
+      if (!state.isCompleted && step.group().counts().unsuccessful() > 0) {
+        failures.put(step.name(), children(step).firstFailures());
+      }
+    }
+    return new StepList(state.restarts, steps, values, failures, null);
   }
 
   public @Nullable String value(String name) {
     return get(VALUE, name);
   }
 
+  public ChildList children(StoredStep group) {
+    return new ChildList(this, group);
+  }
+
   public @Nullable ChildRecord child(StoredStep group, String key) {
-    String text = get(CHILD + group.number(), key);
-    return text == null ? null : StepCodec.child(text);
-  }
-
-  public @Nullable String childResult(StoredStep group, String key) {
-    return get(CHILD_RESULT + group.number(), key);
-  }
-
-  /// Returns the children whose keys follow `after`. Each result is read when it is consumed.
-  public Stream<ChildResult> children(StoredStep group, String after, int limit) {
-    return range(CHILD + group.number(), after, limit).entrySet().stream()
-        .map(each -> {
-          ChildRecord child = StepCodec.child(each.getValue());
-          Outcome outcome = child.seenIn(group.group());
-          return new ChildResult(
-              each.getKey(),
-              child.id(),
-              outcome,
-              outcome == Outcome.COMPLETED
-                  ? ExecutionInputs.asResult(childResult(group, each.getKey()))
-                  : null);
-        });
+    return children(group).child(key);
   }
 
   /// Returns the key before which all records are obsolete.
@@ -143,24 +193,15 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     put(store, VALUE, name, value);
   }
 
-  public void putChild(NoteStore.Writer store, StoredStep group, String key, ChildRecord child) {
-    put(store, CHILD + group.number(), key, StepCodec.encode(out -> StepCodec.write(out, child)));
-  }
-
-  public void putChildResult(
-      NoteStore.Writer store, StoredStep group, String key, @Nullable String result) {
-    put(store, CHILD_RESULT + group.number(), key, result);
-  }
-
-  private void put(NoteStore.Writer store, String kind, String name, @Nullable String text) {
+  void put(NoteStore.Writer store, String kind, String name, @Nullable String text) {
     store.putNote(job, due, new ExecutionNote(key(kind, name)), text);
   }
 
-  private @Nullable String get(String kind, String name) {
+  @Nullable String get(String kind, String name) {
     return notes.note(job, due, new ExecutionNote(key(kind, name)));
   }
 
-  private Map<String, String> range(String kind, String after, int limit) {
+  Map<String, String> range(String kind, String after, int limit) {
     String prefix = key(kind, "");
     Map<String, String> byName = new LinkedHashMap<>();
     notes

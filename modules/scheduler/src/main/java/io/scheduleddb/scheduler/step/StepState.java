@@ -40,13 +40,60 @@ public final class StepState {
   /// The step that was last created or awaited.
   public @Nullable String lastStep;
 
-  /// Whether it is suspended until the wait of [#lastStep] is over.
+  /// Whether release 1.2 has suspended it until the wait of [#lastStep] is over.
   public boolean awaitsLastStep;
+
+  /// Whether it follows `LogFeature.CONCURRENT_WAITS`, which the remaining fields need.
+  public boolean isOrdered;
+
+  /// The highest order of its steps; see [#lastOrder()].
+  private int lastOrder;
+
+  /// No wait has ended with a higher order than this.
+  public int lastWaitOrder;
+
+  /// The highest order when its handler last stored a step or began a wait. The handler has left no
+  /// trace of what it did about later results.
+  public int actedOnOrder;
+
+  /// Whether all of its steps are events that no handler has waited for.
+  public boolean hasOnlyEvents;
+
+  /// The end of the snooze that it is suspended for, or null.
+  public @Nullable Instant snoozedUntil;
+
+  /// The size of the errors and results of its unsuccessful children.
+  public int childFailureBytes;
+
+  /// Switches to the rules of `LogFeature.CONCURRENT_WAITS`.
+  public void upgrade() {
+    if (!isOrdered) {
+      isOrdered = true;
+      lastOrder = steps;
+      lastWaitOrder = steps;
+      actedOnOrder = steps;
+    }
+  }
+
+  /// Returns the highest `StoredStep.order` that may be in use.
+  public int lastOrder() {
+    return isOrdered ? lastOrder : steps;
+  }
+
+  /// Returns the `StoredStep.storedOrder` of a step that finishes now.
+  int nextOrder() {
+    return isOrdered ? ++lastOrder : 0;
+  }
+
+  /// Returns whether a handler has stored a step or begun a wait.
+  public boolean hasSteps() {
+    return steps > 0 && !hasOnlyEvents;
+  }
 
   /// Returns whether a handler has stored a step or suspended, so that the execution must not be
   /// dropped.
   public boolean hasProgress() {
-    return steps > 0 || resumedAt != null;
+    return hasSteps() || resumedAt != null;
   }
 
   void write(ProtoWriter out) {
@@ -65,6 +112,13 @@ public final class StepState {
     out.maybeText(13, lastStep);
     out.flag(14, awaitsLastStep);
     out.maybeTime(15, queuedAt);
+    out.flag(16, isOrdered);
+    out.number(17, lastOrder);
+    out.number(18, lastWaitOrder);
+    out.number(19, actedOnOrder);
+    out.flag(20, hasOnlyEvents);
+    out.maybeTime(21, snoozedUntil);
+    out.number(22, childFailureBytes);
   }
 
   static StepState read(ProtoFields in) {
@@ -84,6 +138,13 @@ public final class StepState {
     state.lastStep = in.maybeText(13);
     state.awaitsLastStep = in.flag(14);
     state.queuedAt = in.maybeTime(15);
+    state.isOrdered = in.flag(16);
+    state.lastOrder = in.small(17);
+    state.lastWaitOrder = in.small(18);
+    state.actedOnOrder = in.small(19);
+    state.hasOnlyEvents = in.flag(20);
+    state.snoozedUntil = in.maybeTime(21);
+    state.childFailureBytes = in.small(22);
     return state;
   }
 }

@@ -148,6 +148,7 @@ final class AwaitedWorkers {
       for (int i = 0; i < results.size(); i++) {
         if (!(results.get(i) instanceof ReportResult.Extended
             || results.get(i) instanceof ReportResult.StepSaved
+            || results.get(i) instanceof ReportResult.WaitsBegun
             || results.get(i) instanceof ReportResult.Rejected)) {
           ended(reports.get(i).token());
         }

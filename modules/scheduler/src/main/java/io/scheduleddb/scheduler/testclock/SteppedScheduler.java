@@ -194,7 +194,8 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
 
   private boolean storeHasLeaseDeadline() {
     return !store.reader().leases().expiring(1).isEmpty()
-        || !store.reader().leases().ticketDeadlines(1).isEmpty();
+        || !store.reader().leases().ticketDeadlines(1).isEmpty()
+        || !store.reader().leases().waitDeadlines(1).isEmpty();
   }
 
   /// Returns the move in progress, or null if there is none or it has just ended.

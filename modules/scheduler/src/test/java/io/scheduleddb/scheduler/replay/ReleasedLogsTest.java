@@ -9,6 +9,7 @@ import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +64,10 @@ class ReleasedLogsTest {
   void theLogsContainEveryReleasedCommand() {
     // List a new command here until the logs of its release are recorded.
     Set<Class<?>> unreleased =
-        Set.of(HistoryCommand.PurgeEarly.class, HistoryCommand.ConfirmCreates.class);
+        Set.of(
+            HistoryCommand.PurgeEarly.class,
+            HistoryCommand.ConfirmCreates.class,
+            ManualRunCommand.SendEvent.class);
 
     Set<Class<?>> missing =
         implementations(Command.class).collect(Collectors.toCollection(HashSet::new));

@@ -55,6 +55,8 @@ public final class CheckedTables {
 
   public static final CheckedTable LEASE_RATE =
       CheckedTable.of("lease_rate", "namespace", "namespace, next_start");
+  public static final CheckedTable WAIT_DEADLINE =
+      CheckedTable.of("wait_deadline", "job, due", "job, due, at");
   public static final CheckedTable DEPENDENCY =
       CheckedTable.of("dependency", "job, name", "job, name, predecessor, closed");
   public static final CheckedTable GRAPH_NODE =
@@ -172,6 +174,7 @@ public final class CheckedTables {
           CALL_CLAIM,
           LEASE_KEY,
           LEASE_RATE,
+          WAIT_DEADLINE,
           DEPENDENCY,
           GRAPH_NODE,
           GRAPH_MARK,

@@ -9,7 +9,9 @@ import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.step.WaitDeadline;
 import io.scheduleddb.api.store.LeaseStore;
+import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -58,6 +60,11 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   private static final String PUT_NEXT_START =
       "INSERT OR REPLACE " + CheckedTables.LEASE_RATE.into();
   private static final String REMOVE_NEXT_START = "DELETE FROM lease_rate WHERE namespace = ?";
+
+  private static final CheckedTable WAIT = CheckedTables.WAIT_DEADLINE;
+  private static final String WAIT_DEADLINES = WAIT.select() + "ORDER BY at, job, due LIMIT ?";
+  private static final String PUT_WAIT = "INSERT OR REPLACE " + WAIT.into();
+  private static final String REMOVE_WAIT = "DELETE FROM wait_deadline WHERE job = ? AND due = ?";
 
   private final Session session;
   private final QueueTicketTable tickets;
@@ -170,6 +177,23 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   @Override
   public List<QueueTicket> ticketDeadlines(int limit) {
     return tickets.deadlines(limit);
+  }
+
+  @Override
+  public List<WaitDeadline> waitDeadlines(int limit) {
+    return session
+        .sql(WAIT_DEADLINES)
+        .number(limit)
+        .all(row -> new WaitDeadline(row.verify(WAIT).number(), row.instant(), row.instant()));
+  }
+
+  @Override
+  public void waitDeadline(long job, Instant due, @Nullable Instant at) {
+    if (at == null) {
+      session.sql(REMOVE_WAIT).number(job).instant(due).run();
+    } else {
+      session.sql(PUT_WAIT).number(job).instant(due).instant(at).checksum(WAIT).run();
+    }
   }
 
   @Override

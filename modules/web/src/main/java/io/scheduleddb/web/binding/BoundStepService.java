@@ -2,6 +2,8 @@ package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.ExecutionService;
@@ -33,6 +35,12 @@ record BoundStepService(BoundJobs jobs, StepService all) implements StepService 
   public JobService.Page<ChildResult> children(
       String token, String group, String after, int limit) {
     return all.children(token, group, after, limit);
+  }
+
+  @Override
+  public Event sendEvent(
+      JobId id, @Nullable Instant due, String name, String value, Precondition expected) {
+    return all.sendEvent(id, due, name, value, jobs.require(id, expected));
   }
 
   @Override

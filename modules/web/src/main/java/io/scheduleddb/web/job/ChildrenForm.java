@@ -3,11 +3,12 @@ package io.scheduleddb.web.job;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.Scalars;
-import io.scheduleddb.web.resource.SuspendFields;
+import io.scheduleddb.web.resource.WaitForm;
 import jakarta.json.stream.JsonParser.Event;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,13 +26,16 @@ public final class ChildrenForm {
       new ObjectReader<>(
           Map.of(
               "name",
-              (in, form) -> form.name = SuspendFields.readName(in),
+              (in, form) -> form.name = WaitForm.readName(in),
+              "use",
+              (in, form) -> form.use = WaitForm.readUse(in),
               "jobs",
               (in, form) -> form.children = readChildren(in)),
           Set.of());
   private static final ObjectReader<Child> CHILD = childReader();
 
   private @Nullable String name;
+  private int use = 1;
   private @Nullable List<Child> children;
 
   private static final class Child {
@@ -46,7 +50,7 @@ public final class ChildrenForm {
     JobFields.READER
         .fields()
         .forEach((name, reader) -> fields.put(name, (in, child) -> reader.read(in, child.job)));
-    fields.put("key", (in, child) -> child.key = SuspendFields.readName(in));
+    fields.put("key", (in, child) -> child.key = WaitForm.readName(in));
     return new ObjectReader<>(fields, JobFields.READER.readOnly());
   }
 
@@ -74,7 +78,7 @@ public final class ChildrenForm {
   }
 
   public String name() {
-    return Objects.requireNonNull(name);
+    return StepNames.of(Objects.requireNonNull(name), use);
   }
 
   /// Returns the jobs by key. An error names the position of its job.

@@ -62,11 +62,8 @@ public final class ExecutionWriter {
       case ExecutionProgress.NotDue(Instant at) -> out.name("next_attempt_at").instant(at);
       case ExecutionProgress.Retrying(Instant at) -> out.name("next_attempt_at").instant(at);
       case ExecutionProgress.Waiting(var obstacle) -> out.name("waiting_for").text(obstacle.text());
-      case ExecutionProgress.Suspended(boolean awaitsChildren, Instant until) ->
-          out.name("waiting_for")
-              .text(awaitsChildren ? "children" : "sleep")
-              .name("resumes_at")
-              .instant(until);
+      case ExecutionProgress.Suspended(var awaited, Instant until) ->
+          out.name("waiting_for").text(awaited.text()).name("resumes_at").instant(until);
       case ExecutionProgress.Running _ -> {}
     }
   }

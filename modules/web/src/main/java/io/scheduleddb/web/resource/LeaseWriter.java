@@ -32,6 +32,7 @@ public record LeaseWriter(JobService jobs) {
     text("heartbeat_timeout", heartbeatTimeout == null ? null : heartbeatTimeout.toString(), out);
     out.name("work_timeout").text(lease.terms().workTimeout().toString());
     out.name("shutdown_returns").number(lease.shutdownReturns());
+    out.name("failures").number(lease.failures());
     if (lease.isLastAttempt()) {
       out.name("last_attempt").bool(true);
     }

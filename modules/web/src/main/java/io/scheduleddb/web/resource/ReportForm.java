@@ -9,6 +9,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.Utf8Text;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.web.json.CompactJson;
 import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
@@ -19,7 +20,6 @@ import io.scheduleddb.web.json.Scalars;
 import jakarta.json.stream.JsonParser.Event;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,8 +42,9 @@ public final class ReportForm {
     FAIL(
         "error final shutdown rate_limited retry_after result result_truncated checkpoint log stack_trace"),
     RELEASE("delay checkpoint"),
-    STEP("name result failure"),
-    SUSPEND("name delay until children timeout checkpoint log");
+    STEP("name use result failure after"),
+    WAIT("waits after"),
+    SUSPEND("name use delay until children event timeout waits checkpoint log");
 
     private final String fields;
 
@@ -60,7 +61,7 @@ public final class ReportForm {
   private static final Map<Kind, ObjectReader<ReportForm>> READERS = new HashMap<>();
   private static final ObjectReader<ReportForm> ELEMENT;
 
-  private static final Map<String, FieldReader<ReportForm>> TABLE =
+  private static final Map<String, FieldReader<ReportForm>> OWN_FIELDS =
       Map.ofEntries(
           Map.entry(
               "progress", field(in -> Scalars.decimal(in, 0, 1), (form, v) -> form.progress = v)),
@@ -77,27 +78,25 @@ public final class ReportForm {
           Map.entry("shutdown", field(Scalars::bool, (form, v) -> form.isShutdown = v)),
           Map.entry("rate_limited", field(Scalars::bool, (form, v) -> form.isRateLimited = v)),
           Map.entry("retry_after", field(ReportForm::delay, (form, v) -> form.retryAfter = v)),
-          Map.entry("name", field(SuspendFields::readName, (form, v) -> form.name = v)),
-          Map.entry("children", field(SuspendFields::readName, (form, v) -> form.children = v)),
-          Map.entry("until", field(Scalars::instant, (form, v) -> form.until = v)),
+          Map.entry("waits", field(WaitForm::readList, (form, v) -> form.waits = v)),
           Map.entry(
-              "timeout",
+              "after",
               field(
-                  in -> SuspendFields.readWait(in, Duration.ofSeconds(1)),
-                  (form, v) -> form.timeout = v)),
-          Map.entry(
-              "delay",
-              field(in -> SuspendFields.readWait(in, Duration.ZERO), (form, v) -> form.delay = v)));
+                  in -> (int) Scalars.integer(in, 0, Integer.MAX_VALUE),
+                  (form, v) -> form.after = v)));
 
   static {
+    Map<String, FieldReader<ReportForm>> table = new HashMap<>(OWN_FIELDS);
+    WaitForm.FIELDS.forEach(
+        (name, reader) -> table.put(name, (in, form) -> reader.read(in, form.wait)));
     for (Kind kind : Kind.values()) {
-      Map<String, FieldReader<ReportForm>> own = new HashMap<>(TABLE);
+      Map<String, FieldReader<ReportForm>> own = new HashMap<>(table);
       own.keySet().removeIf(name -> !kind.accepts(name));
       KINDS.put(Scalars.word(kind), kind);
       READERS.put(kind, new ObjectReader<>(own, Set.of()));
     }
     Map<String, FieldReader<ReportForm>> all = new HashMap<>();
-    TABLE.forEach((name, reader) ->
+    table.forEach((name, reader) ->
         all.put(
             name,
             (in, form) -> {
@@ -110,6 +109,10 @@ public final class ReportForm {
   }
 
   private final List<String> given = new ArrayList<>(0);
+
+  /// Also has the name of a step, and the delay of a release.
+  private final WaitForm wait = new WaitForm();
+
   private @Nullable String token;
   private @Nullable Kind kind;
   private @Nullable Double progress;
@@ -125,11 +128,9 @@ public final class ReportForm {
   private boolean isShutdown;
   private boolean isRateLimited;
   private @Nullable Duration retryAfter;
-  private @Nullable Duration delay;
-  private @Nullable String name;
-  private @Nullable String children;
-  private @Nullable Instant until;
-  private @Nullable Duration timeout;
+  private @Nullable List<LeaseReport.Wait> waits;
+  private @Nullable Integer after;
+  private LeaseReport.@Nullable Suspend suspension;
   private @Nullable Problem problem;
 
   private ReportForm() {}
@@ -177,10 +178,11 @@ public final class ReportForm {
   }
 
   private void checkTogether(FieldErrors errors) {
+    Duration delay = wait.delay;
     if (kind == Kind.STEP) {
-      errors.require("name", name);
+      errors.require("name", wait.name);
     } else if (kind == Kind.SUSPEND && errors.problem() == null) {
-      suspension().check(errors);
+      suspension = wait.toSuspension(waits, checkpoint, errors);
     } else if (kind == Kind.RELEASE && delay != null && delay.compareTo(MAX_DELAY) > 0) {
       errors.add("/delay", "must be at most 30 days, not " + delay);
     }
@@ -251,10 +253,6 @@ public final class ReportForm {
     return Utf8Text.head(text, LeaseReport.MAX_EXCERPT_BYTES);
   }
 
-  private SuspendFields suspension() {
-    return new SuspendFields(name, delay, until, children, timeout, checkpoint);
-  }
-
   private AttemptOutput attemptOutput() {
     int bytes = kind == Kind.STEP ? 0 : Utf8Text.size(result);
     String whole =
@@ -285,14 +283,17 @@ public final class ReportForm {
               new LeaseReport.Fail(
                   error, isFinal, retryAfter, excerpt, checkpoint, isShutdown, isRateLimited);
           case RELEASE ->
-              new LeaseReport.Release(Objects.requireNonNullElse(delay, Duration.ZERO), checkpoint);
+              new LeaseReport.Release(
+                  Objects.requireNonNullElse(wait.delay, Duration.ZERO), checkpoint);
           case STEP ->
               new LeaseReport.SaveStep(
-                  Objects.requireNonNull(name),
+                  StepNames.of(Objects.requireNonNull(wait.name), wait.use),
                   Objects.requireNonNullElse(result, "null"),
                   isFailure);
-          case SUSPEND -> suspension().action();
+          case WAIT -> new LeaseReport.BeginWaits(Objects.requireNonNullElse(waits, List.of()));
+          case SUSPEND -> Objects.requireNonNull(suspension);
         },
-        attemptOutput());
+        attemptOutput(),
+        after);
   }
 }

@@ -7,28 +7,62 @@ import io.scheduleddb.api.step.ChildCounts;
 import io.scheduleddb.api.step.ChildResult;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepList;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Writes steps, children and parents as JSON.
 public final class StepWriter {
   private StepWriter() {}
 
-  /// Writes the members `steps` and `restarts`.
+  /// Writes the members `steps`, `restarts` and `last_order`.
   public static void write(StepList list, JsonBuffer out) {
-    out.name("steps").open('[');
-    list.steps().forEach(step -> write(step, list.values().get(step.name()), out));
-    out.close(']').name("restarts").number(list.restarts());
+    writeSteps(list, out);
+    out.name("restarts").number(list.restarts());
+    if (list.lastOrder() != null) {
+      out.name("last_order").number(list.lastOrder());
+    }
   }
 
-  private static void write(StoredStep step, @Nullable String value, JsonBuffer out) {
-    out.open('{').name("name").text(step.name()).name("kind").text(step.kind().text());
+  /// Writes the member `steps`, unless `list` is null.
+  public static void writeSteps(@Nullable StepList list, JsonBuffer out) {
+    if (list != null) {
+      out.name("steps").open('[');
+      list.steps().forEach(step -> write(step, list, out));
+      out.close(']');
+    }
+  }
+
+  private static void writeName(String member, String name, JsonBuffer out) {
+    out.name(member).text(StepNames.plain(name));
+    if (StepNames.use(name) > 1) {
+      out.name("use").number(StepNames.use(name));
+    }
+  }
+
+  private static void write(StoredStep step, StepList list, JsonBuffer out) {
+    writeName("name", step.name(), out.open('{'));
+    out.name("kind").text(step.kind().text());
     out.name("done").bool(step.isDone()).name("attempt").number(step.attempt());
+    if (step.isDone()) {
+      out.name("order").number(step.order());
+    }
     out.name("started_at").instant(step.startedAt());
     out.maybeInstant("ended_at", step.endedAt());
     out.maybeInstant("until", step.until());
+    String value = list.values().get(step.name());
     if (value != null) {
       out.name("result").raw(value);
+    }
+    if (step.kind() == StoredStep.Kind.EVENT) {
+      out.name("timed_out").bool(step.isExpiredEvent());
+    }
+    List<ChildResult> failures = list.failures().get(step.name());
+    if (failures != null) {
+      out.name("failures").open('[');
+      failures.forEach(child -> write(child, out));
+      out.close(']');
     }
     if (step.kind() == StoredStep.Kind.CHILDREN) {
       ChildCounts counts = step.group().counts();
@@ -49,6 +83,7 @@ public final class StepWriter {
     if (child.outcome() != null) {
       out.name("outcome").text(child.outcome().text());
     }
+    out.maybeText("error", child.error());
     AttemptOutput.writeResult(child.result(), out);
     out.close('}');
   }
@@ -57,6 +92,7 @@ public final class StepWriter {
   public static void write(ParentLink parent, String webhookId, JsonBuffer out) {
     out.name("parent").open('{').name("job_id").text(parent.id().name());
     out.name("webhook_id").text(webhookId).name("scheduled_at").instant(parent.due());
-    out.name("group").text(parent.group()).name("key").text(parent.key()).close('}');
+    writeName("group", parent.group(), out);
+    out.name("key").text(parent.key()).close('}');
   }
 }

@@ -21,6 +21,7 @@ import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
 import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,25 @@ public record ApplyContext(
 
   /// Returns the steps of an execution, or null if it has never stored one or suspended.
   public @Nullable StepRecords steps(long job, Instant due) {
-    return StepRecords.of(notes(), job, due);
+    StepRecords records = StepRecords.of(notes(), job, due);
+    return records == null ? null : upgraded(records);
+  }
+
+  /// Returns the steps of an execution. If it has none, they are empty and not stored yet.
+  public StepRecords stepsOrEmpty(long job, Instant due) {
+    StepRecords records = StepRecords.of(notes(), job, due);
+    if (records == null) {
+      records = new StepRecords(notes(), job, due, new StepState());
+      records.state().generation = position().index();
+    }
+    return upgraded(records);
+  }
+
+  private StepRecords upgraded(StepRecords records) {
+    if (has(LogFeature.CONCURRENT_WAITS)) {
+      records.state().upgrade();
+    }
+    return records;
   }
 
   /// Returns whether the latest lease of an execution has ended with a suspension.

@@ -166,6 +166,7 @@ public final class CalendarTransitions {
       case ManualRunCommand.BackfillJob _,
           JobCommand.CreateChildren _,
           ManualRunCommand.TriggerJob _,
+          ManualRunCommand.SendEvent _,
           CalendarCommand.PutCalendar _,
           CredentialCommand.PutSecret _,
           QueueCommand.PutQueue _,

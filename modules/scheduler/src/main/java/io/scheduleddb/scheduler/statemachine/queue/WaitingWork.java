@@ -53,7 +53,7 @@ public final class WaitingWork {
             : null;
     return state != null && state.hasProgress()
         ? new QueueTicket.Work(
-            state.steps > 0 ? ResumableHandlers.marked(state.handler) : state.handler, null)
+            state.hasSteps() ? ResumableHandlers.marked(state.handler) : state.handler, null)
         : newWork(job, entry, context);
   }
 
@@ -144,7 +144,7 @@ public final class WaitingWork {
         && before.schedule().hasInstants() == after.schedule().hasInstants();
   }
 
-  /// @param wake ends the wait of a suspended execution
+  /// @param wake handles the deadline of a suspended execution
   public static Reply expire(
       LeaseCommand.ExpireWaiting command, BiConsumer<Job, SlotEntry> wake, ApplyContext context) {
     for (QueueTicket ticket :

@@ -69,6 +69,8 @@ final class LeaseRows {
     Fields fields = new Fields();
     return switch (result) {
       case ReportResult.StepSaved saved -> fields(saved.lease()).add("applied", saved.applied());
+      case ReportResult.WaitsBegun begun ->
+          fields(begun.lease()).add("check_after", begun.checkAfter());
       case ReportResult.Truncated _ ->
           throw new AssertionError("only the service returns " + result);
       case ReportResult.Extended it ->

@@ -24,6 +24,7 @@ public final class ReplyText {
           text("cancelled", JobRows.fields(it.job()).add("in_flight", it.inFlight()));
       case Reply.ChildrenCreated it ->
           list("children " + it.created() + " of " + it.total(), it.ids(), JobId::value);
+      case Reply.EventSent it -> text("event", new Fields().add("applied", it.applied()));
       case Reply.Deleted _ -> "deleted";
       case Reply.Changed it -> text("changed", JobRows.fields(it.job()));
       case Reply.Placed it ->

@@ -80,8 +80,8 @@ final class CheckpointsFollowPayloads extends LeasePromise {
           case LeaseReport.Heartbeat it -> it.checkpoint();
           case LeaseReport.Fail it -> it.checkpoint();
           case LeaseReport.Release it -> it.checkpoint();
-          case LeaseReport.Snooze snooze -> snooze.checkpoint();
-          case LeaseReport.SaveStep _, LeaseReport.Suspend _, LeaseReport.Complete _ -> null;
+          case LeaseReport.Suspend it -> it.snooze() == null ? null : it.snooze().checkpoint();
+          case LeaseReport.SaveStep _, LeaseReport.BeginWaits _, LeaseReport.Complete _ -> null;
         };
     String payload = leasedWith.get(report.lease());
     if (checkpoint != null && payload != null) {

@@ -224,7 +224,7 @@ public final class LeaseRecorder {
   private void update(SeenLease lease, LeaseReport.Action action, ReportResult result) {
     String checkpoint = null;
     switch (action) {
-      case LeaseReport.SaveStep _, LeaseReport.Suspend _ ->
+      case LeaseReport.SaveStep _, LeaseReport.BeginWaits _, LeaseReport.Suspend _ ->
           throw new IllegalStateException("only StepRecorder follows " + action);
       case LeaseReport.Heartbeat heartbeat -> {
         lease.lastSignOfLife = model.now;

@@ -60,6 +60,8 @@ final class WaitsEndOnTime extends Promise {
                   seen.deadlines.computeIfAbsent(sleep.name(), _ -> now.plus(sleep.delay())),
                   null,
                   false);
+          case LeaseReport.AwaitAny _ ->
+              throw new IllegalStateException("no handler sends " + wait);
           // Handlers await a group again only if a redelivery has reopened it.
           case LeaseReport.AwaitChildren group ->
               new SeenSteps.Wait(

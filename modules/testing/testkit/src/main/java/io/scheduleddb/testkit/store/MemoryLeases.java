@@ -9,6 +9,7 @@ import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.step.WaitDeadline;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
@@ -103,6 +104,22 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
         .sorted(Comparator.comparing(ticket -> Objects.requireNonNull(ticket.deadline())))
         .limit(limit)
         .toList();
+  }
+
+  @Override
+  public List<WaitDeadline> waitDeadlines(int limit) {
+    return tables.waitDeadlines.values().stream()
+        .sorted(Comparator.comparing(WaitDeadline::at))
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public void waitDeadline(long job, Instant due, @Nullable Instant at) {
+    set(
+        tables.waitDeadlines,
+        new ExecutionKey(job, due),
+        at == null ? null : new WaitDeadline(job, due, at));
   }
 
   @Override

@@ -22,6 +22,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.secret.Secret;
+import io.scheduleddb.api.step.WaitDeadline;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.ExecutionTotals;
@@ -75,6 +76,7 @@ final class Tables {
   final NavigableMap<String, QuotaWait> quotaWaits = new TreeMap<>();
   final NavigableMap<ExecutionKey, QueueTicket> tickets = new TreeMap<>();
   final NavigableMap<ExecutionKey, StoredLease> leases = new TreeMap<>();
+  final NavigableMap<ExecutionKey, WaitDeadline> waitDeadlines = new TreeMap<>();
   final NavigableMap<String, String> leaseKey = new TreeMap<>();
   final NavigableMap<String, Long> leaseStarts = new TreeMap<>();
   final NavigableMap<Notification.Place, Notification> notifications =
@@ -189,6 +191,7 @@ final class Tables {
         leases,
         leaseKey,
         leaseStarts,
+        waitDeadlines,
         notifications,
         notificationDefaults,
         newCluster,

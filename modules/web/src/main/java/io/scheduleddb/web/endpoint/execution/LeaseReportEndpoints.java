@@ -13,6 +13,7 @@ import io.scheduleddb.web.http.Endpoint;
 import io.scheduleddb.web.http.ProblemWriter;
 import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.resource.ReportForm;
+import io.scheduleddb.web.resource.StepWriter;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -79,7 +80,8 @@ public final class LeaseReportEndpoints {
       case ReportResult.Extended _,
           ReportResult.Accepted _,
           ReportResult.Truncated _,
-          ReportResult.StepSaved _ ->
+          ReportResult.StepSaved _,
+          ReportResult.WaitsBegun _ ->
           null;
       case ReportResult.UnknownToken _ -> ReportResult.UnknownToken.PROBLEM;
       case ReportResult.Rejected rejected -> rejected.problem();
@@ -106,13 +108,18 @@ public final class LeaseReportEndpoints {
         write(accepted.outcome(), out.name("applied").bool(accepted.applied()));
         out.maybeInstant("next_attempt_at", accepted.nextAttemptAt());
       }
-      case ReportResult.StepSaved saved ->
-          write(
-              saved.lease(),
-              out.name("applied")
-                  .bool(saved.applied())
-                  .name("result")
-                  .raw(Objects.requireNonNull(saved.value())));
+      case ReportResult.StepSaved saved -> {
+        out.name("applied").bool(saved.applied()).name("order").number(saved.order());
+        write(saved.lease(), out.name("result").raw(Objects.requireNonNull(saved.value())));
+        StepWriter.writeSteps(saved.ended(), out);
+      }
+      case ReportResult.WaitsBegun begun -> {
+        write(begun.lease(), out);
+        StepWriter.writeSteps(begun.ended(), out);
+        if (begun.checkAfter() != null) {
+          out.name("check_after_ms").number(begun.checkAfter().toMillis());
+        }
+      }
       case ReportResult.Truncated(var accepted) ->
           write(accepted, out.name("result_truncated").bool(true));
       case ReportResult.Ended ended -> write(ended.outcome(), out);

@@ -8,6 +8,8 @@ import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.step.ChildResult;
+import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.endpoint.job.DraftReview;
 import io.scheduleddb.web.http.ApiRequest;
@@ -81,6 +83,10 @@ public final class StepEndpoints {
     if (name == null) {
       throw QueryParameters.bad("name", "is missing; it must be the name of a group");
     }
+    if (name.indexOf(0) >= 0) {
+      throw QueryParameters.bad("name", "contains a NUL character");
+    }
+    String group = StepNames.of(name, query.count("use", 1, StepLimits.MAX_STEPS));
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     exchange.memory().reserve(RequestMemory.READING);
     JobService.Page<ChildResult> page =
@@ -88,12 +94,12 @@ public final class StepEndpoints {
             .parts()
             .services()
             .steps()
-            .children(exchange.rawId(), name, Cursor.text(query), limit);
+            .children(exchange.rawId(), group, Cursor.text(query), limit);
     JsonBuffer out = new JsonBuffer().open('{').name("children").open('[');
     page.items().forEach(child -> StepWriter.write(child, out));
     out.close(']');
     if (page.more()) {
-      out.name("next_cursor").text(Cursor.of(page.items().getLast().key()));
+      out.name("next_cursor").text(Cursor.of(page.items().getLast().cursor()));
     }
     return ApiResponse.ok(out.close('}'));
   }

@@ -1,0 +1,118 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.Utf8Text;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.log.ManualRunCommand.SendEvent;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.Refusals;
+import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.scheduler.step.StepState;
+import java.time.Duration;
+import java.util.Objects;
+
+/// Stores events. An event is a step whose value comes from another caller, so one that precedes
+/// its wait is simply done when the handler gets there.
+final class EventTransitions {
+  /// An execution that is due this soon counts as due, because the node that created it may have a
+  /// clock that is ahead of the log.
+  private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(1);
+
+  private EventTransitions() {}
+
+  static Reply send(SendEvent event, ApplyContext context) {
+    Job job = context.writer().job(event.id());
+    if (job == null) {
+      return Refusals.notFound(event.id());
+    }
+    try {
+      return new Reply.EventSent(job.number(), store(job, event, context));
+    } catch (ProblemException refusal) {
+      return new Reply.Refused(refusal.problem());
+    }
+  }
+
+  /// Returns false if the name already has a value.
+  private static boolean store(Job job, SendEvent event, ApplyContext context) {
+    StepRecords records = context.stepsOrEmpty(job.number(), event.due());
+    StoredStep step = records.step(event.name());
+    LeasedSteps.checkKind(step, StoredStep.Kind.EVENT);
+    if (step != null && step.isExpiredEvent()) {
+      throw LeasedSteps.conflict(
+          "the wait for the event \"%s\" timed out at %s".formatted(event.name(), step.until()));
+    }
+    if (step != null && step.isDone()) {
+      return false;
+    }
+    SlotEntry entry = recipient(job, event, context);
+    StepState state = records.state();
+    if (step == null) {
+      state.hasOnlyEvents = !state.hasSteps();
+      step =
+          StoredStep.of(
+              event.name(),
+              StoredStep.Kind.EVENT,
+              LeasedSteps.countStep(state),
+              entry.attempt(),
+              context.now());
+    }
+    int bytes = Utf8Text.size(event.value());
+    LeasedSteps.countValue(state, bytes);
+    if (!context.hasRoom(job.id().namespace(), LeasedSteps.RECORD_BYTES + (long) bytes)) {
+      LeasedSteps.check(
+          StorageQuotas.moreBytes(
+              job.id().namespace(), LeasedSteps.RECORD_BYTES + (long) bytes, context));
+    }
+    records.putValue(context.notes(), event.name(), event.value());
+    if (records.isOpenWait(step)) {
+      Waits.end(step, records, context);
+      Suspensions.update(records, true, context);
+    } else {
+      var _ = records.finish(context.notes(), step, context.now());
+      if (state.handler.isEmpty()) {
+        state.handler = Objects.requireNonNull(JobSchema.HANDLER.of(job.spec()));
+      }
+      records.save(context.notes());
+    }
+    return true;
+  }
+
+  /// Returns the entry of the execution, or throws if that can't receive an event.
+  private static SlotEntry recipient(Job job, SendEvent event, ApplyContext context) {
+    if (JobSchema.HANDLER.of(job.spec()) == null) {
+      throw LeasedSteps.conflict(
+          "job \"%s\" has no handler, and only a handler can wait for an event"
+              .formatted(job.id()));
+    }
+    if (job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE) {
+      throw LeasedSteps.conflict(
+          "job \"%s\" has delivery at_most_once, so it can't wait for an event"
+              .formatted(job.id()));
+    }
+    SlotEntry entry = context.entry(job, event.due());
+    Outcome outcome = entry == null ? context.writer().outcome(job.number(), event.due()) : null;
+    if (outcome != null) {
+      throw LeasedSteps.conflict(
+          "the execution has ended with the outcome %s, so it can't receive the event \"%s\""
+              .formatted(outcome.text(), event.name()));
+    }
+    if (event.due().isAfter(context.now().plus(CLOCK_TOLERANCE))) {
+      throw LeasedSteps.conflict(
+          "the execution isn't due until %s, and can receive events only from then on"
+              .formatted(event.due()));
+    }
+    if (entry == null) {
+      throw new ProblemException(
+          Problem.Kind.NOT_FOUND,
+          "job \"%s\" has no execution scheduled at %s".formatted(job.id(), event.due()));
+    }
+    return entry;
+  }
+}

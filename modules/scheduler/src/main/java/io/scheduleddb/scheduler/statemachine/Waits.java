@@ -1,0 +1,171 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.scheduler.step.StepState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Begins and ends sleeps, waits for children and waits for events.
+///
+/// An execution can have many open waits. Each ends by itself, whether the execution is suspended,
+/// leased, queued or in backoff, and gets its place in the order of finishing at that moment. A
+/// transition that has ended waits finishes with [Suspensions#update].
+final class Waits {
+  /// How often the holder of a lease asks whether a child or an event has ended a wait.
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  /// The same for sleeps, which end early when a test advances the clock.
+  private static final Duration SLEEP_CHECK_INTERVAL = Duration.ofSeconds(10);
+
+  private Waits() {}
+
+  /// Begins waits under a lease that continues, and returns when its holder should ask again.
+  static @Nullable Duration beginAndContinue(
+      LeasedSteps steps, List<LeaseReport.Wait> waits, ApplyContext context) {
+    StepRecords records = steps.records();
+    var _ = begin(steps, waits);
+    if (endDue(steps.job(), records, context) || !waits.isEmpty()) {
+      steps.save();
+      Suspensions.update(records, false, context);
+    }
+    return records.openWaits().stream()
+        .map(wait -> checkAfter(wait, context.now()))
+        .min(Duration::compareTo)
+        .orElse(null);
+  }
+
+  private static Duration checkAfter(StoredStep wait, Instant now) {
+    Duration interval =
+        wait.kind() == StoredStep.Kind.SLEEP ? SLEEP_CHECK_INTERVAL : CHECK_INTERVAL;
+    Duration left = Duration.between(now, Objects.requireNonNull(wait.until()));
+    return left.compareTo(interval) < 0 ? left : interval;
+  }
+
+  /// Begins those of the waits that are neither open nor done: all of them, or none. The caller
+  /// saves the state.
+  ///
+  /// @return the step of each wait
+  static List<StoredStep> begin(LeasedSteps steps, List<LeaseReport.Wait> waits) {
+    StepRecords records = steps.records();
+    List<StoredStep> checked = waits.stream().map(wait -> awaited(steps, wait)).toList();
+    for (StoredStep step : checked) {
+      if (!step.isDone() && !records.isOpenWait(step)) {
+        records.putStep(steps.context().notes(), step);
+        steps.actedOn(step);
+        records.open(steps.context().notes(), step);
+      } else if (!records.state().isOrdered) {
+        steps.actedOn(step);
+      }
+      records.state().hasOnlyEvents = false;
+    }
+    return checked;
+  }
+
+  private static StoredStep awaited(LeasedSteps steps, LeaseReport.Wait wait) {
+    StoredStep step =
+        steps.step(
+            wait.name(),
+            switch (wait) {
+              case LeaseReport.Sleep _ -> StoredStep.Kind.SLEEP;
+              case LeaseReport.AwaitChildren _ -> StoredStep.Kind.CHILDREN;
+              case LeaseReport.AwaitEvent _ -> StoredStep.Kind.EVENT;
+            });
+    if (step.isDone()) {
+      return step;
+    }
+    Instant until = step.until();
+    return step.awaited(
+        until != null
+            ? until
+            : withinLifetime(deadline(wait, step, steps.context().now()), steps.records().state()));
+  }
+
+  private static Instant deadline(LeaseReport.Wait wait, StoredStep step, Instant now) {
+    return switch (wait) {
+      case LeaseReport.Sleep sleep ->
+          Objects.requireNonNullElse(sleep.until(), now.plus(sleep.delay()));
+      case LeaseReport.AwaitChildren group ->
+          group.timeout() != null
+              ? now.plus(group.timeout())
+              : step.group().allDueAt(now).plus(StepLimits.DEFAULT_GROUP_TIMEOUT);
+      case LeaseReport.AwaitEvent event -> now.plus(event.timeout());
+    };
+  }
+
+  /// Returns `until`, or throws if the execution can't wait that long.
+  static Instant withinLifetime(Instant until, StepState state) {
+    Instant latest = Objects.requireNonNull(state.startedAt).plus(StepLimits.MAX_LIFETIME);
+    if (until.isAfter(latest)) {
+      throw new ProblemException(
+          Problem.Kind.INVALID_REQUEST,
+          "the wait would end at %s, but must end by %s, %d days after the execution started"
+              .formatted(until, latest, StepLimits.MAX_LIFETIME.toDays()));
+    }
+    return until;
+  }
+
+  /// Ends the waits whose deadlines have passed, earliest first, and the groups that have no open
+  /// child. Returns whether there was any.
+  static boolean endDue(Job job, StepRecords records, ApplyContext context) {
+    int open = 0;
+    List<StoredStep> waits = records.openWaits();
+    for (StoredStep wait : waits) {
+      if (isCompleteGroup(wait, records, context)) {
+        end(wait, records, context);
+      } else if (!Objects.requireNonNull(wait.until()).isAfter(context.now())) {
+        expire(job, records, wait, context);
+      } else {
+        open++;
+      }
+    }
+    return open < waits.size();
+  }
+
+  /// Ends a wait at its deadline.
+  private static void expire(Job job, StepRecords records, StoredStep wait, ApplyContext context) {
+    end(wait.expired(), records, context);
+    if (wait.group().current().open() > 0) {
+      StepOperations.cancelChildren(job, records, wait, context);
+    }
+  }
+
+  /// Ends those of `steps` that are open waits for groups without open children.
+  static void endCompleteGroups(StepRecords records, List<StoredStep> steps, ApplyContext context) {
+    List<StoredStep> complete =
+        steps.stream()
+            .filter(step -> isCompleteGroup(step, records, context) && records.isOpenWait(step))
+            .toList();
+    if (!complete.isEmpty()) {
+      complete.forEach(group -> end(group, records, context));
+      Suspensions.update(records, true, context);
+    }
+  }
+
+  private static boolean isCompleteGroup(
+      StoredStep step, StepRecords records, ApplyContext context) {
+    return step.kind() == StoredStep.Kind.CHILDREN
+        && step.group().current().open() == 0
+        && !StepOperations.isRedeliveringChildren(records, context);
+  }
+
+  /// Ends an open wait, which is progress.
+  static void end(StoredStep wait, StepRecords records, ApplyContext context) {
+    var _ = records.finish(context.notes(), wait, context.now());
+    records.state().resumedAt = context.now();
+    SlotEntry entry = context.writer().entry(records.job(), records.due());
+    if (entry != null) {
+      LeasedSteps.resetRetryBudget(records, entry.attempt(), context);
+    }
+  }
+}
