@@ -3295,6 +3295,7 @@ components:
           description: |
             Jobs with the same queue and key run in order of scheduled time, one at a time or up to
             the queue's `key_concurrency`. A failing job blocks the others until its last attempt
+        hold_key: {type: boolean, description: 'If `true`, an execution keeps its `concurrency_key` while it sleeps or waits, and lends it only to its own descendants. Otherwise, waits release the key. Requires `handler`'}
         unique_key: {type: string, minLength: 1, maxLength: 256, description: 'A namespace has at most one unfinished job with this key. Creating another returns the stored job with `duplicate: true`. Requires `timestamp` or `delay`, without `after`'}
         unique_for: {type: string, description: 'The job holds its `unique_key` for at least this long after its creation, even if it finishes earlier. At most the retention of the history. Range: 1 s to 10 years'}
         webhook_url:
@@ -3578,6 +3579,7 @@ components:
         queue: {type: string}
         priority: {type: integer, format: int32}
         concurrency_key: {type: string}
+        hold_key: {type: boolean}
         unique_key: {type: string}
         unique_for: {type: string, example: PT30S}
         webhook_url: {type: string, description: 'Omitted, like the other `webhook_` fields, if the job makes no call'}
@@ -4388,6 +4390,9 @@ components:
         last_order: {type: integer, format: int32, description: 'The highest `order` so far. Present once all nodes support several waits, events and `use`'}
         last_attempt: {type: boolean, description: 'Present and true if the retry policy allows no further attempt. `retry.max_age` or the next execution of a recurring job can also end the retries without this notice'}
         at_most_once: {type: boolean, description: 'Present and true if the job has this `delivery`, which rules out steps and waits'}
+        priority: {type: integer, format: int32, description: 'The priority of the job. Its children inherit it'}
+        concurrency_key: {type: string, description: 'The concurrency key of the job, if it has one'}
+        hold_key_unset: {type: boolean, description: 'Present and true if the poll was `resumable`, a wait would release a limited concurrency key, and the job has no `hold_key`'}
     LeasePage:
       type: object
       additionalProperties: true
@@ -4439,6 +4444,7 @@ components:
         final: {type: boolean, description: 'Whether to skip the remaining attempts'}
         shutdown: {type: boolean, description: 'The worker stopped the handler in order to shut down. Set it only if the lease''s `shutdown_returns` is above 0'}
         rate_limited: {type: boolean, description: 'Another service has rate limited the work. The failure uses up no attempt, and holds the queue or key. Requires `retry_after`'}
+        whole_queue: {type: boolean, description: 'Holds the queue even if it is fair or has a `key_rate`, where the default is to hold only the key of the job. Requires `rate_limited`'}
         retry_after: {type: string, description: 'The least time until the next attempt, at most 30 days'}
         result: {description: 'Any JSON value. It is kept if it has at most 65,536 bytes'}
         checkpoint: {description: 'Any JSON value of at most 4,096 bytes. The next attempt receives the last checkpoint'}
@@ -4489,6 +4495,7 @@ components:
         final: {type: boolean, description: 'Whether to skip the remaining attempts'}
         shutdown: {type: boolean, description: 'The worker stopped the handler in order to shut down. Set it only if the lease''s `shutdown_returns` is above 0'}
         rate_limited: {type: boolean, description: 'Another service has rate limited the work. The failure uses up no attempt, and holds the queue or key. Requires `retry_after`'}
+        whole_queue: {type: boolean, description: 'Holds the queue even if it is fair or has a `key_rate`, where the default is to hold only the key of the job. Requires `rate_limited`'}
         retry_after: {type: string, description: 'The least time until the next attempt, at most 30 days'}
         delay: {type: string, description: 'How long to wait before the execution is leased again, at most 30 days. The default is 0'}
         log: {type: string, description: 'The last lines of the log of this lease, which replace any earlier ones. Send it only if the lease has `max_log_bytes`'}
@@ -4835,6 +4842,7 @@ components:
       properties:
         job_id: {type: string}
         namespace: {type: string, description: Omitted in the default namespace}
+        code: {type: string, description: 'The `code` of the problem that a request for this job alone would get'}
         detail: {type: string}
     BulkResult:
       type: object

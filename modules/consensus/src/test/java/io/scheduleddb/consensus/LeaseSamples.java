@@ -68,7 +68,16 @@ final class LeaseSamples {
                 new LeaseCommand.Report(
                     id,
                     new LeaseReport.Fail(
-                        null, false, Duration.ofSeconds(30), null, null, false, true),
+                        null, false, Duration.ofSeconds(30), null, null, false, true, false),
+                    retry))));
+    all.put(
+        "report-whole-queue",
+        new LeaseCommand.ReportLeases(
+            List.of(
+                new LeaseCommand.Report(
+                    id,
+                    new LeaseReport.Fail(
+                        null, false, Duration.ofSeconds(30), null, null, false, true, true),
                     retry))));
     all.put(
         "report-output",

@@ -212,6 +212,19 @@ public final class LogSamples {
                 Policies.Guarantee.AT_LEAST_ONCE,
                 Duration.ofHours(6),
                 0)));
+    all.put(
+        "create-job-hold-key",
+        create(
+            new Policies(
+                Policies.Misfire.FIRE_ALL,
+                Policies.Overlap.SKIP,
+                Policies.Guarantee.AT_LEAST_ONCE,
+                null,
+                0,
+                Policies.TriggeredRuns.WAIT,
+                Policies.WorkerAbsence.WAIT,
+                null,
+                false)));
     all.put("create-job-every", create(new Schedule.Every(Duration.ofSeconds(90), TIME)));
     all.put(
         "create-job-period",

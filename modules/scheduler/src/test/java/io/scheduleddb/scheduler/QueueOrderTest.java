@@ -53,7 +53,7 @@ class QueueOrderTest {
   private static final Queue.Order FAIR = new Queue.Order(true, false);
   private static final Queue.Order STRICT = new Queue.Order(false, true);
   private static final LeaseReport.Fail RATE_LIMITED =
-      new LeaseReport.Fail("429", false, Duration.ofSeconds(30), null, null, false, true);
+      new LeaseReport.Fail("429", false, Duration.ofSeconds(30), null, null, false, true, false);
 
   @TempDir Path directory;
   private Simulation simulation;

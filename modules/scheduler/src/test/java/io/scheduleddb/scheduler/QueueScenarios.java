@@ -64,7 +64,7 @@ class QueueScenarios {
     workers.advance(1);
     workers.report(
         workers.take(),
-        new LeaseReport.Fail("429", false, Duration.ofSeconds(4), null, null, false, true));
+        new LeaseReport.Fail("429", false, Duration.ofSeconds(4), null, null, false, true, false));
     for (int round = 0; round < 10; round++) {
       workers.poll(4).forEach(lease -> workers.report(lease, LeaseFixture.COMPLETE));
       workers.advance(2);

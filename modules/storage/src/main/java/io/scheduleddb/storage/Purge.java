@@ -30,7 +30,15 @@ final class Purge {
       ORDER BY updated_at, number LIMIT ?\
       """;
 
-  private static final String DELETED = "SELECT number FROM deleted_job ORDER BY number LIMIT ?";
+  /// See `ExecutionNote.CANCELLATION_PREFIX`.
+  private static final String DELETED =
+      """
+      SELECT number FROM deleted_job
+      WHERE NOT EXISTS (SELECT 1 FROM execution_input
+        WHERE job = number AND due = 0 AND name > '!cancelling:' AND name < '!cancelling:~')
+      ORDER BY number LIMIT ?\
+      """;
+
   private static final String UNMARK = "DELETE FROM deleted_job WHERE number = ?";
   private static final String OLD =
       """

@@ -92,7 +92,7 @@ export function isApplicable(name, { schedule, target, isCallback, hasStart }) {
   if (['queue', 'priority', 'concurrency_key'].includes(name)) {
     return target !== 'none';
   }
-  if (name === 'handler' || name === 'worker_absence') {
+  if (['handler', 'worker_absence', 'hold_key'].includes(name)) {
     return target === 'handler';
   }
   // The server stores a rule's DTSTART as the anchor, so a new DTSTART replaces it.

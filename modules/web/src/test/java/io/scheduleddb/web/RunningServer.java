@@ -285,7 +285,7 @@ public final class RunningServer implements AutoCloseable {
         // Only jobs that the first release can't create have these reasons.
         .filter(each ->
             !each.matches(
-                ".*/code: does not have a value .*\"code\":\"(dependency|unique_key|event)\".*"))
+                ".*/code: does not have a value .*\"code\":\"(dependency|unique_key|event|worker|children)\".*"))
         // Only jobs with leases, which the first release can't create, have these error types.
         .filter(each ->
             !each.matches(

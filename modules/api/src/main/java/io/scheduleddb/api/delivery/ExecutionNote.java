@@ -8,7 +8,7 @@ import java.util.List;
 /// @param key a storage format. It is never a valid job ID, because the results of predecessors
 ///   share the table
 public record ExecutionNote(String key) {
-  /// The payload of its trigger.
+  /// The payload of its trigger, or the one that it has kept.
   public static final ExecutionNote PAYLOAD = new ExecutionNote("");
 
   /// It was cancelled while a call may have been in flight. The text is the reason, or empty.
@@ -60,6 +60,22 @@ public record ExecutionNote(String key) {
   /// The fence of the last lease during which a quota refused its children.
   public static final ExecutionNote CHILDREN_REFUSED = new ExecutionNote("!refused");
 
+  /// An explicit pause holds its waits and its children. The text is the time of the pause.
+  public static final ExecutionNote HELD_SINCE = new ExecutionNote("!held");
+
+  /// The descendant to which it has lent its concurrency key.
+  public static final ExecutionNote BORROWER = new ExecutionNote("!lent");
+
+  /// Its [#PAYLOAD] is the one that its job had before a replacement.
+  public static final ExecutionNote KEPT_PAYLOAD = new ExecutionNote("!kept");
+
+  /// It is a child whose work a restart of one of its ancestors does again.
+  public static final ExecutionNote REPLACED = new ExecutionNote("!replaced");
+
+  /// Begins the keys of the notes that a job has, at the epoch, while descendants of its executions
+  /// are being cancelled. The history of a deleted job stays until they are gone.
+  public static final String CANCELLATION_PREFIX = "!cancelling:";
+
   /// The notes that a redelivery removes.
   public static final List<ExecutionNote> OF_ONE_DELIVERY =
       List.of(
@@ -67,6 +83,7 @@ public record ExecutionNote(String key) {
           CALLED,
           AT_MOST_ONCE,
           IGNORES_PAUSE,
+          HELD_SINCE,
           NOT_BEFORE,
           OUTDATED_PAYLOAD,
           SHUTDOWNS,

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// @param tried whether a former leader may have made a call that was never recorded
 /// @param work null unless the execution is queued for a worker, or suspended
 /// @param level takes precedence over all other ordering, lowest first. It is 0 unless the queue
-///   has strict priorities
-/// @param turn in a fair queue, its position in the round, as a time in microseconds; otherwise 0
+///   has strict priorities, or the execution waits to borrow a key
+/// @param turn in a fair queue, its position in the round, as a time in microseconds; otherwise 0.
+///   While the execution waits to borrow a key, it identifies the lender
 public record QueueTicket(
     long job,
     Instant due,
@@ -101,7 +102,15 @@ public record QueueTicket(
     /// Holding its key, and waiting for the key's next turn or for its rate limit.
     TURN,
     /// Suspended without its key. The ticket keeps only its age, and the deadline of the wait.
-    SUSPENDED;
+    SUSPENDED,
+    /// Suspended and holding its key, which one of its descendants can borrow.
+    LENDING,
+    /// A descendant holds its key. It gets the key back before any other execution, and waits for
+    /// that even if it has been woken.
+    LENT;
+
+    /// The stages of an execution that keeps its key through a suspension.
+    public static final List<Stage> LENDERS = List.of(LENDING, LENT);
 
     /// The stages in which an execution is queued.
     public static final List<Stage> WAITING = List.of(READY, QUEUE, TURN, KEY);
@@ -115,7 +124,7 @@ public record QueueTicket(
 
     /// Returns whether the execution holds its key, which blocks others.
     public boolean hasKey() {
-      return this != AHEAD && this != KEY && this != SUSPENDED;
+      return this != AHEAD && this != KEY && this != SUSPENDED && this != LENT;
     }
   }
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param pauseAfterFailures the number of consecutive failures after which a recurring job is
 ///   paused; 0 for never
 /// @param unique the job's unique key, or null
+/// @param holdKey whether waits keep the concurrency key; null if the job hasn't chosen
 public record Policies(
     Misfire misfire,
     Overlap overlap,
@@ -18,7 +19,8 @@ public record Policies(
     int pauseAfterFailures,
     TriggeredRuns triggeredRuns,
     WorkerAbsence workerAbsence,
-    @Nullable Uniqueness unique) {
+    @Nullable Uniqueness unique,
+    @Nullable Boolean holdKey) {
   /// Creates policies under which triggered runs and executions without a worker wait.
   public Policies(
       Misfire misfire,
@@ -34,6 +36,7 @@ public record Policies(
         pauseAfterFailures,
         TriggeredRuns.WAIT,
         WorkerAbsence.WAIT,
+        null,
         null);
   }
 
@@ -52,7 +55,13 @@ public record Policies(
         pauseAfterFailures,
         other,
         workerAbsence,
-        unique);
+        unique,
+        holdKey);
+  }
+
+  /// Returns whether an execution keeps its concurrency key while it is suspended.
+  public boolean holdsKey() {
+    return Boolean.TRUE.equals(holdKey);
   }
 
   public @Nullable String uniqueKey() {

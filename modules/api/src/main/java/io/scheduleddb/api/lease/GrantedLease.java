@@ -3,6 +3,7 @@ package io.scheduleddb.api.lease;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.step.StepList;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// @param isLastAttempt whether the retry policy allows no further attempt
 /// @param failures how many earlier attempts count toward the retry policy
 /// @param isAtMostOnce whether the job's delivery rules out steps and waits
+/// @param placement the job's queue, priority and concurrency key
+/// @param isHoldKeyUnset whether a wait would release a limited key, without the job having chosen
 public record GrantedLease(
     String token,
     JobId job,
@@ -40,7 +43,9 @@ public record GrantedLease(
     @Nullable StepList steps,
     boolean isLastAttempt,
     int failures,
-    boolean isAtMostOnce) {
+    boolean isAtMostOnce,
+    QueuePlacement placement,
+    boolean isHoldKeyUnset) {
 
   @Override
   public String toString() {

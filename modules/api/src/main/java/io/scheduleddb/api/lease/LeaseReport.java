@@ -48,6 +48,7 @@ public record LeaseReport(
   /// @param retryAfter has the effect of a `Retry-After` header
   /// @param isShutdown whether the worker stopped the handler in order to shut down
   /// @param isRateLimited whether the failure has the effect of a 429 with `retryAfter`
+  /// @param holdsWholeQueue whether a rate limit applies to all keys of the queue
   public record Fail(
       @Nullable String error,
       boolean isFinal,
@@ -55,7 +56,8 @@ public record LeaseReport(
       @Nullable String result,
       @Nullable String checkpoint,
       boolean isShutdown,
-      boolean isRateLimited)
+      boolean isRateLimited,
+      boolean holdsWholeQueue)
       implements Action {
     /// Creates a failure that no rate limit has caused.
     public Fail(
@@ -65,7 +67,7 @@ public record LeaseReport(
         @Nullable String result,
         @Nullable String checkpoint,
         boolean isShutdown) {
-      this(error, isFinal, retryAfter, result, checkpoint, isShutdown, false);
+      this(error, isFinal, retryAfter, result, checkpoint, isShutdown, false, false);
     }
 
     /// Creates a failure of the work itself.

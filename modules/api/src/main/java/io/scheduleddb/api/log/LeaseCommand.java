@@ -131,7 +131,8 @@ public sealed interface LeaseCommand extends Command {
 
     private static int format(Report report) {
       if (report.action() instanceof LeaseReport.BeginWaits
-          || report.action() instanceof LeaseReport.AwaitAny) {
+          || report.action() instanceof LeaseReport.AwaitAny
+          || (report.action() instanceof LeaseReport.Fail fail && fail.holdsWholeQueue())) {
         return LogFormat.VERSION_1_3;
       }
       return isNewerThanRelease11(report) ? LogFormat.VERSION_1_2 : LogFormat.VERSION_1_1;

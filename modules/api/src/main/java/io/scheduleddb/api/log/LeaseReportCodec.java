@@ -108,6 +108,7 @@ final class LeaseReportCodec {
     out.maybeText(5, fail.checkpoint());
     out.flag(6, fail.isShutdown());
     out.flag(7, fail.isRateLimited());
+    out.flag(8, fail.holdsWholeQueue());
   }
 
   private static void writeRelease(ProtoWriter out, LeaseReport.Release release) {
@@ -142,7 +143,8 @@ final class LeaseReportCodec {
           in.maybeText(4),
           in.maybeText(5),
           in.flag(6),
-          in.flag(7));
+          in.flag(7),
+          in.flag(8));
     }
     if (report.has(16)) {
       ProtoFields in = report.message(16, ProtoReader::fields);

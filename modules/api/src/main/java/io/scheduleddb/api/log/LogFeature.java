@@ -113,7 +113,11 @@ public enum LogFeature {
   HISTORY_BUDGET(VERSION_1_3),
 
   /// A redelivery makes a one-time job pending even in the millisecond in which the job finished.
-  IMMEDIATE_REDELIVERY(VERSION_1_3);
+  IMMEDIATE_REDELIVERY(VERSION_1_3),
+
+  /// Pauses, cancellations, replacements, restarts, rate limits and the default group timeout have
+  /// rules for resumable executions and their children.
+  RESUMABLE_RULES(VERSION_1_3);
 
   private final int since;
 

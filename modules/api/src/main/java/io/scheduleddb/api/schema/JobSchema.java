@@ -400,6 +400,16 @@ public final class JobSchema {
           the queue's `key_concurrency`. A failing job blocks the others until its last attempt\
           """);
 
+  public static final JobField<Boolean> HOLD_KEY =
+      add(
+          row("hold_key", new FieldType.Bool())
+              .from(spec -> spec.policies().holdKey())
+              .optional(POLICIES, 10, 20),
+          """
+          If `true`, an execution keeps its `concurrency_key` while it sleeps or waits, and lends \
+          it only to its own descendants. Otherwise, waits release the key. Requires `handler`\
+          """);
+
   public static final JobField<String> UNIQUE_KEY =
       add(
           row("unique_key", word(256))

@@ -126,6 +126,8 @@ public final class JobSpecCodec {
       }
       case FieldType.Choice<?> choice ->
           out.number(number, choice.numbers().constants().indexOf(value));
+      case FieldType.Bool _ when !place.required() ->
+          out.maybeNumber(number, (Boolean) value ? 1 : 0);
       case FieldType.Flag _, FieldType.Bool _ -> out.flag(number, (Boolean) value);
       case FieldType.Whole _ -> out.number(number, (Long) value);
       case FieldType.Decimal _ -> out.decimal(number, (Double) value);

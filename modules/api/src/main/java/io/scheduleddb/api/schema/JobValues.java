@@ -91,7 +91,8 @@ public final class JobValues {
             get(JobSchema.PAUSE_AFTER_FAILURES, 0L).intValue(),
             get(JobSchema.TRIGGERED_RUNS, Policies.TriggeredRuns.WAIT),
             get(JobSchema.WORKER_ABSENCE, Policies.WorkerAbsence.WAIT),
-            unique()),
+            unique(),
+            get(JobSchema.HOLD_KEY)),
         target(),
         retry(),
         new JobMetadata(

@@ -26,7 +26,11 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
   public enum Kind {
     DELETE_OBSOLETE_STEPS(-1),
     REDELIVER_CHILDREN(-2),
-    CANCEL_CHILDREN(-3);
+    CANCEL_CHILDREN(-3),
+    /// Finds out whether a group with the default timeout is stuck.
+    CHECK_GROUP(-1_000_000),
+    /// Applies the execution's pause, key and restarts to its descendants.
+    UPDATE_CHILDREN(-2_000_000);
 
     private final long graph;
 
@@ -35,10 +39,10 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
     }
   }
 
-  /// Identifies an operation. An execution has at most one of each kind, and one further
-  /// cancellation for each group.
+  /// Identifies an operation. An execution has at most one of each kind, and a further cancellation
+  /// and check for each group.
   ///
-  /// @param group the number of the group that a cancellation is limited to, and otherwise 0
+  /// @param group the number of the group that it is limited to, and otherwise 0
   public record Key(Kind kind, long job, Instant due, long group) {
     /// Returns a signal with this identity and no content.
     public OutcomeSignal asSignal() {
@@ -51,7 +55,10 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
   /// @param parent the execution's `webhook_id`
   /// @param group the name of the group, or null for all children
   /// @param beganAt the log index at which it began. A child that was opened later isn't affected
-  public record Scope(String parent, long generation, @Nullable String group, long beganAt) {}
+  public record Scope(String parent, long generation, @Nullable String group, long beganAt) {
+    /// Includes the children from before a restart.
+    public static final long ALL_GENERATIONS = -1;
+  }
 
   /// Returns the operation that a signal encodes, or null if the signal is for dependent jobs.
   public static @Nullable StepOperation of(OutcomeSignal signal) {
@@ -59,10 +66,7 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
       return null;
     }
     Kind kind =
-        Stream.of(Kind.values())
-            .filter(each -> each.graph == signal.graph())
-            .findFirst()
-            .orElse(Kind.CANCEL_CHILDREN);
+        Stream.of(Kind.values()).filter(each -> each.graph >= signal.graph()).toList().getLast();
     String text = Objects.requireNonNull(Objects.requireNonNull(signal.ending()).result());
     ProtoFields in = new ProtoReader(Base64.getDecoder().decode(text)).fields();
     return new StepOperation(
@@ -96,7 +100,9 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
 
   private boolean isFor(ParentLink.Ancestor ancestor) {
     return ancestor.job() == key.job
-        && ancestor.generation() == scope.generation
+        && (scope.generation == Scope.ALL_GENERATIONS
+            ? ancestor.due().equals(key.due)
+            : ancestor.generation() == scope.generation)
         && (scope.group == null || scope.group.equals(ancestor.group()));
   }
 }

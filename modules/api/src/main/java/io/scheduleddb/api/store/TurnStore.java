@@ -55,11 +55,16 @@ public interface TurnStore {
   /// @param checkAt when the key may start an execution again, or else when this record expires
   record KeyLimit(
       String queue, String key, int rate, long nextMicros, Instant heldUntil, Instant checkAt) {
+    /// The identity in a fair queue without `key_rate`, where the record is only a hold.
+    public static final int NO_RATE = 0;
+
     /// Returns the stored identity of a rate.
-    public static int identify(Queue.Rate rate) {
-      return List.of((long) rate.starts(), rate.period().toMillis(), (long) rate.burst())
-          .toString()
-          .hashCode();
+    public static int identify(Queue.@Nullable Rate rate) {
+      return rate == null
+          ? NO_RATE
+          : List.of((long) rate.starts(), rate.period().toMillis(), (long) rate.burst())
+              .toString()
+              .hashCode();
     }
 
     /// Returns the key's state under the queue's current rate. A new rate starts afresh.

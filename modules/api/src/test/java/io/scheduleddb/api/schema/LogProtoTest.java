@@ -52,6 +52,7 @@ class LogProtoTest {
           case FieldType.Whole _ -> "int64 " + field.name();
           case FieldType.Decimal _ -> "double " + field.name();
           case FieldType.Flag _ -> "bool " + field.name();
+          case FieldType.Bool _ -> "optional bool " + field.name();
           case FieldType.Choice<?> choice ->
               choice.words().getFirst().getDeclaringClass().getSimpleName() + " " + field.name();
           case FieldType.Names _ -> "repeated string " + field.name();

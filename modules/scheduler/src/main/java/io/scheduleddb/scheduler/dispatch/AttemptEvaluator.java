@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -82,14 +83,12 @@ public record AttemptEvaluator(
 
       // The log rejects this command until all nodes support it. Until then, `Retry-After` delays
       // only this attempt's retry.
+      Queue settings = context.reader().queues().queue(queue);
+      boolean onlyKey = settings != null && settings.keyRate() != null;
       context
           .commandSender()
           .sendOnce(
-              ThrottledReceivers.hold(
-                  spec.placement(),
-                  context.reader().queues().queue(queue),
-                  result.endedAt(),
-                  requestedDelay));
+              ThrottledReceivers.hold(spec.placement(), onlyKey, result.endedAt(), requestedDelay));
     }
   }
 }

@@ -23,6 +23,7 @@ import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
+import io.scheduleddb.scheduler.policy.ParentRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,7 +105,8 @@ final class EntryDecider {
     boolean isLate = decision instanceof DispatchDecision.CatchUp;
     if (!isLate && !(decision instanceof DispatchDecision.Deliver)) {
       applyDecision(decision, entry, job, grant, index);
-    } else if (job.spec().target() instanceof Target.Worker) {
+    } else if (job.spec().target() instanceof Target.Worker
+        || ParentRules.isBlocked(job, entry, reader.notes())) {
       enqueue(entry, job, grant, index);
     } else if (standing != null && !QueueGate.isNextInQueue(standing, job, now)) {
       enqueue(entry, job, grant, index);

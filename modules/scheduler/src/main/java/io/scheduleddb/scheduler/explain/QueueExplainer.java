@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.explain;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+
 import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
@@ -12,11 +14,13 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore.Standing;
+import io.scheduleddb.api.store.TurnStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -33,10 +37,8 @@ record QueueExplainer(JobStore.Reader reader) {
     QueueTicket ticket = standing.ticket();
     Instant since = ticket == null ? null : ticket.asked();
     Queue queue = standing.queue();
-    boolean byKey =
-        ticket != null
-            && (ticket.stage() == QueueTicket.Stage.KEY
-                || ticket.stage() == QueueTicket.Stage.TURN);
+    boolean lacksKey = ticket != null && !ticket.stage().hasKey();
+    boolean byKey = lacksKey || (ticket != null && ticket.stage() == QueueTicket.Stage.TURN);
     if (byKey) {
       reasons.add(
           keyReason(placement, standing, now)
@@ -45,7 +47,7 @@ record QueueExplainer(JobStore.Reader reader) {
               .with("key_concurrency", queue.keyConcurrency())
               .with("since", since));
     }
-    if (ticket != null && ticket.stage() == QueueTicket.Stage.KEY) {
+    if (ticket != null && lacksKey) {
       addHolder(ticket.placement(), reasons);
     }
     if (ticket != null
@@ -61,6 +63,7 @@ record QueueExplainer(JobStore.Reader reader) {
               .with("queue", placement.queue())
               .with("priority", placement.priority()));
     }
+    addWakeUp(entry, standing, now, reasons);
     QueueTicket.Work work =
         ticket == null || (byKey && placement.key() != null) ? null : ticket.work();
     if (ticket != null && work != null) {
@@ -73,6 +76,31 @@ record QueueExplainer(JobStore.Reader reader) {
           Reason.of(Code.QUEUE, "it is waiting for " + limit(placement, standing, now))
               .with("queue", placement.queue())
               .with("since", since));
+    }
+  }
+
+  /// Says if a rate delays the end of a wait, which users expect to be exact.
+  private void addWakeUp(SlotEntry entry, Standing standing, Instant now, List<Reason> reasons) {
+    if (!reader.leases().isSuspended(entry)) {
+      return;
+    }
+    Queue queue = standing.queue();
+    LeaseLimits.Pace pace = reader.leases().limits(queue.name(), Quota.NONE).queueRate();
+    Instant byQueue = pace == null ? now : pace.opensAt();
+    Instant byKey =
+        queue.keyRate() == null || standing.keyLimit() == null
+            ? now
+            : standing.keyLimit().pace(queue.keyRate()).opensAt();
+    boolean isByKey = byKey.isAfter(byQueue);
+    Instant until = isByKey ? byKey : byQueue;
+    if (until.isAfter(now)) {
+      String text =
+          "its wait is over, but each wake-up counts toward the %s of queue \"%s\", which allows the next start at %s"
+              .formatted(isByKey ? "key_rate" : "rate", queue.name(), until);
+      reasons.add(
+          Reason.of(isByKey ? Code.CONCURRENCY_KEY : Code.QUEUE, text)
+              .with("queue", queue.name())
+              .with("until", until));
     }
   }
 
@@ -104,6 +132,7 @@ record QueueExplainer(JobStore.Reader reader) {
               ? "snoozing"
               : "waiting for a retry";
       case READY -> "waiting for a worker";
+      case LENDING, LENT -> "suspended with hold_key";
       case AHEAD, KEY, QUEUE, TURN, SUSPENDED -> "waiting";
     };
   }
@@ -128,11 +157,11 @@ record QueueExplainer(JobStore.Reader reader) {
   private Reason keyReason(QueuePlacement placement, Standing standing, Instant now) {
     Queue queue = standing.queue();
     Queue.Rate rate = queue.keyRate();
-    Instant opens =
-        rate == null || standing.keyLimit() == null ? now : standing.keyLimit().opensAt(rate);
-    if (rate != null && opens.isAfter(now)) {
+    TurnStore.KeyLimit limit = standing.keyLimit();
+    Instant opens = limit == null ? now : rate == null ? limit.heldUntil() : limit.opensAt(rate);
+    if (opens.isAfter(now)) {
       String cause =
-          standing.isKeyHeld(now)
+          rate == null || standing.isKeyHeld(now)
               ? "a receiver or handler has throttled"
               : "has reached the key_rate of %d %s"
                   .formatted(rate.starts(), DurationText.per(rate.period()));

@@ -42,6 +42,12 @@ public final class DependentUnblocker implements LeaderTask {
     }
   }
 
+  /// A parent that is cancelled during a pause must not keep open children.
+  @Override
+  public boolean runsWhilePaused() {
+    return true;
+  }
+
   @Override
   public @Nullable Instant step(Instant now) {
     if (isSent || !mayHaveSignals) {

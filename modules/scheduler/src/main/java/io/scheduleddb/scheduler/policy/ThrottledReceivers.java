@@ -3,14 +3,12 @@ package io.scheduleddb.scheduler.policy;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
-import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.store.JobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Exempts attempts that got a 429 with `Retry-After` from the attempt limit. They are identified
 /// from the history, which stores `Retry-After`.
@@ -24,15 +22,15 @@ public record ThrottledReceivers(JobStore.Reader reader) {
   /// How long after an execution's first attempt the exemption applies.
   static final Duration MAX_EXEMPTION = Duration.ofDays(1);
 
-  /// Returns the command that holds a job's key if that has a rate limit, and otherwise its queue.
+  /// Returns the command that holds a job's queue or key.
   ///
-  /// @param queue the settings of the job's queue, or null
+  /// @param onlyKey whether to hold only the job's key, if it has one
   public static QueueCommand.HoldQueue hold(
-      QueuePlacement placement, @Nullable Queue queue, Instant from, Duration delay) {
+      QueuePlacement placement, boolean onlyKey, Instant from, Duration delay) {
     return new QueueCommand.HoldQueue(
         placement.name(),
         from.plus(delay.compareTo(LONGEST_HOLD) < 0 ? delay : LONGEST_HOLD),
-        queue == null || queue.keyRate() == null ? null : placement.key());
+        onlyKey ? placement.key() : null);
   }
 
   /// Returns whether the holder of a lease has reported a rate limit. That is the user's own code

@@ -170,11 +170,20 @@ public record LeaseReporter(
               var result,
               var checkpoint,
               var isShutdown,
-              var isRateLimited) -> {
+              var isRateLimited,
+              var holdsWholeQueue) -> {
         Duration after = retryAfter == null ? null : retryAfter.truncatedTo(ChronoUnit.MILLIS);
         LeaseReport.Fail fail =
             new LeaseReport.Fail(
-                error, isFinal, after, result, checkpoint, isShutdown, isRateLimited);
+                error,
+                isFinal,
+                after,
+                result,
+                checkpoint,
+                isShutdown,
+                isRateLimited,
+                // During an upgrade, the field would block the other reports of its batch.
+                holdsWholeQueue && log.has(LogFeature.RESUMABLE_RULES));
         Job job = commandClient.reader().job(id.job());
         SlotEntry entry = entry(id);
         Verdict verdict =

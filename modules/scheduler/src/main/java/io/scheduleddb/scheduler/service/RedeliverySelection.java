@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
+import io.scheduleddb.scheduler.policy.ParentRules;
 import io.scheduleddb.scheduler.statemachine.UniqueJobs;
 import java.time.Instant;
 import java.util.HashSet;
@@ -52,11 +53,12 @@ final class RedeliverySelection {
   }
 
   private boolean isSuperseded(Job job, Execution execution) {
-    return BulkRedeliveryRules.isSuperseded(
-        job,
-        execution.outcome(),
-        () -> reader.entries(job.number()),
-        () -> reader.hasCompletedSince(job.number(), execution.due()));
+    return ParentRules.isReplaced(job, execution.due(), reader.notes())
+        || BulkRedeliveryRules.isSuperseded(
+            job,
+            execution.outcome(),
+            () -> reader.entries(job.number()),
+            () -> reader.hasCompletedSince(job.number(), execution.due()));
   }
 
   /// Returns how many were left out because another execution does their work.

@@ -6,7 +6,9 @@ import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseLimits;
@@ -38,6 +40,7 @@ import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -116,14 +119,15 @@ public final class ReplicatedLeaseService implements LeaseService {
     return reader.leases().limits(queue, namespace == null ? Quota.NONE : namespace.quota());
   }
 
-  /// Returns null if the job has since been deleted or given another handler. Its lease then
-  /// expires.
+  /// Returns null if the job has since been deleted, or has lost the handler and didn't keep the
+  /// execution's payload. Its lease then expires.
   private @Nullable GrantedLease granted(Reply.LeasesTaken.Taken taken, boolean isResumable) {
     StoredLease lease = taken.lease();
     Job job = taken.job() == null ? reader.job(lease.job()) : taken.job();
     if (job == null
         || !(job.spec().target() instanceof Target.Worker target)
-        || !target.handler().equals(lease.holder().handler())) {
+        || !(target.handler().equals(lease.holder().handler())
+            || log.has(LogFeature.RESUMABLE_RULES))) {
       return null;
     }
     ExecutionInputs inputs =
@@ -133,7 +137,7 @@ public final class ReplicatedLeaseService implements LeaseService {
     return new GrantedLease(
         tokens.of(lease.id()),
         job.id(),
-        target.handler(),
+        Objects.requireNonNull(lease.holder().handler()),
         lease.due(),
         lease.attempt(),
         lease.fence(),
@@ -150,7 +154,17 @@ public final class ReplicatedLeaseService implements LeaseService {
         isResumable && log.has(LogFeature.STEPS) ? steps(taken, job) : null,
         entry != null && retries.isLastAttempt(job.spec(), entry, leasedAt),
         entry == null ? 0 : retries.failuresWith(entry, leasedAt) - 1,
-        job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE);
+        job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE,
+        job.spec().placement(),
+        isResumable && isHoldKeyUnset(job.spec()));
+  }
+
+  private boolean isHoldKeyUnset(JobSpec spec) {
+    if (spec.placement().key() == null || spec.policies().holdKey() != null) {
+      return false;
+    }
+    Queue queue = reader.queues().queue(spec.placement().name());
+    return (queue == null || queue.keyConcurrency() > 0) && log.has(LogFeature.RESUMABLE_RULES);
   }
 
   private @Nullable SlotEntry entry(Reply.LeasesTaken.Taken taken) {

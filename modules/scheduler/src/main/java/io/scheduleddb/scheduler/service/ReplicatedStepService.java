@@ -10,6 +10,9 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
@@ -68,7 +71,8 @@ public record ReplicatedStepService(
   public Reply.ChildrenCreated createChildren(
       String token, NamespaceName namespace, String group, SequencedMap<String, JobDraft> drafts) {
     LeaseId lease = openLease(token);
-    JobId parent = job(lease).id();
+    JobSpec spec = job(lease).spec();
+    JobId parent = spec.id();
     if (!parent.namespace().equals(namespace)) {
       throw new ProblemException(
           Problem.Kind.FORBIDDEN,
@@ -89,11 +93,29 @@ public record ReplicatedStepService(
     List<JobCommand.CreateJob> creates =
         jobs.commands(
             drafts.entrySet().stream()
-                .map(each -> added.contains(each.getKey()) ? each.getValue() : unused)
+                .map(each ->
+                    added.contains(each.getKey())
+                        ? inheriting(each.getValue(), spec.placement())
+                        : unused)
                 .toList());
     jobs.checkCapacity(added.size());
     return commandClient.submit(
         new JobCommand.CreateChildren(lease, parent, group, List.copyOf(drafts.keySet()), creates));
+  }
+
+  /// Gives a child its parent's priority and key, unless it has its own. A limited key isn't
+  /// inherited, because it would make the children run one at a time.
+  private JobDraft inheriting(JobDraft child, QueuePlacement parent) {
+    JobDraft draft =
+        child.with(JobSchema.PRIORITY, child.get(JobSchema.PRIORITY, (long) parent.priority()));
+    String name = child.get(JobSchema.QUEUE);
+    Queue queue =
+        name == null || parent.key() == null ? null : commandClient.reader().queues().queue(name);
+    return queue != null
+            && queue.keyConcurrency() == 0
+            && child.get(JobSchema.CONCURRENCY_KEY) == null
+        ? draft.with(JobSchema.CONCURRENCY_KEY, parent.key())
+        : draft;
   }
 
   @Override

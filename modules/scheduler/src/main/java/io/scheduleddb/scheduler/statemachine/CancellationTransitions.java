@@ -57,6 +57,7 @@ final class CancellationTransitions {
     return switch (phase) {
       case Leased _ -> {
         Leases.cancel(entry, cancel.reason(), context);
+        StepOperations.cancelChildrenOfLeased(job, entry, context);
         yield new Reply.Done();
       }
       case Calling _ -> {
@@ -108,6 +109,7 @@ final class CancellationTransitions {
         open = true;
         context.putNote(entry, ExecutionNote.CANCELLED, Objects.requireNonNullElse(reason, ""));
         Leases.cancel(entry, reason, context);
+        StepOperations.cancelChildrenOfLeased(job, entry, context);
         context.changed(entry);
       } else {
         context.executions().drop(entry, Outcome.CANCELLED, reason);

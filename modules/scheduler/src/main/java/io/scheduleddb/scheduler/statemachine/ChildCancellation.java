@@ -3,11 +3,12 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.step.ParentLink;
-import io.scheduleddb.api.step.StepOperation;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.step.PendingCancellation;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Cancels the descendants of an execution that was cancelled, or of a group that timed out.
 ///
@@ -22,15 +23,22 @@ final class ChildCancellation {
   private ChildCancellation() {}
 
   /// Cancels a child or, if it has finished, its descendants.
+  ///
+  /// @param inFlight as in [ExecutionPhase#of]
   static void cancel(
-      Job child, ParentLink link, Instant due, StepOperation operation, ApplyContext context) {
+      Job child,
+      ParentLink link,
+      Instant due,
+      PendingCancellation cancellation,
+      @Nullable List<Instant> inFlight,
+      ApplyContext context) {
     StepRecords own = context.steps(child.number(), due);
     if (!child.status().isFinal()) {
-      boolean timedOut = operation.scope().group() != null && link.job() == operation.key().job();
+      boolean timedOut = cancellation.group() != null && link.job() == cancellation.job();
       String reason = timedOut ? GROUP_TIMED_OUT : PARENT_CANCELLED;
       context.putNote(child.number(), due, ExecutionNote.ABANDONED, "");
-      var _ = JobTransitions.cancel(child, reason, null, List.of(), context);
-    } else if (own != null && own.state().children > 0) {
+      var _ = JobTransitions.cancel(child, reason, inFlight, List.of(), context);
+    } else if (own != null && StepOperations.mayHaveDescendants(own, context)) {
       StepOperations.cancelChildren(child, own, null, context);
     }
   }

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
@@ -59,7 +60,8 @@ final class DebounceTransitions {
   }
 
   /// Cancels the retries that a request with `max_delay` supersedes. They would delay its execution
-  /// beyond that limit, and then deliver its payload a second time.
+  /// beyond that limit, and then deliver its payload a second time. A retry that has kept its own
+  /// payload finishes its steps instead.
   ///
   /// @param job the job after the request
   static void supersedeRetries(Job job, JobCommand.ReplaceJob request, ApplyContext context) {
@@ -90,7 +92,7 @@ final class DebounceTransitions {
                 Suspended _ ->
                 false;
           };
-      if (isRetry) {
+      if (isRetry && context.note(entry, ExecutionNote.KEPT_PAYLOAD) == null) {
         context.executions().drop(entry, Outcome.CANCELLED, "superseded by a later request");
       }
     }

@@ -104,9 +104,8 @@ public final class EarlyPurgeTransitions {
   private static boolean isIdle(Job job, Instant due, ApplyContext context) {
     return !Uniqueness.isInWindow(job, context.now())
         && context.entry(job, due) == null
-        // A purge would delete the records of all its children at once.
         && Stream.ofNullable(context.steps(job.number(), due))
-            .noneMatch(records -> StepOperations.isDeletingObsoleteSteps(records, context));
+            .noneMatch(records -> StepOperations.needRecords(records, context));
   }
 
   /// Returns whether a cancelled or skipped execution is only of historical interest. It isn't if a

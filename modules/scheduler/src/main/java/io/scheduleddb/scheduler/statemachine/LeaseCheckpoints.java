@@ -43,7 +43,8 @@ final class LeaseCheckpoints {
 
   /// Called when an attempt has failed or was released, after its lease has been stored.
   static void attemptEnded(SlotEntry entry, ApplyContext context) {
-    if (context.note(entry, ExecutionNote.OUTDATED_PAYLOAD) != null) {
+    if (KeptPayloads.leaseEnded(entry, context)
+        || context.note(entry, ExecutionNote.OUTDATED_PAYLOAD) != null) {
       context.putNote(entry, ExecutionNote.OUTDATED_PAYLOAD, null);
       StoredLease lease = context.writer().leases().lease(entry.job(), entry.due());
       if (lease != null) {

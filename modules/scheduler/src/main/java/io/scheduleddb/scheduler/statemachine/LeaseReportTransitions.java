@@ -180,7 +180,7 @@ final class LeaseReportTransitions {
             fail,
             context);
     if (fail.isRateLimited()) {
-      hold(lease, Objects.requireNonNull(fail.retryAfter()), context);
+      hold(lease, fail, context);
     }
     LeaseTransitions.end(
         lease,
@@ -195,13 +195,13 @@ final class LeaseReportTransitions {
         : new ReportResult.Accepted(true, null, retry.at());
   }
 
-  private static void hold(StoredLease lease, Duration delay, ApplyContext context) {
+  private static void hold(StoredLease lease, LeaseReport.Fail fail, ApplyContext context) {
     QueuePlacement placement =
         Objects.requireNonNull(context.writer().job(lease.job())).spec().placement();
     if (placement.isNamed()) {
+      Duration delay = Objects.requireNonNull(fail.retryAfter());
       QueueTransitions.hold(
-          ThrottledReceivers.hold(
-              placement, context.queues().settings(placement.name()), context.now(), delay),
+          ThrottledReceivers.hold(placement, !fail.holdsWholeQueue(), context.now(), delay),
           context);
     }
   }

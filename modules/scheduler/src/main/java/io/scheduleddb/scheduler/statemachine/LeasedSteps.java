@@ -6,7 +6,9 @@ import io.scheduleddb.api.Utf8Text;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.StepLimits;
@@ -32,7 +34,10 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
     if (handler == null) {
       throw conflict("only a worker's execution can have steps or be suspended");
     }
-    if (!handler.equals(JobSchema.HANDLER.of(job.spec()))) {
+    // A replacement that changes the handler leaves an execution its old one, and its old payload.
+    boolean keepsHandler =
+        job.spec().target() instanceof Target.Worker && context.has(LogFeature.RESUMABLE_RULES);
+    if (!keepsHandler && !handler.equals(JobSchema.HANDLER.of(job.spec()))) {
       throw conflict("job \"%s\" no longer has the handler \"%s\"".formatted(job.id(), handler));
     }
     if (job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE

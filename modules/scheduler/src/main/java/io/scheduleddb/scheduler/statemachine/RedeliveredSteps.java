@@ -60,7 +60,12 @@ final class RedeliveredSteps {
     StepRecords records = context.steps(number, due);
     if (records != null && (restart || mustRestart(job, records.state()))) {
       restart(job, records, context);
-    } else if (records != null) {
+    } else if (records == null) {
+      KeptPayloads.discard(number, due, context);
+    } else {
+      if (job.spec().policies().holdsKey()) {
+        StepOperations.updateChildren(job, due, context);
+      }
       lastSteps(records, context)
           .filter(step ->
               step.kind() == StoredStep.Kind.CHILDREN && !step.group().counts().isComplete())
@@ -94,6 +99,8 @@ final class RedeliveredSteps {
     after.save(context.notes());
     StepOperations.stopRedeliveringChildren(after, context);
     StepOperations.deleteObsoleteSteps(job, after, context);
+    StepOperations.updateChildren(job, after.due(), context);
+    KeptPayloads.discard(job.number(), after.due(), context);
   }
 
   /// Returns the last group that has, or ended with, children that didn't complete; null if none

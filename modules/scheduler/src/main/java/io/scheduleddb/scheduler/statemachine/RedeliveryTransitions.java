@@ -16,6 +16,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
+import io.scheduleddb.scheduler.policy.ParentRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
@@ -98,6 +99,10 @@ public final class RedeliveryTransitions {
   }
 
   private static boolean isSuperseded(Job job, Instant due, ApplyContext context) {
+    if (context.has(LogFeature.RESUMABLE_RULES)
+        && ParentRules.isReplaced(job, due, context.notes())) {
+      return true;
+    }
     return context.has(LogFeature.REDELIVERY_SKIPS_REPAIRED)
         && BulkRedeliveryRules.isSuperseded(
             job,

@@ -101,6 +101,13 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     JobSpec after = replace.job().spec();
     List<SlotEntry> active = open().timedOr(LEASED).stream().toList();
     active.forEach(context::changed);
+    if ((before.policies().holdsKey() || after.policies().holdsKey())
+        && !(before.policies().holdsKey() == after.policies().holdsKey()
+            && before.placement().equals(after.placement()))) {
+      context
+          .entries(job)
+          .forEach(entry -> StepOperations.updateChildren(job, entry.due(), context));
+    }
     if (after.target().equals(before.target())
         && after.policies().equals(before.policies())
         && !hasNewTime) {
@@ -110,6 +117,7 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     keepSpec(
         !running.isEmpty()
             || replace.inFlight().stream().anyMatch(due -> context.entry(job, due) != null));
+    KeptPayloads.keep(job, after, hasNewTime, context);
     if (hasNewTime && !Objects.equals(before.target().payload(), after.target().payload())) {
       LeaseCheckpoints.clear(job, context);
       running.forEach(entry -> LeaseCheckpoints.outdate(job, entry, context));

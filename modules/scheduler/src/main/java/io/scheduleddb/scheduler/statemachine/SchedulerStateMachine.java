@@ -291,7 +291,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case QueueCommand.DeleteQueue delete -> QueueTransitions.delete(delete, context);
       case QueueCommand.PauseQueue pause -> QueueTransitions.pause(pause, context);
       case QueueCommand.HoldQueue hold -> QueueTransitions.hold(hold, context);
-      case QueueCommand.Enqueue enqueue -> QueueTicketTransitions.enqueue(enqueue, context);
+      case QueueCommand.Enqueue enqueue -> ChildStarts.enqueue(enqueue, context);
       case QueueCommand.Proceed proceed -> QueueTicketTransitions.proceed(proceed, context);
       case NamespaceCommand.PutNamespace put -> NamespaceTransitions.put(put, context);
       case NamespaceCommand.DeleteNamespace delete -> NamespaceTransitions.delete(delete, context);

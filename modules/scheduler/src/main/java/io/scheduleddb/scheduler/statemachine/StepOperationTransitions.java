@@ -8,6 +8,7 @@ import io.scheduleddb.api.step.StepOperation;
 import io.scheduleddb.api.store.StepOperationStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.OpenDescendants;
+import io.scheduleddb.scheduler.step.PendingCancellation;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.Set;
@@ -33,6 +34,9 @@ final class StepOperationTransitions {
               : visitChild(operation, cursor, context);
       if (next == null) {
         store.remove(key);
+        if (key.kind() == StepOperation.Kind.CANCEL_CHILDREN) {
+          PendingCancellation.of(operation).finish(context.notes());
+        }
         StepRecords records = context.steps(key.job(), key.due());
         if (records != null) {
           Waits.endCompleteGroups(records, records.openWaits(), context);
@@ -71,24 +75,29 @@ final class StepOperationTransitions {
     ParentLink link = child == null ? null : StepRecords.parentOf(context.notes(), child);
     if (child != null && link != null && operation.covers(link)) {
       Instant due = ((Schedule.Once) child.spec().schedule()).due();
-      if (operation.key().kind() == StepOperation.Kind.CANCEL_CHILDREN) {
-        ChildCancellation.cancel(child, link, due, operation, context);
-      } else {
-        ChildRedelivery.redeliver(child, due, context);
+      switch (operation.key().kind()) {
+        case CANCEL_CHILDREN ->
+            ChildCancellation.cancel(
+                child, link, due, PendingCancellation.of(operation), null, context);
+        case REDELIVER_CHILDREN -> ChildRedelivery.redeliver(child, due, context);
+        case UPDATE_CHILDREN -> ChildUpdates.update(child, link, due, context);
+        case CHECK_GROUP, DELETE_OBSOLETE_STEPS ->
+            throw new IllegalStateException("visits no child: " + operation);
       }
       context.events().publish(context);
     }
     return next;
   }
 
-  /// A cancellation also visits the [OpenDescendants]. Each has a higher number than its parent.
+  /// A cancellation or update also visits the [OpenDescendants]. Each has a higher number than its
+  /// parent.
   private static @Nullable Long next(StepOperation operation, long after, ApplyContext context) {
     StepOperation.Key key = operation.key();
     Long child = context.writer().stepOperations().nextChild(operation.scope().parent(), after);
     Long descendant =
         key.kind() == StepOperation.Kind.CANCEL_CHILDREN
-            ? new OpenDescendants(key.job(), key.due(), operation.scope().generation())
-                .next(context.notes(), after)
+                || key.kind() == StepOperation.Kind.UPDATE_CHILDREN
+            ? new OpenDescendants(key.job(), key.due()).next(context.notes(), after)
             : null;
     return descendant == null || (child != null && child < descendant) ? child : descendant;
   }

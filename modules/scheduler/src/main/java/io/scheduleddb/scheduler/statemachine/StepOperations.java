@@ -1,12 +1,17 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.step.StepOperation;
 import io.scheduleddb.api.step.StepOperation.Kind;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.step.PendingCancellation;
 import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Instant;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Begins [StepOperation]s, which [StepOperationTransitions] carries out after the current
@@ -21,6 +26,20 @@ final class StepOperations {
       Job job, StepRecords records, @Nullable StoredStep group, ApplyContext context) {
     stopRedeliveringChildren(records, context);
     begin(key(Kind.CANCEL_CHILDREN, records, group), job, records, group, context);
+    if (context.has(LogFeature.RESUMABLE_RULES)) {
+      new PendingCancellation(records.job(), records.due(), group == null ? null : group.name())
+          .begin(context.position().index(), context.notes());
+    }
+  }
+
+  /// Cancels the children of an execution whose worker is asked to stop. It can't create any more.
+  static void cancelChildrenOfLeased(Job job, SlotEntry entry, ApplyContext context) {
+    StepRecords records = context.steps(entry.job(), entry.due());
+    if (records != null
+        && mayHaveDescendants(records, context)
+        && context.has(LogFeature.RESUMABLE_RULES)) {
+      cancelChildren(job, records, null, context);
+    }
   }
 
   /// @param group null for the cancellation of all children
@@ -48,11 +67,26 @@ final class StepOperations {
     begin(key(Kind.DELETE_OBSOLETE_STEPS, records, null), job, records, null, context);
   }
 
-  static boolean isDeletingObsoleteSteps(StepRecords records, ApplyContext context) {
-    return context
-        .writer()
-        .stepOperations()
-        .isPending(key(Kind.DELETE_OBSOLETE_STEPS, records, null));
+  /// Returns whether an execution must not be purged yet. A purge would delete the records of all
+  /// its children at once, and with them what the pending operations read.
+  static boolean needRecords(StepRecords records, ApplyContext context) {
+    return PendingCancellation.exists(records.job(), context.notes())
+        || Stream.of(Kind.DELETE_OBSOLETE_STEPS, Kind.UPDATE_CHILDREN)
+            .anyMatch(
+                kind -> context.writer().stepOperations().isPending(key(kind, records, null)));
+  }
+
+  /// Begins [ChildUpdates], unless the execution has never had children.
+  static void updateChildren(Job job, Instant due, ApplyContext context) {
+    StepRecords records = context.steps(job.number(), due);
+    if (records != null && mayHaveDescendants(records, context)) {
+      begin(key(Kind.UPDATE_CHILDREN, records, null), job, records, null, context);
+    }
+  }
+
+  static boolean mayHaveDescendants(StepRecords records, ApplyContext context) {
+    return records.state().children > 0
+        || (records.state().restarts > 0 && context.has(LogFeature.RESUMABLE_RULES));
   }
 
   private static StepOperation.Key key(Kind kind, StepRecords records, @Nullable StoredStep group) {
@@ -67,10 +101,14 @@ final class StepOperations {
       @Nullable StoredStep group,
       ApplyContext context) {
     long index = context.position().index();
+    boolean spansRestarts =
+        group == null
+            && key.kind() != Kind.DELETE_OBSOLETE_STEPS
+            && context.has(LogFeature.RESUMABLE_RULES);
     StepOperation.Scope scope =
         new StepOperation.Scope(
             WebhookIds.of(job.id(), records.due()),
-            records.state().generation,
+            spansRestarts ? StepOperation.Scope.ALL_GENERATIONS : records.state().generation,
             group == null ? null : group.name(),
             index);
     StepOperation operation = new StepOperation(key, scope, index, 0);

@@ -1,16 +1,19 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
+import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
@@ -64,8 +67,20 @@ final class StepTransitions {
     records.save(context.notes());
     if (state.isCompleted && state.valueBytes + state.children > 0) {
       StepOperations.deleteObsoleteSteps(job, records, context);
-    } else if (outcome == Outcome.CANCELLED && state.children > 0) {
+    } else if (outcome == Outcome.CANCELLED
+        && StepOperations.mayHaveDescendants(records, context)) {
       StepOperations.cancelChildren(job, records, null, context);
+    }
+    boolean wasHeld = context.notes().note(job.number(), due, ExecutionNote.HELD_SINCE) != null;
+    if (wasHeld) {
+      context.putNote(job.number(), due, ExecutionNote.HELD_SINCE, null);
+    }
+    // Descendants that outlast it no longer wait for its resume or its key.
+    if (outcome != Outcome.CANCELLED
+        && (wasHeld || job.spec().policies().holdsKey())
+        && (state.openChildren > 0
+            || new OpenDescendants(job.number(), due).next(context.notes(), 0) != null)) {
+      StepOperations.updateChildren(job, due, context);
     }
   }
 
@@ -77,7 +92,8 @@ final class StepTransitions {
             || (handler.equals(JobSchema.HANDLER.of(spec))
                 && spec.policies().delivery() == job.spec().policies().delivery());
     for (SlotEntry entry : staysResumable ? List.<SlotEntry>of() : context.entries(job)) {
-      if (StepRecords.stateOf(context.notes(), entry).hasProgress()) {
+      if (StepRecords.stateOf(context.notes(), entry).hasProgress()
+          && !keepsHandler(job, entry, spec, context)) {
         return Problem.of(
             Problem.Kind.CONFLICT,
             "the handler and delivery of job \"%s\" can't change, because its execution at %s has steps or has been suspended; cancel that execution, or let it finish"
@@ -85,6 +101,18 @@ final class StepTransitions {
       }
     }
     return childConflict(job, "changed", context);
+  }
+
+  /// Returns whether an execution can continue with its handler, because the job's new one is for
+  /// another execution.
+  private static boolean keepsHandler(
+      Job job, SlotEntry entry, JobSpec spec, ApplyContext context) {
+    return spec.target() instanceof Target.Worker
+        && spec.policies().delivery() == job.spec().policies().delivery()
+        && (spec.schedule().recurring()
+            || !spec.isDueAs(job.spec())
+            || (job.nextDue() != null && !entry.due().equals(job.nextDue())))
+        && context.has(LogFeature.RESUMABLE_RULES);
   }
 
   /// Returns a problem if the job is a child, whose parent counts on its having one execution.

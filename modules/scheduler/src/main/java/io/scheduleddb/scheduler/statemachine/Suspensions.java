@@ -12,6 +12,7 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
+import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
 import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -67,7 +68,10 @@ final class Suspensions {
         .queues()
         .put(
             ticket
-                .at(keepsKey ? Stage.RETRY : Stage.SUSPENDED)
+                .at(
+                    QueueTickets.holdsKey(steps.job(), ticket, context)
+                        ? Stage.LENDING
+                        : keepsKey ? Stage.RETRY : Stage.SUSPENDED)
                 .with(new QueueTicket.Work(state.handler, until)));
     context.free(ticket.placement());
     boolean hasEnded = Waits.endDue(steps.job(), records, context);
@@ -83,12 +87,12 @@ final class Suspensions {
   private static boolean mayAwaitChildren(LeasedSteps steps, ApplyContext context) {
     StoredLease lease = steps.lease();
     StepState state = steps.records().state();
-    OpenDescendants descendants = new OpenDescendants(lease.job(), lease.due(), state.generation);
+    OpenDescendants descendants = new OpenDescendants(lease.job(), lease.due());
     String refusedUnder =
         context.notes().note(lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED);
     boolean hasOpenDescendants =
         state.openChildren > 0 || descendants.next(context.notes(), 0) != null;
-    return (hasOpenDescendants && descendants.hasSharedKey(context.notes()))
+    return (hasOpenDescendants && descendants.hasSharedKey(context.notes(), state.generation))
         || Long.toString(lease.fence()).equals(refusedUnder);
   }
 

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -94,13 +95,21 @@ public final class WorkerTransitions {
       Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
       SlotEntry entry = context.entry(job, ticket.due());
       // Missing an earlier execution of this batch may have ended or moved this one.
-      if (entry == null || entry.state() != QUEUED || !promoter.canStart(ticket)) {
+      if (entry == null
+          || entry.state() != QUEUED
+          || ChildStarts.stop(job, entry, context)
+          || !promoter.canStart(ticket)) {
         continue;
       }
       boolean hasSteps =
           ResumableHandlers.isMarked(Objects.requireNonNull(ticket.work()).handler())
               || (request.isResumable()
                   && StepRecords.stateOf(context.notes(), entry).hasOnlyEvents);
+      // An execution that has been leased before may have kept an earlier payload.
+      boolean mayHaveInputs =
+          hasSteps
+              || ExecutionInputs.mayBeTriggered(entry)
+              || leases.lease(entry.job(), entry.due()) != null;
       int size =
           (hasSteps ? stepBytes(entry, context) : 0)
               + job.spec().length()
@@ -111,9 +120,7 @@ public final class WorkerTransitions {
       StoredLease lease = lease(job, entry, ticket, command, context);
       if (lease != null) {
         characters += size + Objects.toString(lease.progress().checkpoint(), "").length();
-        taken.add(
-            new Reply.LeasesTaken.Taken(
-                lease, answers ? job : null, hasSteps || ExecutionInputs.mayBeTriggered(entry)));
+        taken.add(new Reply.LeasesTaken.Taken(lease, answers ? job : null, mayHaveInputs));
         for (QueueTicket next : promoter.started(ticket, context.now())) {
           if (next.work() == null) {
             context.free(next.placement());
@@ -131,7 +138,10 @@ public final class WorkerTransitions {
 
   private static int stepBytes(SlotEntry entry, ApplyContext context) {
     StepState state = StepRecords.stateOf(context.notes(), entry);
-    return state.valueBytes + state.steps * LeasedSteps.RECORD_BYTES;
+    String kept = context.note(entry, ExecutionNote.PAYLOAD);
+    return (kept == null ? 0 : kept.length())
+        + state.valueBytes
+        + state.steps * LeasedSteps.RECORD_BYTES;
   }
 
   /// Leases an execution. Returns null if it can no longer be leased.
@@ -150,7 +160,7 @@ public final class WorkerTransitions {
         new StoredLease.Holder(
             command.node(),
             request.queue(),
-            target.handler(),
+            ResumableHandlers.plain(Objects.requireNonNull(ticket.work()).handler()),
             request.worker(),
             request.requestId(),
             false);

@@ -7,22 +7,22 @@ import java.time.Instant;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/// The open descendants of an execution other than its children, as part of its [StepRecords].
+/// The open descendants of an execution other than its children.
 ///
 /// A child can finish while its own children are open, and then be purged, deleted or restarted. So
 /// each open job is listed with all of its [ancestors][ParentLink#ancestors], and the list depends
-/// on no job in between.
-public record OpenDescendants(long job, Instant due, long generation) {
-  private static final String KIND = "d";
+/// on no job in between. It outlasts a restart and the completion of the execution.
+public record OpenDescendants(long job, Instant due) {
+  /// Sorts after the state of the steps, which a purge must delete first.
+  private static final String PREFIX = "!under:";
 
   /// Marks that a child or other descendant has had the execution's concurrency key.
   private static final String SHARED_KEY = "k";
 
-  /// Lists a job that has been created or reopened. A completed ancestor can't be cancelled, and
-  /// needs no list.
+  /// Lists a job that has been created or reopened.
   public static void add(NoteStore.Writer store, long descendant, ParentLink link) {
     for (ParentLink.Ancestor ancestor : link.ancestors()) {
-      if (keepsRecords(store, ancestor)) {
+      if (store.note(ancestor.job(), ancestor.due(), ExecutionNote.STEPS) != null) {
         put(store, ancestor, descendant, "");
       }
     }
@@ -36,7 +36,7 @@ public record OpenDescendants(long job, Instant due, long generation) {
   }
 
   /// Returns whether [#shareKey] has been called for this execution since its last restart.
-  public boolean hasSharedKey(NoteStore.Reader store) {
+  public boolean hasSharedKey(NoteStore.Reader store, long generation) {
     return store.note(job, due, sharedKey(generation)) != null;
   }
 
@@ -58,12 +58,8 @@ public record OpenDescendants(long job, Instant due, long generation) {
 
   /// Returns the lowest job number above `after` in the list, or null if there is none.
   public @Nullable Long next(NoteStore.Reader store, long after) {
-    String prefix = StepRecords.key(generation, KIND, "");
-    return store
-        .range(job, due, key(generation, after), prefix.replace('.', '/'), 1)
-        .keySet()
-        .stream()
-        .map(key -> HexFormat.fromHexDigitsToLong(key.substring(prefix.length())))
+    return store.range(job, due, key(after), PREFIX + '~', 1).keySet().stream()
+        .map(key -> HexFormat.fromHexDigitsToLong(key.substring(PREFIX.length())))
         .findFirst()
         .orElse(null);
   }
@@ -73,11 +69,11 @@ public record OpenDescendants(long job, Instant due, long generation) {
       ParentLink.Ancestor ancestor,
       long descendant,
       @Nullable String text) {
-    ExecutionNote note = new ExecutionNote(key(ancestor.generation(), descendant));
+    ExecutionNote note = new ExecutionNote(key(descendant));
     store.putNote(ancestor.job(), ancestor.due(), note, text);
   }
 
-  private static String key(long generation, long descendant) {
-    return StepRecords.key(generation, KIND, HexFormat.of().toHexDigits(descendant));
+  private static String key(long descendant) {
+    return PREFIX + HexFormat.of().toHexDigits(descendant);
   }
 }

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// The keys have this order, in which a purge also deletes them:
 ///
 /// 1. The [StepState]. Without it, the other records are never read.
-/// 2. For each generation: values, the records of [ChildList] and [OpenDescendants], the list of
-///    open waits, and then the steps. So the records that a completion or a restart makes obsolete
-///    are one range, from [#FIRST_KEY].
+/// 2. For each generation: values, the records of [ChildList], the list of open waits, and then the
+///    steps. So the records that a completion or a restart makes obsolete are one range, from
+///    [#FIRST_KEY].
 public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepState state) {
   public static final String FIRST_KEY = "#";
 

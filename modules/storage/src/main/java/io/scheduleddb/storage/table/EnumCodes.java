@@ -143,6 +143,8 @@ public final class EnumCodes<E extends Enum<E>> {
                 case LEASED -> 6;
                 case TURN -> 7;
                 case SUSPENDED -> 8;
+                case LENDING -> 9;
+                case LENT -> 10;
                 case RETRY -> 4;
               });
 

@@ -62,7 +62,7 @@ public final class JobPatch {
     } else if (job.containsKey("handler")
         && (changes.containsKey("handler")
             || !JSON_NULL.equals(changes.getOrDefault("webhook_url", JSON_NULL)))) {
-      job.keySet().removeAll(List.of("handler", "timeout", "worker_absence"));
+      job.keySet().removeAll(List.of("handler", "timeout", "worker_absence", "hold_key"));
     }
     Object handler = changes.getOrDefault("handler", job.getOrDefault("handler", JSON_NULL));
     Object completion =

@@ -42,6 +42,9 @@ record TargetValidator(JobValues values, FieldErrors errors) {
     if (values.get(JobSchema.WORKER_ABSENCE) == Policies.WorkerAbsence.MISFIRE) {
       errors.add("/worker_absence", "misfire requires handler");
     }
+    if (isSet(JobSchema.HOLD_KEY)) {
+      errors.add("/hold_key", "requires handler, because only a worker's execution can wait");
+    }
     checkCall();
     checkLease();
     checkBinaryPayload();

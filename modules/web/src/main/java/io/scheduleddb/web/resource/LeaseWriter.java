@@ -33,6 +33,11 @@ public record LeaseWriter(JobService jobs) {
     out.name("work_timeout").text(lease.terms().workTimeout().toString());
     out.name("shutdown_returns").number(lease.shutdownReturns());
     out.name("failures").number(lease.failures());
+    out.name("priority").number(lease.placement().priority());
+    out.maybeText("concurrency_key", lease.placement().key());
+    if (lease.isHoldKeyUnset()) {
+      out.name("hold_key_unset").bool(true);
+    }
     if (lease.isLastAttempt()) {
       out.name("last_attempt").bool(true);
     }

@@ -40,7 +40,7 @@ public final class ReportForm {
     HEARTBEAT("progress message checkpoint log"),
     COMPLETE("result result_truncated log"),
     FAIL(
-        "error final shutdown rate_limited retry_after result result_truncated checkpoint log stack_trace"),
+        "error final shutdown rate_limited whole_queue retry_after result result_truncated checkpoint log stack_trace"),
     RELEASE("delay checkpoint"),
     STEP("name use result failure after"),
     WAIT("waits after"),
@@ -77,6 +77,7 @@ public final class ReportForm {
           Map.entry("final", field(Scalars::bool, (form, v) -> form.isFinal = v)),
           Map.entry("shutdown", field(Scalars::bool, (form, v) -> form.isShutdown = v)),
           Map.entry("rate_limited", field(Scalars::bool, (form, v) -> form.isRateLimited = v)),
+          Map.entry("whole_queue", field(Scalars::bool, (form, v) -> form.holdsWholeQueue = v)),
           Map.entry("retry_after", field(ReportForm::delay, (form, v) -> form.retryAfter = v)),
           Map.entry("waits", field(WaitForm::readList, (form, v) -> form.waits = v)),
           Map.entry(
@@ -127,6 +128,7 @@ public final class ReportForm {
   private boolean isFailure;
   private boolean isShutdown;
   private boolean isRateLimited;
+  private boolean holdsWholeQueue;
   private @Nullable Duration retryAfter;
   private @Nullable List<LeaseReport.Wait> waits;
   private @Nullable Integer after;
@@ -188,6 +190,9 @@ public final class ReportForm {
     }
     if (resultTruncated && result != null) {
       errors.add("/result_truncated", "can't be true together with result");
+    }
+    if (holdsWholeQueue && !isRateLimited) {
+      errors.add("/whole_queue", "can be true only together with rate_limited");
     }
     if (isRateLimited && (isFinal || isShutdown)) {
       errors.add(
@@ -281,7 +286,14 @@ public final class ReportForm {
           case COMPLETE -> new LeaseReport.Complete(excerpt);
           case FAIL ->
               new LeaseReport.Fail(
-                  error, isFinal, retryAfter, excerpt, checkpoint, isShutdown, isRateLimited);
+                  error,
+                  isFinal,
+                  retryAfter,
+                  excerpt,
+                  checkpoint,
+                  isShutdown,
+                  isRateLimited,
+                  holdsWholeQueue);
           case RELEASE ->
               new LeaseReport.Release(
                   Objects.requireNonNullElse(wait.delay, Duration.ZERO), checkpoint);

@@ -61,6 +61,15 @@ public final class QueueTickets {
     }
   }
 
+  /// Returns whether an execution has a limited concurrency key, and keeps it because of
+  /// `hold_key`.
+  public static boolean holdsKey(Job job, QueueTicket ticket, ApplyContext context) {
+    return job.spec().policies().holdsKey()
+        && ticket.stage().hasKey()
+        && ticket.placement().jobKey() != null
+        && context.queues().settings(ticket.placement().name()).keyConcurrency() > 0;
+  }
+
   /// Passes the queue position of a replaced execution to its replacement. Otherwise, a job whose
   /// executions keep replacing each other would never reach the front.
   public static void inherit(SlotEntry from, SlotEntry to, ApplyContext context) {

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine.queue;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -29,11 +31,13 @@ public final class KeyPromoter {
   private final Queue queue;
   private final ApplyContext context;
   private final QueueStore.Writer queues;
+  private final KeyLoans loans;
 
   public KeyPromoter(String queue, ApplyContext context) {
     this.queue = context.queues().settings(queue);
     this.context = context;
     this.queues = context.writer().queues();
+    this.loans = new KeyLoans(this.queue, context);
   }
 
   /// Returns a waiting ticket as the queue's settings require it. If it isn't promoted, the caller
@@ -50,6 +54,9 @@ public final class KeyPromoter {
             : 0;
     QueueTicket ticket = waiting.in(waiting.placement().withKey(key)).ordered(level, 0);
     if (ticket.stage() == Stage.KEY) {
+      return loans.assign(ticket);
+    }
+    if (ticket.stage() == Stage.LENT) {
       return ticket;
     }
     return key != null && queue.takesTurns() ? ticket.at(Stage.TURN) : ticket.holdingKey();
@@ -60,7 +67,58 @@ public final class KeyPromoter {
     if (queue.order().strictPriority()) {
       yieldToHigherPriority(key);
     }
-    return queue.takesTurns() ? promoteOne(key, true) : promoteAll(key);
+    List<QueueTicket> promoted = settleLoans(key);
+    promoted.addAll(queue.takesTurns() ? promoteOne(key, true) : promoteAll(key));
+    return promoted;
+  }
+
+  /// Returns the keys that borrowers have given up, and lends the idle ones, before any other
+  /// waiter can take them. Returns the tickets that this promotes.
+  private List<QueueTicket> settleLoans(String key) {
+    List<QueueTicket> granted = new ArrayList<>();
+    if (queues.count(queue.name(), key, Stage.LENDERS, 1) == 0) {
+      return granted;
+    }
+    for (QueueTicket lender : loans.lenders(key, Stage.LENT)) {
+      SlotEntry entry = context.writer().entry(lender.job(), lender.due());
+      boolean isAwake = entry != null && entry.state() == QUEUED;
+      if (takeBack(lender, isAwake) && room(key) > 0) {
+        if (isAwake) {
+          granted.add(grant(lender));
+        } else {
+          queues.put(lender.at(Stage.LENDING));
+        }
+      }
+    }
+    for (QueueTicket lender : loans.lenders(key, Stage.LENDING)) {
+      QueueTicket borrower = loans.nextBorrower(lender);
+      if (borrower != null) {
+        loans.lend(lender, borrower);
+        granted.add(grant(borrower));
+      }
+    }
+    granted.removeIf(ticket -> !ticket.isPromoted());
+    return granted;
+  }
+
+  /// Returns whether a loan has ended. A lender that is awake ends it if the borrower hasn't
+  /// started, because that may have no worker.
+  private boolean takeBack(QueueTicket lender, boolean isAwake) {
+    QueueTicket borrower = loans.borrower(lender);
+    if (borrower != null
+        && isAwake
+        && Stage.WAITING.contains(borrower.stage())
+        && canReturnKey(borrower)) {
+      demote(borrower);
+      return true;
+    }
+    return borrower == null;
+  }
+
+  private QueueTicket grant(QueueTicket waiting) {
+    QueueTicket holder = place(waiting.at(Stage.QUEUE));
+    queues.put(holder);
+    return holder;
   }
 
   /// Returns whether a promoted ticket can start, and otherwise demotes it. Until a new `key_rate`
@@ -81,6 +139,7 @@ public final class KeyPromoter {
       return List.of();
     }
     KeyRates.charge(queue, ticket, start, context);
+    var _ = settleLoans(key);
     return promoteOne(key, false);
   }
 
@@ -112,7 +171,7 @@ public final class KeyPromoter {
   }
 
   private QueueTicket promote(QueueTicket waiting, long turn) {
-    QueueTicket placed = place(waiting);
+    QueueTicket placed = place(waiting.at(Stage.QUEUE));
     QueueTicket promoted = placed.holdingKey().ordered(placed.level(), turn);
     queues.put(promoted);
     return promoted;
@@ -140,13 +199,14 @@ public final class KeyPromoter {
     QueueTicket waiting = nextForKey(key);
     if (waiting != null) {
       last(key, List.of(Stage.TURN, Stage.READY, Stage.QUEUE))
-          .filter(holder -> holder.level() > waiting.level() && canReturnKey(holder))
+          .filter(
+              holder -> holder.level() > KeyLoans.priorityLevel(waiting) && canReturnKey(holder))
           .ifPresent(this::demote);
     }
     QueueTicket next = queue.takesTurns() ? nextInTurn(key) : null;
     if (next != null) {
       last(key, Stage.PROMOTED)
-          .filter(promoted -> promoted.level() > next.level())
+          .filter(promoted -> promoted.level() > KeyLoans.priorityLevel(next))
           .ifPresent(this::demote);
     }
   }

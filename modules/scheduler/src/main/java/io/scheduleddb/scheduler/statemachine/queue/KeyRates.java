@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Keeps the rate limits of a queue's concurrency keys. [KeyPromoter] enforces them.
+/// Keeps the rate limits and holds of a queue's concurrency keys. [KeyPromoter] enforces them.
 public final class KeyRates {
   /// Beyond this many recently active keys in a queue, the limit that would end first is dropped.
   static final int MAX_KEYS = 100_000;
@@ -24,8 +24,19 @@ public final class KeyRates {
   private KeyRates() {}
 
   static boolean isExhausted(Queue queue, String key, ApplyContext context) {
-    return queue.keyRate() != null
-        && limit(queue, key, context).opensAt(queue.keyRate()).isAfter(context.now());
+    if (queue.keyRate() != null) {
+      return limit(queue, key, context).opensAt(queue.keyRate()).isAfter(context.now());
+    }
+    KeyLimit limit =
+        queue.order().fair() && context.queues().state(queue.name()).limitedKeys() > 0
+            ? context.turns().keyLimit(queue.name(), key)
+            : null;
+    return limit != null && applies(limit, queue) && limit.heldUntil().isAfter(context.now());
+  }
+
+  /// Returns false if the queue has lost the setting for which a limit was stored.
+  private static boolean applies(KeyLimit limit, Queue queue) {
+    return queue.keyRate() != null || (queue.order().fair() && limit.rate() == KeyLimit.NO_RATE);
   }
 
   /// Counts the start of a call or a lease.
@@ -88,7 +99,7 @@ public final class KeyRates {
         return;
       }
       KeyLimit limit = first.getFirst();
-      Instant checkAt = queue.keyRate() == null ? context.now() : limit.checkAt();
+      Instant checkAt = applies(limit, queue) ? limit.checkAt() : context.now();
       if (done == PAGE || checkAt.isAfter(context.now())) {
         context.proceedAt(name, checkAt);
         return;
@@ -104,9 +115,11 @@ public final class KeyRates {
 
   private static void store(
       Queue queue, String key, long nextMicros, Instant heldUntil, ApplyContext context) {
-    Queue.Rate rate = Objects.requireNonNull(queue.keyRate());
+    Queue.Rate rate = queue.keyRate();
     Instant checkAt =
-        Stream.of(heldUntil, new LeaseLimits.Pace(rate, nextMicros).opensAt())
+        Stream.of(
+                heldUntil,
+                rate == null ? Instant.EPOCH : new LeaseLimits.Pace(rate, nextMicros).opensAt())
             .filter(context.now()::isBefore)
             .findFirst()
             .orElse(expiry(nextMicros));

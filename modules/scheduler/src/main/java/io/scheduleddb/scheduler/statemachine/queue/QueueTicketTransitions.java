@@ -23,6 +23,7 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.GrantTransitions;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
 import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +120,14 @@ public final class QueueTicketTransitions {
     context.free(before.placement());
   }
 
+  /// Assigns a queued child that waits for its key to the ancestor that now holds that key.
+  public static void findLender(SlotEntry child, ApplyContext context) {
+    QueueTicket ticket = context.ticket(child);
+    if (ticket != null && ticket.stage() == Stage.KEY && !place(ticket, context).equals(ticket)) {
+      context.free(ticket.placement());
+    }
+  }
+
   private static QueueTicket place(QueueTicket ticket, ApplyContext context) {
     QueueTicket placed = new KeyPromoter(ticket.placement().name(), context).place(ticket);
     context.writer().queues().put(placed);
@@ -145,7 +154,7 @@ public final class QueueTicketTransitions {
         placement,
         before == null ? entry.at() : before.since(),
         asked,
-        hasKey ? Stage.QUEUE : Stage.KEY,
+        hasKey ? Stage.QUEUE : stage == Stage.LENT ? Stage.LENT : Stage.KEY,
         tried || (before != null && before.tried()));
   }
 
@@ -225,10 +234,22 @@ public final class QueueTicketTransitions {
       QueueTicket ticket = context.ticket(entry);
       SlotEntry left = ticket == null ? null : context.writer().entry(entry.job(), entry.due());
       if (ticket != null && (left == null || left.state() == PARKED || left.state() == HELD)) {
-        context.writer().queues().remove(ticket);
+        if (left != null && left.state() == HELD && keepsKeyWhileHeld(left, ticket, context)) {
+          context.writer().queues().put(ticket.with(null).at(Stage.RETRY));
+        } else {
+          context.writer().queues().remove(ticket);
+        }
         context.free(ticket.placement());
       }
     }
     new QueuePromoter(context).run();
+  }
+
+  /// An execution with `hold_key` that a worker has released between two steps isn't overtaken.
+  private static boolean keepsKeyWhileHeld(
+      SlotEntry held, QueueTicket ticket, ApplyContext context) {
+    return QueueTickets.holdsKey(
+            Objects.requireNonNull(context.writer().job(held.job())), ticket, context)
+        && StepRecords.stateOf(context.notes(), held).hasProgress();
   }
 }

@@ -60,11 +60,13 @@ public final class QueueTransitions {
     return new Reply.QueueSet(after, before == null);
   }
 
-  /// Throttles a queue, or a key that has its own rate limit. If several receivers send
-  /// `Retry-After`, the latest time wins.
+  /// Throttles a queue, or only a key if the keys of the queue take turns. If several receivers
+  /// send `Retry-After`, the latest time wins.
   public static Reply hold(QueueCommand.HoldQueue hold, ApplyContext context) {
     Queue queue = context.queues().settings(hold.queue());
-    if (hold.key() != null && queue.keyRate() != null) {
+    if (hold.key() != null
+        && (queue.keyRate() != null
+            || (queue.order().fair() && context.has(LogFeature.RESUMABLE_RULES)))) {
       KeyRates.hold(queue, hold.key(), hold.until(), context);
       return new Reply.Done();
     }

@@ -109,6 +109,8 @@ final class QueueRows {
       case READY -> "ready";
       case LEASED -> "leased";
       case TURN -> "turn";
+      case LENDING -> "lending";
+      case LENT -> "lent";
     };
   }
 }

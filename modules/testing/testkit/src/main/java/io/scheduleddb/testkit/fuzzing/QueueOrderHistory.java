@@ -157,7 +157,9 @@ final class QueueOrderHistory implements SimulationObserver {
   private void begin(GrantedLease lease) {
     LeaseReport.Action action =
         switch (random.nextInt(10)) {
-          case 0 -> new LeaseReport.Fail("limited", false, millis(3_000), null, null, false, true);
+          case 0 ->
+              new LeaseReport.Fail(
+                  "limited", false, millis(3_000), null, null, false, true, random.nextInt(4) == 0);
           case 1 -> new LeaseReport.Fail("failed", false, null, null, null);
           case 2 -> new LeaseReport.Release(millis(500), null);
           default -> new LeaseReport.Complete(null);

@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -136,7 +137,7 @@ final class QueueOrderHolds extends Promise {
       case KEY, TURN ->
           Objects.equals(placement.key(), starts.placement().key())
               && waiting.since().isBefore(starts.since());
-      case AHEAD, ADMITTED, RETRY, READY, LEASED, SUSPENDED -> false;
+      case AHEAD, ADMITTED, RETRY, READY, LEASED, SUSPENDED, LENDING, LENT -> false;
     };
   }
 

@@ -18,8 +18,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A handler's report of a rate limit never fails its execution. No lease begins in its queue, or
-/// for its key if that has a rate limit, until the delay has passed or a user has changed the
-/// queue.
+/// for its key if keys take turns, until the delay has passed or a user has changed the queue.
 final class ReportedRateLimitsHold extends OrderPromise {
   private final List<Hold> holds = new ArrayList<>();
 
@@ -40,7 +39,9 @@ final class ReportedRateLimitsHold extends OrderPromise {
       holds.add(
           new Hold(
               placement.name(),
-              model.queue(placement.name()).keyRate() == null ? null : placement.key(),
+              !model.queue(placement.name()).takesTurns() || fail.holdsWholeQueue()
+                  ? null
+                  : placement.key(),
               model.now,
               model.now.plus(Objects.requireNonNull(fail.retryAfter()))));
     }

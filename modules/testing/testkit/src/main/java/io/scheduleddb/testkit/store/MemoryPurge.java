@@ -45,8 +45,11 @@ final class MemoryPurge {
         .toList()
         .forEach(this::finished);
     for (long number : List.copyOf(tables.deleted.keySet())) {
-      history(number);
-      take(tables.deleted, List.of(number));
+      String prefix = ExecutionNote.CANCELLATION_PREFIX;
+      if (writer.notes().range(number, Instant.EPOCH, prefix, prefix + '~', 1).isEmpty()) {
+        history(number);
+        take(tables.deleted, List.of(number));
+      }
     }
     if (tables.earliestOutcome.isBefore(before)) {
       oldExecutions(before);

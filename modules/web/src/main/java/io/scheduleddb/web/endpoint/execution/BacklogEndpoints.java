@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint.execution;
 
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ScanBudget;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Precondition;
@@ -51,7 +52,7 @@ public final class BacklogEndpoints {
           dues.computeIfAbsent(each.id(), _ -> new ArrayList<>()).add(each.execution().due());
           jobs.put(each.id(), new Precondition.SameJob(each.job(), Precondition.none()));
         });
-    Map<JobId, String> refusals = new ConcurrentHashMap<>();
+    Map<JobId, Problem> refusals = new ConcurrentHashMap<>();
     if (!dryRun) {
       DeliveryService deliveries = request.parts().services().deliveries();
       BulkEndpoints.applyConcurrently(

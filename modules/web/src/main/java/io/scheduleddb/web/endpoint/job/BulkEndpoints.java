@@ -87,7 +87,7 @@ public final class BulkEndpoints {
             node.pauses(),
             node.services().deliveries(),
             node.clock());
-    Map<JobId, String> refusals = new ConcurrentHashMap<>();
+    Map<JobId, Problem> refusals = new ConcurrentHashMap<>();
     Set<JobId> recurring = new HashSet<>();
     if (dryRun) {
       Consumer<JobId> check =
@@ -141,7 +141,7 @@ public final class BulkEndpoints {
   /// Changes the jobs, and adds the reason for each refusal to `refusals`, which must be
   /// thread-safe.
   public static void applyConcurrently(
-      List<JobId> ids, Consumer<JobId> change, Map<JobId, String> refusals) {
+      List<JobId> ids, Consumer<JobId> change, Map<JobId, Problem> refusals) {
     Semaphore permits = new Semaphore(MAX_CONCURRENT_JOBS);
     AuditedRequest audited = AuditedRequest.CURRENT.isBound() ? AuditedRequest.CURRENT.get() : null;
     Consumer<JobId> apply =
@@ -163,22 +163,23 @@ public final class BulkEndpoints {
     }
   }
 
-  private static void attempt(JobId id, Consumer<JobId> action, Map<JobId, String> refusals) {
+  private static void attempt(JobId id, Consumer<JobId> action, Map<JobId, Problem> refusals) {
     try {
       action.accept(id);
     } catch (ProblemException refusal) {
-      refusals.put(id, refusal.problem().detail());
+      refusals.put(id, refusal.problem());
     }
   }
 
   private static JsonBuffer result(
-      Selection selection, Map<JobId, String> refusals, boolean dryRun, int recurring) {
+      Selection selection, Map<JobId, Problem> refusals, boolean dryRun, int recurring) {
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("done").number(selection.ids.size() - refusals.size());
     out.name("refused").number(refusals.size()).name("refusals").open('[');
     for (JobId id : first(selection, refusals::containsKey)) {
       out.open('{').name("job_id").text(id.name());
-      out.name("detail").text(Objects.requireNonNull(refusals.get(id))).close('}');
+      Problem problem = Objects.requireNonNull(refusals.get(id));
+      out.name("code").text(problem.codeText()).name("detail").text(problem.detail()).close('}');
     }
     out.close(']');
     if (dryRun) {

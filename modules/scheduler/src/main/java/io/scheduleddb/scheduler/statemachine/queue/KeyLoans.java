@@ -1,0 +1,120 @@
+package io.scheduleddb.scheduler.statemachine.queue;
+
+import io.scheduleddb.api.Sha256;
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.QueueTicket.Stage;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.store.TurnStore;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.step.StepRecords;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the lenders and borrowers of concurrency keys. [KeyPromoter] moves the keys between them.
+///
+/// A suspended execution with `hold_key` lends its share of the key to one descendant at a time.
+/// Its ticket is then `LENT`, and the borrower's counts toward `key_concurrency` instead.
+///
+/// A descendant that waits for the key has a level ahead of all priorities, and its lender's
+/// identity as its turn. So it precedes the other waiters, and one index lookup finds it.
+record KeyLoans(Queue queue, ApplyContext context) {
+
+  /// Added to the level of a descendant that waits for its lender.
+  private static final int LEVEL_OFFSET = -100;
+
+  /// Returns the level that a waiting ticket's priority gives it.
+  static int priorityLevel(QueueTicket waiting) {
+    return waiting.level() < LEVEL_OFFSET / 2 ? waiting.level() - LEVEL_OFFSET : waiting.level();
+  }
+
+  /// Assigns a ticket at the stage `KEY` to the nearest open ancestor that holds the same key, if
+  /// it has one.
+  QueueTicket assign(QueueTicket waiting) {
+    Job job = queue.keyConcurrency() == 0 ? null : context.writer().job(waiting.job());
+    ParentLink link = job == null ? null : StepRecords.parentOf(context.notes(), job);
+    if (link == null) {
+      return waiting;
+    }
+    return link.lineage().reversed().stream()
+        .filter(ancestor -> holdsKeyOf(waiting, ancestor))
+        .findFirst()
+        .map(lender ->
+            waiting.ordered(waiting.level() + LEVEL_OFFSET, identify(lender.job(), lender.due())))
+        .orElse(waiting);
+  }
+
+  private boolean holdsKeyOf(QueueTicket waiting, ParentLink.Ancestor ancestor) {
+    QueueTicket ticket = context.writer().queues().ticket(ancestor.job(), ancestor.due());
+    if (ticket != null
+        && Stage.LENDERS.contains(ticket.stage())
+        && ticket.isIn(waiting.placement())) {
+      return true;
+    }
+    Job job = context.writer().job(ancestor.job());
+    return job != null
+        && job.spec().policies().holdsKey()
+        && waiting.isIn(job.spec().placement())
+        && context.entry(job, ancestor.due()) != null;
+  }
+
+  /// Returns a positive number, because a turn of 0 stands for none.
+  private static long identify(long job, Instant due) {
+    return ByteBuffer.wrap(Sha256.of(job + "@" + due.toEpochMilli())).getLong() >>> 2 | 1;
+  }
+
+  /// Returns the tickets of a key at one of the [Stage#LENDERS], with descendants before their
+  /// ancestors.
+  List<QueueTicket> lenders(String key, Stage stage) {
+    return context
+        .writer()
+        .queues()
+        .first(queue.name(), key, stage, Queue.MAX_CONCURRENCY * StepLimits.MAX_DEPTH)
+        .stream()
+        .sorted(Comparator.comparingLong(QueueTicket::job).reversed())
+        .toList();
+  }
+
+  /// Returns the next descendant that waits for a lender, by priority and then by creation, or
+  /// null.
+  @Nullable QueueTicket nextBorrower(QueueTicket lender) {
+    long identity = identify(lender.job(), lender.due());
+    int spread = queue.order().strictPriority() ? QueuePlacement.USUAL_PRIORITY : 0;
+    for (int level = LEVEL_OFFSET - spread; level <= LEVEL_OFFSET + spread; level++) {
+      var from = new TurnStore.Position(Stage.KEY, level, identity, 0, Instant.EPOCH);
+      for (QueueTicket next : context.writer().queues().after(queue.name(), from, 1)) {
+        if (next.turn() == identity && next.isIn(lender.placement())) {
+          return next;
+        }
+      }
+    }
+    return null;
+  }
+
+  void lend(QueueTicket lender, QueueTicket borrower) {
+    context.writer().queues().put(lender.at(Stage.LENT));
+    context.putNote(
+        lender.job(), lender.due(), ExecutionNote.BORROWER, borrower.job() + "@" + borrower.due());
+  }
+
+  /// Returns the descendant that has the key of a `LENT` ticket, or null if it has given it up.
+  @Nullable QueueTicket borrower(QueueTicket lender) {
+    String note = context.notes().note(lender.job(), lender.due(), ExecutionNote.BORROWER);
+    if (note == null) {
+      return null;
+    }
+    String[] parts = note.split("@", 2);
+    QueueTicket ticket =
+        context.writer().queues().ticket(Long.parseLong(parts[0]), Instant.parse(parts[1]));
+    return ticket != null && (ticket.stage().hasKey() || ticket.stage() == Stage.LENT)
+        ? ticket
+        : null;
+  }
+}
