@@ -66,7 +66,7 @@ class LongValueMigrationTest {
         }
         try (JobStore migrated = StoreSamples.open(upgraded)) {
           assertEquals(hash(neverMigrated), hash(migrated));
-          for (int left = 60; left > 0; left--) {
+          for (int left = 40; left > 0; left--) {
             long changes = random.nextLong();
             List<Object> expected = apply(memory, changes);
             assertIterableEquals(expected, apply(neverMigrated, changes));
@@ -80,16 +80,20 @@ class LongValueMigrationTest {
 
   private static List<Object> apply(JobStore store, long seed) {
     Random random = new Random(seed);
+    List<Job> jobs = store.reader().jobs(JobFilter.ALL, 0, JOBS);
     store.write(writer -> {
-      for (int left = 1 + random.nextInt(8); left > 0; left--) {
-        change(writer, random);
+      for (int left = jobs.isEmpty() ? 0 : random.nextInt(24); left > 0; left--) {
+        change(writer, jobs.get(random.nextInt(jobs.size())).number(), random);
+      }
+      if (jobs.size() < JOBS) {
+        writer.insert(StoreSamples.once(writer.nextNumber(NamespaceName.DEFAULT)), null);
       }
       return true;
     });
     List<Object> seen = RandomRowChanges.describe(store.reader());
     seen.add(store.reader().dependencies().firstSignal());
     seen.add(store.reader().namespaces().usage(NamespaceName.DEFAULT));
-    for (Job job : store.reader().jobs(JobFilter.ALL, 0, 99)) {
+    for (Job job : store.reader().jobs(JobFilter.ALL, 0, JOBS)) {
       seen.add(job);
       seen.add(store.reader().notes().range(job.number(), DUE, "!", "!~", 99));
       seen.add(store.reader().pastSpecs().usedBy(job.number(), 0));
@@ -97,16 +101,14 @@ class LongValueMigrationTest {
     return seen;
   }
 
-  private static void change(JobStore.Writer writer, Random random) {
-    long number = writer.nextNumber(NamespaceName.DEFAULT) - 1 - random.nextInt(JOBS);
+  private static void change(JobStore.Writer writer, long number, Random random) {
     Job job = writer.job(number);
     if (job == null) {
-      writer.insert(StoreSamples.once(writer.nextNumber(NamespaceName.DEFAULT)), null);
       return;
     }
-    switch (random.nextInt(24)) {
+    switch (random.nextInt(32)) {
       case 0 -> writer.delete(job);
-      case 1 -> writer.purge(at(random.nextInt(99)), at(0), random.nextInt(9));
+      case 1, 8 -> writer.purge(at(random.nextInt(99)), at(0), random.nextInt(9));
       case 2 -> writer.redeliveries().reopen(number, DUE);
       case 3 -> writer.notes().putNote(number, DUE, ExecutionNote.result(1), null);
       case 4 -> writer.notes().putNote(number, DUE, ExecutionNote.stackTrace(1), null);

@@ -41,6 +41,24 @@ class LongValueTest {
   }
 
   @Test
+  void aNumberStaysTextInACopyAndThroughARepair() throws Exception {
+    String reference = RawDatabase.ask(file, "SELECT max(content) FROM execution_input").strip();
+    Path copy = directory.resolve("copy.db");
+    try (JobStore store = StoreSamples.open(file)) {
+      store.write(writer -> {
+        ValueKind.REPEATED_TRACE.store(writer, 1, reference);
+        return true;
+      });
+      store.copyTo(copy);
+    }
+    file = copy;
+    RawDatabase.run(file, "UPDATE execution_input SET outcome = 1 WHERE job = 2");
+    assertEquals(3, repair().size());
+    assertEquals(reference, trace(1));
+    assertEquals(SECOND, trace(3));
+  }
+
+  @Test
   void valuesAroundTheLargestReferenceAreReadBack() {
     try (JobStore store = StoreSamples.open(file)) {
       for (int size : List.of((512 << 10) - 1, 512 << 10)) {

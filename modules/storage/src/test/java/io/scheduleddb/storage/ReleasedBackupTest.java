@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,7 +45,7 @@ class ReleasedBackupTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void anIntactBackupIsAcceptedAndMigrated(String release) throws IOException {
+  void anIntactBackupIsAcceptedAndMigrated(String release) throws Exception {
     Path backup = unpack(release);
     assertTrue(DigestLayout.isDefined(BackupFormat.verify(backup).schema()));
     BackupFormat.unlabel(backup);
@@ -52,6 +53,12 @@ class ReleasedBackupTest {
         FrozenState frozen = store.freeze()) {
       frozen.verify();
     }
+    // Some scripts edit the text of a table's definition, which an older store must match.
+    assertEquals(
+        Files.readString(Path.of("src/test/resources/META-INF/golden/schema.sql")),
+        RawDatabase.ask(
+            backup,
+            "SELECT sql || ';' FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY type DESC, name"));
   }
 
   @ParameterizedTest

@@ -50,8 +50,11 @@ enum ValueKind {
     switch (this) {
       case PAYLOAD -> writer.replace(writer.job(job), StoreSamples.carrying(job, value), null);
       case URL -> writer.replace(writer.job(job), calling(job, value), null);
-      case PAST_PAYLOAD ->
-          writer.pastSpecs().keep(StoreSamples.carrying(job, value), 1 + value.length(), DUE, true);
+      case PAST_PAYLOAD -> {
+        var last = writer.pastSpecs().before(job, Long.MAX_VALUE);
+        long index = last == null ? 1 : last.index() + 1;
+        writer.pastSpecs().keep(StoreSamples.carrying(job, value), index, DUE, true);
+      }
       case RESULT -> {
         String excerpt = Utf8Text.head(value, LeaseReport.MAX_EXCERPT_BYTES);
         writer

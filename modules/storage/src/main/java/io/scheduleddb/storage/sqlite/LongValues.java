@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// Stores the long values of [LongColumn]s in the table `long_value`, in parts that fill its pages.
 ///
 /// In its own row, a value wastes up to a page: a `WITHOUT ROWID` row of more than 1,002 bytes gets
-/// an overflow page to itself, and a page has room for only one other row of more than 2 KB. Here,
-/// a value is split into small parts, and a last part that fills whole overflow pages.
+/// an overflow page to itself, and a page has room for only one row of more than 2 KB. Here, a
+/// value is split into small parts, and a last part that fills whole overflow pages.
 ///
 /// Each value gets a range of addresses, and the key of a part is the address of its first byte. A
 /// reference is the address at which its value ends, so it also gives the start and the size. A
@@ -111,7 +111,7 @@ public final class LongValues {
     return start + value.length;
   }
 
-  /// Runs a statement that returns [CheckedTable#references] for rows that are being deleted or
+  /// Runs a query for the [CheckedTable#references] of rows that are about to be deleted or
   /// overwritten, and releases them.
   ///
   /// @return the first column of each row

@@ -63,6 +63,9 @@ public final class Schema {
     if (version > 0) {
       TABLES.forEach(table -> session.ask("SELECT 1 FROM " + table + " LIMIT 1"));
     }
+    if (hasLongValues(session)) {
+      session.ask("SELECT 1 FROM long_value LIMIT 1");
+    }
   }
 
   /// Rejects a file that isn't a store of the current or an earlier schema. An earlier schema is

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
@@ -52,8 +53,8 @@ public final class AttemptTable {
   private static final String INSERT = "INSERT " + ATTEMPT.into();
   private static final String LAST = ATTEMPT.select() + EXECUTION + " ORDER BY number DESC LIMIT 1";
   private static final String DELETE = "DELETE FROM attempt" + EXECUTION + " AND number = ?3";
-  private static final String REMOVE =
-      DELETE + " RETURNING " + ATTEMPT.references(HistoryRows.ATTEMPT_BYTES);
+  private static final RowDeletion REMOVE =
+      new RowDeletion(ATTEMPT, HistoryRows.ATTEMPT_BYTES, EXECUTION + " AND number = ?3");
   private static final String FINAL_REFERENCES =
       "SELECT " + ATTEMPT.references("0") + " FROM ledger" + EXECUTION;
   private static final String INSERT_OUTCOME = "INSERT OR IGNORE " + LEDGER.into();
@@ -201,7 +202,7 @@ public final class AttemptTable {
   /// Deletes the row of `attempt` that has this key, and returns its size, or null if there is
   /// none.
   private @Nullable Long remove(@Nullable Object[] attempt) {
-    List<Long> sizes = session.longValues().release(ATTEMPT, withKey(REMOVE, attempt));
+    List<Long> sizes = REMOVE.run(session, Arrays.copyOf(attempt, ATTEMPT_NUMBER + 1));
     return sizes.isEmpty() ? null : sizes.getFirst();
   }
 

@@ -4,6 +4,7 @@ import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
@@ -34,11 +35,8 @@ public final class DependentRunTable {
   private static final String ANY_SIGNAL =
       "SELECT 1 FROM outcome_signal WHERE graph = ? AND due = ? LIMIT 1";
   private static final String PUT_SIGNAL = "INSERT " + CheckedTables.OUTCOME_SIGNAL.into();
-  private static final String REMOVE_SIGNAL =
-      "DELETE FROM outcome_signal "
-          + SIGNAL_KEY
-          + " RETURNING "
-          + CheckedTables.OUTCOME_SIGNAL.references("0");
+  private static final RowDeletion REMOVE_SIGNAL =
+      new RowDeletion(CheckedTables.OUTCOME_SIGNAL, "0", SIGNAL_KEY);
 
   private final Session session;
 
@@ -114,7 +112,7 @@ public final class DependentRunTable {
   }
 
   public void remove(OutcomeSignal signal) {
-    session.longValues().release(CheckedTables.OUTCOME_SIGNAL, withKey(REMOVE_SIGNAL, signal));
+    REMOVE_SIGNAL.run(session, signal.graph(), signal.due().toEpochMilli(), signal.job());
   }
 
   private SqlStatement withKey(String sql, OutcomeSignal signal) {

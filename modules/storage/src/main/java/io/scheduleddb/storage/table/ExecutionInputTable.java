@@ -8,8 +8,8 @@ import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
-import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,18 +34,18 @@ public final class ExecutionInputTable implements NoteStore.Writer {
       "SELECT due FROM execution_input INDEXED BY execution_input_checkpoint"
           + " WHERE job = ? AND name = '!checkpoint' ORDER BY due";
   private static final String INSERT = "INSERT " + TABLE.into();
-  private static final String REMOVE =
-      "DELETE FROM execution_input WHERE job = ? AND due = ? AND name = ? RETURNING "
-          + TABLE.references(BYTES);
+  private static final RowDeletion REMOVE =
+      new RowDeletion(TABLE, BYTES, "WHERE job = ? AND due = ? AND name = ?");
 
-  private static final String PURGE =
-      """
-      DELETE FROM execution_input WHERE job = ?1 AND (due, name) IN (
-        SELECT due, name FROM execution_input
-        WHERE job = ?1 AND due BETWEEN ?2 AND ?3 ORDER BY due, name LIMIT ?4)
-      RETURNING
-      """
-          + TABLE.references(BYTES);
+  private static final RowDeletion PURGE =
+      new RowDeletion(
+          TABLE,
+          BYTES,
+          """
+          WHERE job = ?1 AND (due, name) IN (
+            SELECT due, name FROM execution_input
+            WHERE job = ?1 AND due BETWEEN ?2 AND ?3 ORDER BY due, name LIMIT ?4)\
+          """);
   private static final String PURGE_RUNS =
       """
       DELETE FROM dependent_run WHERE job = ?1 AND due IN (
@@ -143,7 +143,7 @@ public final class ExecutionInputTable implements NoteStore.Writer {
   }
 
   public void remove(long job, Instant due, String name) {
-    delete(job, session.sql(REMOVE).number(job).instant(due).text(name));
+    subtract(job, REMOVE.run(session, job, due.toEpochMilli(), name));
   }
 
   /// Notes that a run was stored, which [#purge] must remove.
@@ -158,12 +158,10 @@ public final class ExecutionInputTable implements NoteStore.Writer {
       return 0;
     }
     int runs = session.sql(PURGE_RUNS).number(job).number(from).number(to).number(limit).run();
-    return runs
-        + delete(job, session.sql(PURGE).number(job).number(from).number(to).number(limit - runs));
+    return runs + subtract(job, PURGE.run(session, job, from, to, (long) limit - runs));
   }
 
-  private int delete(long job, SqlStatement statement) {
-    List<Long> sizes = session.longValues().release(TABLE, statement);
+  private int subtract(long job, List<Long> sizes) {
     sizes.forEach(bytes -> usage.addHistory(job, -1, -bytes));
     return sizes.size();
   }

@@ -4,6 +4,7 @@ import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
@@ -43,8 +44,7 @@ public final class ExecutionRows {
   private static final String REFERENCES =
       "SELECT " + TABLE.references("0") + " FROM slot_entry" + KEY;
   private static final String DUES = "SELECT due FROM slot_entry WHERE job = ?";
-  private static final String DELETE_JOB =
-      "DELETE FROM slot_entry WHERE job = ? RETURNING " + TABLE.references("0");
+  private static final RowDeletion DELETE_JOB = new RowDeletion(TABLE, "0", "WHERE job = ?");
 
   private static final int MAX_CACHED_ROWS = 1_024;
   private static final int MAX_CACHED_LEASE_BYTES = 512;
@@ -120,7 +120,7 @@ public final class ExecutionRows {
     List<Instant> dues = session.sql(DUES).number(job).all(Row::instant);
     if (!dues.isEmpty()) {
       dues.forEach(due -> recent.remove(new Key(job, due)));
-      session.longValues().release(TABLE, session.sql(DELETE_JOB).number(job));
+      DELETE_JOB.run(session, job);
     }
   }
 

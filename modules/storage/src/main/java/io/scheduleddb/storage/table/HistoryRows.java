@@ -2,8 +2,8 @@ package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.LongColumn;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
-import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
 import java.util.List;
 
@@ -22,21 +22,20 @@ public final class HistoryRows {
   /// [StoredSize#ofOutcome] in SQL.
   static final String OUTCOME_BYTES = StoredSize.OUTCOME + " + " + LongColumn.size("reason");
 
-  private static final String JOB_OUTCOMES =
-      """
-      DELETE FROM ledger WHERE job = ?1 AND due IN (
-        SELECT due FROM ledger WHERE job = ?1 ORDER BY due LIMIT ?2)
-      RETURNING
-      """
-          + CheckedTables.HISTORY.references(OUTCOME_BYTES);
+  private static final RowDeletion JOB_OUTCOMES =
+      new RowDeletion(
+          CheckedTables.HISTORY,
+          OUTCOME_BYTES,
+          "WHERE job = ?1 AND due <= coalesce((SELECT due FROM ledger WHERE job = ?1 ORDER BY due LIMIT 1 OFFSET ?2 - 1), "
+              + Long.MAX_VALUE
+              + ")");
   private static final String ATTEMPTS =
       AttemptTable.select(
               "due, number, " + CheckedTables.ATTEMPT.references(ATTEMPT_BYTES),
               "job = ?1 AND due BETWEEN ?2 AND ?3")
           + " ORDER BY due, number LIMIT ?4";
-  private static final String OUTCOME =
-      "DELETE FROM ledger WHERE job = ? AND due = ? RETURNING "
-          + CheckedTables.HISTORY.references(OUTCOME_BYTES);
+  private static final RowDeletion OUTCOME =
+      new RowDeletion(CheckedTables.HISTORY, OUTCOME_BYTES, "WHERE job = ? AND due = ?");
 
   private final Session session;
   private final UsageTable usage;
@@ -77,13 +76,13 @@ public final class HistoryRows {
 
   /// Deletes the oldest outcomes of a job whose attempts have been deleted.
   public int outcomes(long job, int limit) {
-    return delete(job, session.sql(JOB_OUTCOMES).number(job).number(limit));
+    return limit == 0 ? 0 : subtract(job, JOB_OUTCOMES.run(session, job, (long) limit));
   }
 
   /// Deletes the outcome of one execution, but none of its attempts.
   public int outcome(long job, Instant due) {
     attempts.detachFinal(job, due);
-    return delete(job, session.sql(OUTCOME).number(job).instant(due));
+    return subtract(job, OUTCOME.run(session, job, due.toEpochMilli()));
   }
 
   private int deleteAttempts(long job, long firstDue, long lastDue, int limit) {
@@ -108,8 +107,7 @@ public final class HistoryRows {
     return found.size();
   }
 
-  private int delete(long job, SqlStatement statement) {
-    List<Long> sizes = session.longValues().release(CheckedTables.HISTORY, statement);
+  private int subtract(long job, List<Long> sizes) {
     sizes.forEach(bytes -> usage.addHistory(job, -1, -bytes));
     return sizes.size();
   }

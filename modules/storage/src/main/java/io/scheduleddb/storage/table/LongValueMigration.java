@@ -5,6 +5,7 @@ import io.scheduleddb.storage.image.PageUsage;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class LongValueMigration {
   private final CheckedTable table;
   private final int keyWidth;
   private final String read;
-  private final String delete;
+  private final RowDeletion delete;
   private final String insert;
 
   /// The keys of the rows to move, out of `scanned` consecutive ones.
@@ -61,7 +62,7 @@ public final class LongValueMigration {
     this.table = table;
     keyWidth = table.key().split(",", -1).length;
     read = "SELECT " + table.wholeSelectList() + " FROM " + table.name() + where("=");
-    delete = "DELETE FROM " + table.name() + where("=") + " RETURNING " + table.references("0");
+    delete = new RowDeletion(table, "0", where("="));
     insert = "INSERT " + table.into();
   }
 
@@ -151,7 +152,7 @@ public final class LongValueMigration {
     if (row == null) {
       throw session.damaged("the rows of table " + table.name() + " are out of order");
     }
-    session.longValues().release(table, session.sql(delete).values(key, 0, keyWidth));
+    delete.run(session, key);
     return row;
   }
 

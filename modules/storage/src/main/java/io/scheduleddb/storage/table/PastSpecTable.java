@@ -7,6 +7,7 @@ import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
@@ -32,9 +33,8 @@ public final class PastSpecTable implements PastSpecStore.Writer {
           + " WHERE job = ? AND until_index < ? ORDER BY until_index DESC LIMIT 1";
   private static final String KEYS =
       "SELECT until_index, replaced_at FROM past_spec WHERE job = ? ORDER BY until_index";
-  private static final String DELETE =
-      "DELETE FROM past_spec WHERE job = ? AND until_index <= ? RETURNING "
-          + CheckedTables.PAST_SPEC.references(BYTES);
+  private static final RowDeletion DELETE =
+      new RowDeletion(CheckedTables.PAST_SPEC, BYTES, "WHERE job = ? AND until_index <= ?");
   private static final String ANY = "SELECT 1 FROM past_spec LIMIT 1";
   private static final String MAY_BE_USED =
       "SELECT count(*) > ?3 OR coalesce(max(fence) >= ?2, 0) FROM ("
@@ -185,9 +185,6 @@ public final class PastSpecTable implements PastSpecStore.Writer {
   }
 
   private void deleteThrough(long job, long untilIndex) {
-    session
-        .longValues()
-        .release(CheckedTables.PAST_SPEC, session.sql(DELETE).number(job).number(untilIndex))
-        .forEach(bytes -> usage.addHistory(job, -1, -bytes));
+    DELETE.run(session, job, untilIndex).forEach(bytes -> usage.addHistory(job, -1, -bytes));
   }
 }

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.api.schema.SplitSpec;
 import io.scheduleddb.storage.sqlite.LongValues;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -23,8 +24,8 @@ final class SpecTable {
   private static final String INSERT = "INSERT " + CheckedTables.SPEC.into();
   private static final String FINGERPRINT =
       "SELECT fingerprint FROM spec WHERE number = ? AND fingerprint IS NOT NULL";
-  private static final String DELETE =
-      "DELETE FROM spec WHERE number = ? RETURNING " + CheckedTables.SPEC.references("size");
+  private static final RowDeletion DELETE =
+      new RowDeletion(CheckedTables.SPEC, "size", "WHERE number = ?");
 
   /// Precedes a hexadecimal fingerprint that is stored in binary. No UTF-8 text contains this byte.
   private static final String BINARY = "ff";
@@ -99,8 +100,7 @@ final class SpecTable {
 
   /// Deletes a spec, and returns the length of its whole encoding.
   long delete(long number) {
-    List<Long> sizes =
-        session.longValues().release(CheckedTables.SPEC, session.sql(DELETE).number(number));
+    List<Long> sizes = DELETE.run(session, number);
     Invariant.check(sizes.size() == 1, "delete of a spec that isn't stored", number);
     return sizes.getFirst();
   }
