@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// The product and the simulation with one [Mutation] applied, in a class loader of their own.
 ///
 /// Only the mutated file is compiled, so a mutation can't change a constant that other files
-/// inline. All other classes are loaded again from this JVM's class path.
+/// inline. The classes that can refer to it are loaded again from this JVM's class path.
 final class Mutant implements AutoCloseable {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
 
@@ -37,10 +37,27 @@ final class Mutant implements AutoCloseable {
     for (String entry : CLASS_PATH.split(File.pathSeparator, -1)) {
       path.add(Path.of(entry).toUri().toURL());
     }
-    this.loader =
-        new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    this.loader = new URLClassLoader(path.toArray(URL[]::new), unaffected(mutation, schedulers));
     this.schedulers = schedulers.getName();
     this.report = directory.resolve("output.txt");
+  }
+
+  /// Returns a loader of the classes that the mutant shares with this JVM, which has already
+  /// compiled them. No other module on the class path refers to the scheduler.
+  private static ClassLoader unaffected(Mutation mutation, Class<?> schedulers) {
+    String scheduler = schedulers.getPackageName() + ".";
+    if (!mutation.source().toString().contains(scheduler.replace('.', '/'))) {
+      return ClassLoader.getPlatformClassLoader();
+    }
+    return new ClassLoader(schedulers.getClassLoader()) {
+      @Override
+      protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (name.startsWith(scheduler)) {
+          throw new ClassNotFoundException(name);
+        }
+        return super.loadClass(name, resolve);
+      }
+    };
   }
 
   private static void compile(Path source, Path classes) {
@@ -79,7 +96,7 @@ final class Mutant implements AutoCloseable {
     loader.close();
   }
 
-  /// Runs in the mutant's class loader, so it exchanges only JDK types with its caller.
+  /// Can run in the mutant's class loader, so it exchanges only JDK types with its caller.
   public static final class EntryPoint {
     private EntryPoint() {}
 
@@ -87,7 +104,7 @@ final class Mutant implements AutoCloseable {
         String schedulers, @Nullable String only, long from, long to, Path report)
         throws ReflectiveOperationException, IOException {
       SchedulerFactory factory =
-          Class.forName(schedulers)
+          Class.forName(schedulers, true, Thread.currentThread().getContextClassLoader())
               .asSubclass(SchedulerFactory.class)
               .getConstructor()
               .newInstance();
