@@ -16,6 +16,9 @@ build_release() (
     echo "This clone lacks the commit $1 of an earlier release; run git fetch --unshallow" >&2
     exit 2
   }
+  # No test reads the bill of materials of an earlier release.
+  export MAVEN_ARGS="-Dcyclonedx.skip ${MAVEN_ARGS:-}"
+  export MAVEN_OPTS="-XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m ${MAVEN_OPTS:-}"
   find_linking_jdk25 && mkdir -p "$RELEASED/$1" && git archive "$1" | tar -x -C "$RELEASED/$1" &&
     cd "$RELEASED/$1" && scripts/build --no-aot || exit
   if [ -d modules/outbox ]; then
@@ -32,8 +35,9 @@ test_upgrade() {
     [ -z "${CI:-}" ]
     return
   fi
+  # Maven must keep the classes and the image as they are, or it would compile the tests again.
   build_release "${RELEASES##* }" &&
-    maven verify -pl modules/testing/system -am -Dmaven.main.skip -Dmaven.clean.skip -Dexec.skip -Dtest=None \
-      -Dit.test=RollingUpgradeIT -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
-      "-Dsoak.released=$RELEASED"
+    maven verify -pl modules/testing/system -am -Dmaven.main.skip -Dmaven.clean.skip -Dexec.skip \
+      -Dmaven.antrun.skip -Dcyclonedx.skip -Dtest=None -Dit.test=RollingUpgradeIT \
+      -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false "-Dsoak.released=$RELEASED"
 }

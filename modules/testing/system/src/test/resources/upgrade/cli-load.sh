@@ -16,6 +16,13 @@ cli() {
   return "$status"
 }
 
+# The release was built without an AOT cache. This one halves the CPU time of each command.
+options=${SCHEDULED_DB_JVM_OPTIONS:-}
+echo "queues: [{name: $name, concurrency: 1}]" >jobs.yaml
+export SCHEDULED_DB_JVM_OPTIONS="$options -XX:AOTCacheOutput=$name.aot"
+cli apply -f jobs.yaml
+SCHEDULED_DB_JVM_OPTIONS="$options -XX:AOTCache=$name.aot"
+
 round=0
 while [ ! -e stop ]; do
   round=$((round + 1))
@@ -30,6 +37,7 @@ END
   cli apply -f jobs.yaml
   cli jobs history "$name-$round"
   echo round
+  sleep 1
   # The next round starts with another node.
   nodes="${nodes#* } ${nodes%% *}"
 done
