@@ -47,6 +47,9 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <output.folder>${project.basedir}/target</output.folder>
+    <image.directory>${maven.multiModuleProjectDirectory}/target/scheduled-db</image.directory>
+    <image.compression>zip-6</image.compression>
+    <image.training.phase>pre-integration-test</image.training.phase>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes builds reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -102,6 +105,8 @@
     <test.opens/>
     <!-- Most tests finish too soon to benefit from the C2 compiler. Modules with CPU-heavy tests override this. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
+    <!-- The number of JVMs that run a module's unit tests. -->
+    <test.forks>1</test.forks>
     <!-- The program sets this locale when it starts, which tests of its parts skip. With the default sizes, loading and
          compiling classes causes full collections. -->
     <test.common>-Duser.language=en -Duser.country=US -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m</test.common>
@@ -498,6 +503,7 @@
               <LANGUAGE>en</LANGUAGE>
             </environmentVariables>
             <groups>${test.unit.tags}</groups>
+            <forkCount>${test.forks}</forkCount>
             <!-- The default order depends on the file system, and so differs between clones. -->
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
@@ -611,6 +617,12 @@
       <properties>
         <test.unit.tags>!extended</test.unit.tags>
         <test.system.tags>everyday</test.system.tags>
+        <!-- This suite starts too few nodes to repay compressing and training the image. Its image has a directory of
+             its own, so that no script packages or measures it. -->
+        <image.directory>${maven.multiModuleProjectDirectory}/target/everyday-image</image.directory>
+        <image.compression>zip-0</image.compression>
+        <image.training.phase>none</image.training.phase>
+        <cyclonedx.skip>true</cyclonedx.skip>
       </properties>
     </profile>
     <profile>

@@ -16,7 +16,6 @@
     <mdep.analyze.skip>true</mdep.analyze.skip>
     <!-- These tests run the image from outside and belong to no Java module, so they need no added reads. -->
     <test.reads>${test.modules}</test.reads>
-    <image.directory>${maven.multiModuleProjectDirectory}/target/scheduled-db</image.directory>
     <!-- The image under test. Override it with -Dscheduled-db.image=... -->
     <scheduled-db.image>${image.directory}</scheduled-db.image>
     <jlink.executable>${java.home}/bin/jlink</jlink.executable>
@@ -430,7 +429,7 @@
                 <argument>--add-modules</argument>
                 <argument>io.scheduleddb.server,${providers}</argument>
                 <argument>--compress</argument>
-                <argument>zip-6</argument>
+                <argument>${image.compression}</argument>
                 <argument>--no-header-files</argument>
                 <argument>--no-man-pages</argument>
                 <argument>--exclude-files</argument>
@@ -468,7 +467,7 @@
           <execution>
             <!-- Test the image as shipped. The AOT cache also more than halves a node's startup time. -->
             <id>train</id>
-            <phase>pre-integration-test</phase>
+            <phase>${image.training.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>

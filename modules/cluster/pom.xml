@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>io.scheduleddb.cluster</module.name>
+    <!-- These tests spend most of their time waiting for unresponsive nodes. -->
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>
@@ -27,16 +29,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- These tests spend most of their time waiting for unresponsive nodes. -->
-          <forkCount>3</forkCount>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -17,6 +17,8 @@
     <test.native.access>org.apache.ratis</test.native.access>
     <!-- LeadershipTransferTest replaces an executor of Ratis to force a race. -->
     <test.opens>--add-opens=org.apache.ratis/org.apache.ratis.server.impl=${module.name}</test.opens>
+    <!-- These tests spend most of their time waiting for elections. -->
+    <test.forks>5</test.forks>
   </properties>
 
   <dependencies>
@@ -46,13 +48,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- These tests spend most of their time waiting for elections. -->
-          <forkCount>5</forkCount>
-        </configuration>
-      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>

@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>io.scheduleddb.discovery</module.name>
+    <!-- These tests spend most of their time waiting for unresponsive members. -->
+    <test.forks>4</test.forks>
   </properties>
 
   <dependencies>
@@ -40,16 +42,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- These tests spend most of their time waiting for unresponsive members. -->
-          <forkCount>4</forkCount>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

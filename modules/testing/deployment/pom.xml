@@ -18,7 +18,6 @@
     <!-- The everyday suite omits this module, so the remaining suite runs all of it. -->
     <test.unit.tags/>
     <test.system.tags/>
-    <image.directory>${maven.multiModuleProjectDirectory}/target/scheduled-db</image.directory>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
     <gson.version>2.14.0</gson.version>
     <snakeyaml.version>2.6</snakeyaml.version>

@@ -18,7 +18,6 @@
     <!-- The everyday suite omits this module, so the remaining suite runs all of it. -->
     <test.unit.tags/>
     <test.system.tags/>
-    <image.directory>${maven.multiModuleProjectDirectory}/target/scheduled-db</image.directory>
     <!-- Starters have no classes, so the analysis would report them as unused. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
     <!-- The version in this Spring Boot release, which replaces the one that the parent manages. -->

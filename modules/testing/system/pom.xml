@@ -18,7 +18,7 @@
     <!-- These tests belong to no Java module, so they need no added reads. -->
     <test.reads>${test.modules}</test.reads>
     <!-- The image under test. Override it with -Dscheduled-db.image=... -->
-    <scheduled-db.image>${maven.multiModuleProjectDirectory}/target/scheduled-db</scheduled-db.image>
+    <scheduled-db.image>${image.directory}</scheduled-db.image>
   </properties>
 
   <dependencies>

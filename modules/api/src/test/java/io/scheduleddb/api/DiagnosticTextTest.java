@@ -2,6 +2,7 @@ package io.scheduleddb.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ final class DiagnosticTextTest {
   @ParameterizedTest
   @Timeout(60)
   @ValueSource(strings = {"://a:", ":", "bearer ", " ", "\033[1\n"})
+  @Tag("extended")
   void megabytesOfNearMatchesAreScanned(String part) {
     String text = "bearer\n://" + part.repeat(500_000);
     assertEquals(text, DiagnosticText.clean(text));

@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares the indexed lookups with [NaiveExclusions] for random calendars.
@@ -44,6 +45,7 @@ class ExclusionComparisonTest {
   }
 
   @Test
+  @Tag("extended")
   void everySpanEndsWhereTheNaiveModelEndsIt() {
     int excluded = 0;
     for (int seed = 0; seed < SEEDS; seed++) {
@@ -69,6 +71,7 @@ class ExclusionComparisonTest {
   }
 
   @Test
+  @Tag("extended")
   void dueTimesMatchTheNaiveModel() {
     for (int seed = 0; seed < SEEDS / 2; seed++) {
       seed(seed);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,6 +100,7 @@ class LimitsTest {
     "9900, 9900, 9950, 10100", // at the end of the burst's slot
     "9900, 9900, 10000, 10100" // at the start of the next slot
   })
+  @Tag("extended")
   void aBurstDoesNotDelayLaterJobs(int firstBurst, int secondBurst, int later, int now) {
     try (Simulation simulation = new Simulation(directory, 1)) {
       for (int i = 0; i < 3_000; i++) {
@@ -137,6 +139,7 @@ class LimitsTest {
   }
 
   @Test
+  @Tag("extended")
   void jobsDueTogetherAreEachDeliveredOnce() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       Instant due = Simulation.START.plusSeconds(5);

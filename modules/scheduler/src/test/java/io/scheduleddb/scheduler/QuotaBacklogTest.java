@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -38,6 +39,7 @@ class QuotaBacklogTest {
 
   @ParameterizedTest
   @MethodSource("changes")
+  @Tag("extended")
   void theWholeBacklogIsDeliveredOnce(Quota before, Quota after) {
     var limits = new Simulation.Limits(Duration.ofSeconds(10), 64, 32, 500, BUFFERED);
     try (var simulation = new Simulation(directory, 1, limits)) {

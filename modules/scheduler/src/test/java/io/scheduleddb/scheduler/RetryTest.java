@@ -103,6 +103,7 @@ class RetryTest {
   }
 
   @Test
+  @Tag("extended")
   void anExecutionIsTriedUntilShortlyBeforeTheNext() {
     simulation.receiver =
         call ->

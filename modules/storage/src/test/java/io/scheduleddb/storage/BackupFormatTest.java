@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -198,6 +199,7 @@ class BackupFormatTest {
   }
 
   @Test
+  @Tag("extended")
   void theHashAloneDetectsAFlippedBitInAnyPage() throws Exception {
     BackupFormat.verifyDownload(backup);
     byte[] intact = Files.readAllBytes(backup);

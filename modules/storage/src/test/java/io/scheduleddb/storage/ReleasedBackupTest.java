@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ class ReleasedBackupTest {
   /// Deleting rows leaves all pages, indexes and row checksums valid.
   @ParameterizedTest
   @MethodSource("releases")
+  @Tag("extended")
   void missingRowsOfAnyTableAreRefused(String release) throws Exception {
     String tables =
         "SELECT name FROM sqlite_schema WHERE type = 'table' AND name <> 'backup_label'";

@@ -34,6 +34,7 @@ class RowMigrationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Tag("extended")
   void replicasAgreeWhereverTheyMigrate(long seed) throws Exception {
     Path upgraded = directory.resolve("upgraded.db");
     Path current = directory.resolve("current.db");

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The work of a request doesn't grow with the data that a team has piled up. All teams share the
 /// thread that applies the log, and the connections to the store.
+@Tag("extended")
 final class BoundedWorkTest {
   private static final int BACKLOG = 100;
 

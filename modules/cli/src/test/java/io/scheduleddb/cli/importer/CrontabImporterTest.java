@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -205,6 +206,7 @@ class CrontabImporterTest {
   }
 
   @Test
+  @Tag("extended")
   void everyLineIsImportedOrSkipped() {
     Random random = new Random(4_711);
     String[] starts = {"@daily ", "* * * * * ", "5 4 * * ", "@daily curl ", "@daily wget ", "1"};

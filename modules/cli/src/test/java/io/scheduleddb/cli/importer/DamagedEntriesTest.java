@@ -17,6 +17,7 @@ import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -85,6 +86,7 @@ class DamagedEntriesTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("extended")
   void aDamagedEntryIsImportedOrReportedAndDoesNotAffectAnother(Format format) {
     for (JsonValue value : ODD_VALUES) {
       for (JsonObject damaged : withEachFieldSetTo(parse(format.entry).asJsonObject(), value)) {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks properties of reading and writing on seeded random documents.
@@ -91,6 +92,7 @@ class DocumentRoundTripTest {
   }
 
   @Test
+  @Tag("extended")
   void printedDocumentsAreSafeForATerminalAndAreReadBackExactly() {
     for (int seed = 0; seed < SEEDS; seed++) {
       Random random = new Random(seed);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -29,6 +30,7 @@ class FoundingModelTest {
 
   @ParameterizedTest(name = "{0} nodes, {1} expected")
   @MethodSource("sizes")
+  @Tag("extended")
   void everyStateHasAtMostOneClusterAndCanConverge(int nodes, int expect) {
     FoundingModel model = new FoundingModel(ids(nodes), expect, FoundingRules::new);
     for (FoundingModel.State state : model.explore()) {

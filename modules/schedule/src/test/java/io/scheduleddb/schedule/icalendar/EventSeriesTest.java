@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EventSeriesTest {
@@ -145,6 +146,7 @@ class EventSeriesTest {
   }
 
   @Test
+  @Tag("extended")
   void refusesAFileWhoseSeriesHaveTooManyInstancesTogether() {
     String series =
         event(

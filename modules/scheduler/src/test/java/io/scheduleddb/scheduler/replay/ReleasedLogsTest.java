@@ -36,10 +36,29 @@ class ReleasedLogsTest {
     return LogFiles.list(LogFiles.RELEASED);
   }
 
+  static Stream<Path> largeFiles() {
+    return files().stream().filter(ReleasedLogsTest::isLarge);
+  }
+
+  static Stream<Path> smallFiles() {
+    return files().stream().filter(file -> !isLarge(file));
+  }
+
+  private static boolean isLarge(Path file) {
+    return file.toFile().length() > 20_000;
+  }
+
   @ParameterizedTest
-  @MethodSource("files")
+  @MethodSource("smallFiles")
   void replaysOnSqlite(Path file, @TempDir Path directory) {
     assertReplays(file, log -> Replica.onSqlite(log, directory), Replay.BATCH);
+  }
+
+  @ParameterizedTest
+  @MethodSource("largeFiles")
+  @Tag("extended")
+  void replaysLargeFilesOnSqlite(Path file, @TempDir Path directory) {
+    replaysOnSqlite(file, directory);
   }
 
   @ParameterizedTest

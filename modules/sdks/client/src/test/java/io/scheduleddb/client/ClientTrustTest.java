@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class ClientTrustTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("extended")
   void trustsTheAuthoritiesOfAFileAndNoOthers() throws Exception {
     KeyStore keys = keys();
     String pem =

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Starts the image as a user would. Only this detects a service provider that wasn't linked.
-@Tag("everyday")
 class ImageRunIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
   private static final Path DOCS = Path.of("../../../docs/reference/metrics.md");
@@ -34,6 +33,7 @@ class ImageRunIT {
   @TempDir private Path folder;
 
   @Test
+  @Tag("everyday")
   @Timeout(180)
   void acceptsAJobDeliversItAndShutsDownOnRequest() throws Exception {
     Path loaded = folder.resolve("classes.log");

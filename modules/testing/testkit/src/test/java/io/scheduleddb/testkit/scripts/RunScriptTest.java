@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,6 +149,7 @@ class RunScriptTest {
   }
 
   @Test
+  @Tag("extended")
   void mavenTrustsTheCertificatesOfTheSystemAndOfTheJdk() throws Exception {
     project.environment.put("JAVA_HOME", System.getProperty("java.home"));
     project.environment.put("SSL_CERT_FILE", "ca.pem");
