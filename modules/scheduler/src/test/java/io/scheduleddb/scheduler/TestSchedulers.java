@@ -12,11 +12,13 @@ import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
@@ -27,6 +29,14 @@ public final class TestSchedulers implements SchedulerFactory {
       Limits limits, JobStore store, InstantSource clock, RandomGenerator random) {
     return new Parts(
         new Scheduler(options(limits), store, Telemetry.Deliveries.NONE, clock, random, null));
+  }
+
+  @Override
+  public Steps steps(JobStore.Reader store, long job, Instant due) {
+    StepRecords records = StepRecords.of(store.notes(), job, due);
+    return records == null
+        ? new Steps(List.of(), List.of())
+        : new Steps(records.steps(), records.openWaits());
   }
 
   public static SchedulerOptions options(Limits limits) {

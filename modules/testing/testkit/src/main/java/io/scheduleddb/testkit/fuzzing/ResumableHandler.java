@@ -3,14 +3,18 @@ package io.scheduleddb.testkit.fuzzing;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.testkit.promises.StepRecorder;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +44,10 @@ final class ResumableHandler {
   private final Map<String, StoredStep> stored = new HashMap<>();
   private final List<String> names = new ArrayList<>();
   private final int depth;
+  private final StepRecorder recorder;
+
+  /// The waits that it has left pending while it continues in another branch.
+  private final List<LeaseReport.Wait> pending = new ArrayList<>();
 
   /// @param reliable whether it keeps its order, never fails and never lets its lease expire
   ResumableHandler(
@@ -47,7 +55,9 @@ final class ResumableHandler {
       Conditions conditions,
       boolean reliable,
       GrantedLease lease,
-      Consumer<JobId> created) {
+      Consumer<JobId> created,
+      StepRecorder recorder) {
+    this.recorder = recorder;
     this.cluster = cluster;
     this.random = cluster.random();
     this.conditions = conditions;
@@ -59,7 +69,11 @@ final class ResumableHandler {
       lease.steps().steps().forEach(step -> stored.put(step.name(), step));
       SplittableRandom program = new SplittableRandom(lease.job().value().hashCode());
       for (int i = 0; i < 2 * (MAX_DEPTH - depth) - program.nextInt(3); i++) {
-        names.add(List.of("step", "sleep", "group").get(program.nextInt(3)) + i);
+        String kind =
+            List.of("step", "step", "sleep", "sleep", "group", "group", "event")
+                .get(program.nextInt(7));
+        names.add(
+            kind.equals("event") || program.nextBoolean() ? kind + i : StepNames.of(kind, i + 1));
       }
     }
     if (!reliable && random.nextInt(6) == 0) {
@@ -78,7 +92,11 @@ final class ResumableHandler {
     if (!reliable && random.nextInt(6) == 0) {
       report(interruption());
     } else if (name == null) {
-      report(new LeaseReport.Complete("1"));
+      // A handler that completes abandons the losers of a race.
+      report(
+          pending.isEmpty() || random.nextInt(4) == 0
+              ? new LeaseReport.Complete("1")
+              : new LeaseReport.AwaitAny(pending, null));
     } else if (name.startsWith("step")) {
       report(
           new LeaseReport.SaveStep(
@@ -91,9 +109,13 @@ final class ResumableHandler {
         report(new LeaseReport.Fail("incomplete", true, null, null, null));
       }
     } else if (name.startsWith("sleep")) {
-      report(
+      await(
           new LeaseReport.Sleep(
               name, millis(15_000).multipliedBy(ResumableHistory.pace(conditions)), null));
+    } else if (name.startsWith("event")) {
+      await(
+          new LeaseReport.AwaitEvent(
+              name, millis(15_000).multipliedBy(ResumableHistory.pace(conditions))));
     } else if (conditions.isEmpty() || (step != null && step.group().sealed())) {
       fanOut(name);
     } else {
@@ -102,9 +124,13 @@ final class ResumableHandler {
   }
 
   private LeaseReport.Action interruption() {
-    return switch (random.nextInt(4)) {
+    return switch (random.nextInt(5)) {
       case 0 -> new LeaseReport.Release(millis(500), null);
       case 1 -> new LeaseReport.Snooze(millis(3_000).plusSeconds(1), null);
+      case 2 ->
+          new LeaseReport.AwaitAny(
+              pending,
+              new LeaseReport.Snooze(random.nextBoolean() ? Duration.ZERO : millis(3_000), null));
       default -> new LeaseReport.Fail("failed", random.nextBoolean(), null, null, null);
     };
   }
@@ -141,7 +167,23 @@ final class ResumableHandler {
   }
 
   private void await(String group) {
-    report(new LeaseReport.AwaitChildren(group, random.nextInt(3) == 0 ? millis(6_000) : null));
+    await(new LeaseReport.AwaitChildren(group, random.nextInt(3) == 0 ? millis(6_000) : null));
+  }
+
+  /// Suspends the execution, or continues in another branch.
+  private void await(LeaseReport.Wait wait) {
+    pending.add(wait);
+    if (!names.isEmpty() && random.nextBoolean()) {
+      if (random.nextBoolean()) {
+        report(new LeaseReport.BeginWaits(pending));
+      }
+      proceed();
+    } else {
+      report(
+          pending.size() == 1 && wait instanceof LeaseReport.Suspend single
+              ? single
+              : new LeaseReport.AwaitAny(pending, null));
+    }
   }
 
   /// Creates a child, and returns null, or the kind of problem that prevented it.
@@ -182,11 +224,15 @@ final class ResumableHandler {
   }
 
   private void report(LeaseReport.Action action) {
-    var _ =
-        cluster
-            .someNode()
-            .await(services ->
-                services.leases().report(List.of(new LeaseReport(lease.token(), action))));
+    Integer after = lease.steps() == null ? null : lease.steps().lastOrder();
+    LeaseReport report = new LeaseReport(lease.token(), action, AttemptOutput.NONE, after);
+    List<ReportResult> results =
+        cluster.someNode().await(services -> services.leases().report(List.of(report)));
+    if (after != null
+        && results != null
+        && results.getFirst() instanceof ReportResult.StepSaved saved) {
+      recorder.received(lease, after, saved);
+    }
   }
 
   private Duration millis(int below) {

@@ -36,8 +36,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 
-/// A random history of handlers with steps, sleeps and children, which share a small queue and a
-/// key. One worker doesn't support steps. Once the faults stop, every execution must end.
+/// A random history of handlers with steps, sleeps, events and children, which share a small queue
+/// and a key. One worker doesn't support steps. Once the faults stop, every execution must end.
 final class ResumableHistory {
   private static final String QUEUE = "work";
   private static final List<String> HANDLERS = List.of("run");
@@ -107,6 +107,7 @@ final class ResumableHistory {
       } else {
         act(jobs.get(random.nextInt(jobs.size())));
       }
+      sendEvents();
       if (!calm && random.nextInt(3) == 0) {
         faults.step();
       }
@@ -162,7 +163,8 @@ final class ResumableHistory {
   private void begin(GrantedLease lease) {
     if (tokens.add(lease.token())) {
       recorder.received(lease);
-      new ResumableHandler(cluster, setup.conditions, reliable, lease, jobs::add).proceed();
+      new ResumableHandler(cluster, setup.conditions, reliable, lease, jobs::add, recorder)
+          .proceed();
     }
   }
 
@@ -188,6 +190,20 @@ final class ResumableHistory {
     JobDraft draft =
         new JobDraft(setup.conditions.place(job.copy()), null, null, NamespaceName.DEFAULT);
     ask(services -> services.jobs().replace(draft, ANY));
+  }
+
+  /// Sends events to open executions, which may wait for them now, later or never.
+  private void sendEvents() {
+    for (int i = 0; i < 3; i++) {
+      JobId id = jobs.get(random.nextInt(jobs.size()));
+      Job job = recorder.store().job(id);
+      String name = "event" + random.nextInt(3);
+      String value = Integer.toString(random.nextInt());
+      List<SlotEntry> open = job == null ? List.of() : recorder.store().entries(job.number());
+      if (!open.isEmpty()) {
+        ask(services -> services.steps().sendEvent(id, open.getFirst().due(), name, value, ANY));
+      }
+    }
   }
 
   private void act(JobId id) {

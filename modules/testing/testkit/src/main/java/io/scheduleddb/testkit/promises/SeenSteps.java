@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.step.ChildCounts;
+import io.scheduleddb.api.step.StoredStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -38,15 +39,23 @@ final class SeenSteps {
   boolean hasSuspended;
   boolean isCompleted;
 
-  /// A suspension.
-  ///
-  /// @param group null for a sleep or snooze
-  record Wait(
-      SeenSteps execution,
-      LeaseId lease,
-      Instant until,
-      @Nullable String group,
-      boolean isSnooze) {}
+  /// The value of each event, and the names of those that preceded the open lease.
+  final Map<String, String> events = new TreeMap<>();
+
+  Set<String> eventsBeforeLease = Set.of();
+
+  /// Each step that has finished, as it was stored then.
+  final Map<String, StoredStep> finished = new TreeMap<>();
+
+  int lastOrder;
+
+  /// The attempt of its last progress is in this range. The order within a log entry isn't known.
+  int minProgressAttempt;
+
+  int maxProgressAttempt;
+
+  /// The most failures that the open lease may show.
+  int maxFailures;
 
   SeenSteps(long job, Instant due) {
     this.job = job;
@@ -60,6 +69,11 @@ final class SeenSteps {
     }
     Instant latest = latestChildren.getOrDefault(wait.name(), now);
     return (latest.isAfter(now) ? latest : now).plus(Duration.ofDays(1));
+  }
+
+  void progressed(int minAttempt, int maxAttempt) {
+    minProgressAttempt = Math.max(minProgressAttempt, minAttempt);
+    maxProgressAttempt = Math.max(maxProgressAttempt, maxAttempt);
   }
 
   boolean hasSteps() {

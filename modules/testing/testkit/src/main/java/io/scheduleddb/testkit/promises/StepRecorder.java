@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.RedeliveryOptions;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
@@ -21,11 +22,13 @@ import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.simulation.ReferenceReplica;
+import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,23 +36,31 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Follows the steps and children in the log, and checks that each is stored once, only by the
-/// current lease, and reaches every later lease unchanged.
+/// current lease, and reaches every later lease unchanged. Only progress resets the retry budget.
 public final class StepRecorder extends Promise {
   private final ReferenceReplica replica;
   private final JobStore.Reader store;
+  private final SchedulerFactory schedulers;
   private final SimulationTrace trace;
   private final WaitsEndOnTime waits;
   private final ResumableExecutionsEnd endings;
   private final Map<List<Object>, SeenSteps> executions = new LinkedHashMap<>();
+  private final StepsKeepTheirOrder order = new StepsKeepTheirOrder();
+
+  /// The executions whose steps the current log entry may have changed.
+  private final Set<SeenSteps> changed = new LinkedHashSet<>();
+
   private final Set<JobId> children = new HashSet<>();
 
   public StepRecorder(SimulatedCluster cluster, SimulationTrace trace) {
     this.replica = new ReferenceReplica(cluster);
     this.store = replica.reader();
     this.trace = trace;
-    this.waits = new WaitsEndOnTime(store);
+    this.schedulers = cluster.schedulers();
+    this.waits = new WaitsEndOnTime(store, schedulers);
     this.endings = new ResumableExecutionsEnd(store);
   }
 
@@ -61,17 +72,22 @@ public final class StepRecorder extends Promise {
 
   /// Checks the steps that a worker has received, unless its lease has ended since.
   public void received(GrantedLease lease) {
-    Job job = store().job(lease.job());
-    StoredLease current = job == null ? null : store.leases().lease(job.number(), lease.due());
+    SeenSteps seen = ofOpenLease(lease);
     StepList list = lease.steps();
-    if (list == null
-        || current == null
-        || !current.phase().isOpen()
-        || current.fence() != lease.fence()) {
+    if (seen == null || list == null) {
       return;
     }
-    SeenSteps seen = seen(current.job(), current.due());
-    check(seen.values.equals(list.values()), "a lease lacks the acknowledged steps", lease, list);
+    check(
+        seen.values.equals(order.leased(seen, list)),
+        "a lease lacks the acknowledged steps",
+        lease,
+        list);
+    check(
+        lease.failures() >= failures(seen, lease.attempt(), seen.maxProgressAttempt)
+            && lease.failures() <= seen.maxFailures,
+        "a lease has the wrong retry budget",
+        lease,
+        lease.failures());
     for (StoredStep step : list.steps()) {
       check(
           (step.kind() == StoredStep.Kind.FAILURE) == seen.failures.contains(step.name()),
@@ -89,6 +105,28 @@ public final class StepRecorder extends Promise {
         waits.checkCounts(seen, step);
       }
     }
+  }
+
+  /// Checks the response to a step, unless its lease has ended since.
+  public void received(GrantedLease lease, int after, ReportResult.StepSaved saved) {
+    SeenSteps seen = ofOpenLease(lease);
+    if (seen != null) {
+      order.responded(seen, after, saved);
+    }
+  }
+
+  private @Nullable SeenSteps ofOpenLease(GrantedLease lease) {
+    Job job = store().job(lease.job());
+    StoredLease current = job == null ? null : store.leases().lease(job.number(), lease.due());
+    return current == null || !current.phase().isOpen() || current.fence() != lease.fence()
+        ? null
+        : seen(current.job(), current.due());
+  }
+
+  /// Returns how many attempts before `attempt` have failed since a redelivery or progress.
+  private int failures(SeenSteps seen, int attempt, int progressAttempt) {
+    SlotEntry entry = store.openExecutions().entry(seen.job, seen.due);
+    return attempt - Math.max(entry == null ? 1 : entry.cause().before() + 1, progressAttempt);
   }
 
   /// Checks that no record is left, once all jobs have been purged.
@@ -111,7 +149,15 @@ public final class StepRecorder extends Promise {
       applied(command, replies.get(i), entry.time());
       isRedelivering |= command instanceof ManualRunCommand.RedeliverExecution;
     }
-    waits.applied(entry.time(), children, isRedelivering);
+    changed.addAll(waits.applied(entry.time(), children, isRedelivering));
+    for (SeenSteps seen : changed) {
+      List<StoredStep> steps = schedulers.steps(store, seen.job, seen.due).all();
+      // The entry may also have deleted the job.
+      if (!steps.isEmpty() || store.openExecutions().entry(seen.job, seen.due) != null) {
+        order.applied(seen, steps);
+      }
+    }
+    changed.clear();
     endings.applied(executions.values(), isRedelivering);
   }
 
@@ -127,6 +173,8 @@ public final class StepRecorder extends Promise {
           seen(expire.lease().job(), expire.lease().due()).lease = null;
       case JobCommand.CreateChildren create when reply instanceof Reply.ChildrenCreated created ->
           created(create, created);
+      case ManualRunCommand.SendEvent event when reply instanceof Reply.EventSent sent ->
+          sent(event, sent);
       case ManualRunCommand.RetryJob retry
           when !retry.keepsSleeps() && reply instanceof Reply.Changed(Job job) ->
           waits.retried(job.number());
@@ -145,12 +193,26 @@ public final class StepRecorder extends Promise {
         request.isResumable() || !seen.hasSteps(),
         "steps went to a worker that repeats them",
         lease);
+    if (seen.lease == null) {
+      seen.eventsBeforeLease = Set.copyOf(seen.events.keySet());
+      seen.maxFailures = failures(seen, lease.attempt(), seen.minProgressAttempt);
+    }
     seen.lease = lease.id();
+  }
+
+  private void sent(ManualRunCommand.SendEvent event, Reply.EventSent reply) {
+    SeenSteps seen = seen(reply.job(), event.due());
+    check(
+        reply.applied() == (seen.events.putIfAbsent(event.name(), event.value()) == null),
+        "the first value of an event didn't win",
+        event);
+    changed.add(seen);
   }
 
   private SeenSteps holder(LeaseId lease) {
     SeenSteps seen = seen(lease.job(), lease.due());
     check(lease.equals(seen.lease), "an ended lease changed the steps", lease);
+    changed.add(seen);
     return seen;
   }
 
@@ -163,7 +225,12 @@ public final class StepRecorder extends Promise {
           report);
       if (saved.applied() && isFailure) {
         holder(report.lease()).failures.add(name);
+      } else if (saved.applied()) {
+        holder(report.lease()).progressed(report.lease().attempt(), report.lease().attempt());
       }
+    } else if (result instanceof ReportResult.WaitsBegun
+        && report.action() instanceof LeaseReport.BeginWaits(var begun)) {
+      waits.begun(holder(report.lease()), report.lease(), begun, now);
     } else if (result instanceof ReportResult.Accepted accepted) {
       SeenSteps seen = seen(report.lease().job(), report.lease().due());
       if (report.action() instanceof LeaseReport.Suspend wait && accepted.outcome() == null) {
@@ -202,6 +269,8 @@ public final class StepRecorder extends Promise {
     if (steps == RedeliveryOptions.Steps.RESTART
         || (steps == RedeliveryOptions.Steps.KEEP && seen.isCompleted)) {
       executions.remove(List.<Object>of(seen.job, seen.due));
+      waits.restarted(seen);
+      changed.remove(seen);
     } else {
       reopen(seen, steps == RedeliveryOptions.Steps.REDELIVER_CHILDREN);
     }

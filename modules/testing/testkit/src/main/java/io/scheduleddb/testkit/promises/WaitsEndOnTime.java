@@ -14,23 +14,41 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.step.ChildCounts;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.api.step.WaitDeadline;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A sleep never ends early, except on request. A wait for children ends exactly when the last one
-/// has ended or the deadline has passed, with the counts of that moment. Neither holds a
-/// concurrency key.
+/// has ended or the deadline has passed, with the counts of that moment. Each open wait has a
+/// timer, whatever its execution does. A suspension lasts exactly until a wait or its snooze ends,
+/// and only a snooze holds a concurrency key.
 final class WaitsEndOnTime extends Promise {
+  /// A wait that has begun.
+  ///
+  /// @param attempt the attempt that began it
+  private record Wait(LeaseReport.Wait report, Instant until, int attempt) {}
+
+  private record Suspension(LeaseId lease, @Nullable Instant snoozeEnd) {}
+
   private final JobStore.Reader store;
-  private final List<SeenSteps.Wait> open = new ArrayList<>();
+  private final SchedulerFactory schedulers;
+  private final Map<SeenSteps, Map<String, Wait>> open = new LinkedHashMap<>();
+  private final Map<SeenSteps, Suspension> suspensions = new LinkedHashMap<>();
+
+  /// The executions that the current log entry has suspended.
+  private final Set<SeenSteps> justSuspended = new HashSet<>();
+
   private final Set<Long> retried = new HashSet<>();
   private final Set<JobId> completed = new HashSet<>();
 
@@ -39,7 +57,8 @@ final class WaitsEndOnTime extends Promise {
 
   private final Map<List<Object>, Long> completedAtEnd = new HashMap<>();
 
-  WaitsEndOnTime(JobStore.Reader store) {
+  WaitsEndOnTime(JobStore.Reader store, SchedulerFactory schedulers) {
+    this.schedulers = schedulers;
     this.store = store;
   }
 
@@ -47,36 +66,45 @@ final class WaitsEndOnTime extends Promise {
     retried.add(job);
   }
 
-  void suspended(SeenSteps seen, LeaseId lease, LeaseReport.Suspend wait, Instant now) {
+  void begun(SeenSteps seen, LeaseId lease, List<LeaseReport.Wait> waits, Instant now) {
+    for (LeaseReport.Wait wait : waits) {
+      open.computeIfAbsent(seen, _ -> new LinkedHashMap<>())
+          .computeIfAbsent(
+              wait.name(), _ -> new Wait(wait, deadline(seen, wait, now), lease.attempt()));
+    }
+  }
+
+  private static Instant deadline(SeenSteps seen, LeaseReport.Wait wait, Instant now) {
+    return switch (wait) {
+      case LeaseReport.Sleep sleep ->
+          seen.deadlines.computeIfAbsent(wait.name(), _ -> now.plus(sleep.delay()));
+      case LeaseReport.AwaitEvent event ->
+          seen.deadlines.computeIfAbsent(wait.name(), _ -> now.plus(event.timeout()));
+      // A group begins again only if a redelivery has reopened it.
+      case LeaseReport.AwaitChildren group ->
+          seen.deadlines.compute(wait.name(), (_, _) -> seen.deadline(group, now));
+    };
+  }
+
+  void suspended(SeenSteps seen, LeaseId lease, LeaseReport.Suspend report, Instant now) {
     seen.hasSuspended = true;
-    open.add(
-        switch (wait) {
-          case LeaseReport.Snooze snooze ->
-              new SeenSteps.Wait(seen, lease, now.plus(snooze.delay()), null, true);
-          case LeaseReport.Sleep sleep ->
-              new SeenSteps.Wait(
-                  seen,
-                  lease,
-                  seen.deadlines.computeIfAbsent(sleep.name(), _ -> now.plus(sleep.delay())),
-                  null,
-                  false);
-          case LeaseReport.AwaitAny _ ->
-              throw new IllegalStateException("no handler sends " + wait);
-          // Handlers await a group again only if a redelivery has reopened it.
-          case LeaseReport.AwaitChildren group ->
-              new SeenSteps.Wait(
-                  seen,
-                  lease,
-                  seen.deadlines.compute(group.name(), (_, _) -> seen.deadline(group, now)),
-                  group.name(),
-                  false);
-        });
+    begun(seen, lease, report.waits(), now);
+    LeaseReport.Snooze snooze = report.snooze();
+    suspensions.put(seen, new Suspension(lease, snooze == null ? null : now.plus(snooze.delay())));
+    justSuspended.add(seen);
+  }
+
+  /// Forgets an execution whose steps are discarded.
+  void restarted(SeenSteps seen) {
+    open.remove(seen);
+    suspensions.remove(seen);
   }
 
   /// Checks the state after a log entry.
   ///
   /// @param isRedelivering whether the entry may have reopened an execution after it had ended
-  void applied(Instant now, Set<JobId> children, boolean isRedelivering) {
+  /// @return the executions in which a wait is over
+  Set<SeenSteps> applied(Instant now, Set<JobId> children, boolean isRedelivering) {
     for (JobId id : children) {
       Job child = store.job(id);
       if (child != null && child.status() == JobStatus.COMPLETED) {
@@ -85,54 +113,140 @@ final class WaitsEndOnTime extends Promise {
         repeated.add(id);
       }
     }
-    open.removeIf(wait -> isOver(wait, now, isRedelivering));
+    Set<SeenSteps> woken = new LinkedHashSet<>();
+    open.forEach((seen, waits) -> {
+      SchedulerFactory.Steps steps = schedulers.steps(store, seen.job, seen.due);
+      if (waits.values().removeIf(wait -> isOver(seen, steps, wait, now, isRedelivering))) {
+        woken.add(seen);
+      }
+    });
+    open.values().removeIf(Map::isEmpty);
+    suspensions
+        .entrySet()
+        .removeIf(each ->
+            isOver(
+                each.getKey(),
+                each.getValue(),
+                woken.contains(each.getKey()),
+                now,
+                isRedelivering));
     retried.clear();
+    justSuspended.clear();
+    return woken;
   }
 
-  private boolean isOver(SeenSteps.Wait wait, Instant now, boolean isRedelivering) {
-    SeenSteps seen = wait.execution();
+  private boolean isOver(
+      SeenSteps seen,
+      SchedulerFactory.Steps steps,
+      Wait wait,
+      Instant now,
+      boolean isRedelivering) {
+    String name = wait.report().name();
     SlotEntry entry = store.openExecutions().entry(seen.job, seen.due);
-    StoredLease lease = store.leases().lease(seen.job, seen.due);
-    Collection<JobId> children = members(seen, wait.group());
-    boolean haveEnded = wait.group() != null && children.stream().allMatch(this::hasEnded);
-    if (entry != null
-        && entry.state() == LEASED
-        && lease != null
-        && lease.id().equals(wait.lease())) {
-      QueueTicket ticket =
-          store.queues().standing(QueuePlacement.NONE, seen.job, seen.due).ticket();
-      check(
-          !lease.phase().isOpen()
-              && (wait.isSnooze() || ticket == null || !ticket.stage().hasKey()),
-          "a suspended execution holds capacity",
-          wait);
-      check(
-          lease.timing().expiresAt().equals(wait.until()),
-          "a wait has the wrong deadline",
-          wait,
-          lease);
+    StoredStep step =
+        steps.all().stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
+    boolean isGroup = wait.report() instanceof LeaseReport.AwaitChildren;
+    Collection<JobId> children = members(seen, name);
+    boolean haveEnded = isGroup && children.stream().allMatch(this::hasEnded);
+    if (step != null && entry != null && steps.openWaits().contains(step)) {
+      check(wait.until().equals(step.until()), "a wait has the wrong deadline", wait, step);
       check(
           !haveEnded || store.dependencies().firstSignal() != null,
           "a parent waits although its children have ended",
           wait);
+      check(timers(seen).anyMatch(at -> !at.isAfter(wait.until())), "a wait has no timer", wait);
       return false;
+    }
+    if (step == null || !step.isDone()) {
+      check(entry == null || isRedelivering, "a wait has disappeared", wait);
+      completedAtEnd.remove(List.of(seen, name));
+      return true;
+    }
+    StoredStep before = seen.finished.get(name);
+    if (before != null && before.order() == step.order()) {
+      return true; // The handler didn't know that it had ended.
     }
     boolean isDue =
         !now.isBefore(wait.until())
-            || (wait.group() == null
-                ? retried.contains(seen.job)
-                : haveEnded || children.stream().anyMatch(repeated::contains));
-    check(entry == null || isDue || isRedelivering, "a wait ended early", wait);
-    if (wait.group() != null) {
+            || switch (wait.report()) {
+              case LeaseReport.Sleep _ -> retried.contains(seen.job);
+              case LeaseReport.AwaitEvent _ -> seen.events.containsKey(name);
+              case LeaseReport.AwaitChildren _ ->
+                  haveEnded || children.stream().anyMatch(repeated::contains);
+            };
+    check(isDue || isRedelivering, "a wait ended early", wait);
+    // An event that has arrived before its wait began is no progress.
+    seen.progressed(
+        step.kind() == StoredStep.Kind.EVENT && step.until() == null ? 0 : wait.attempt(),
+        entry == null ? 0 : entry.attempt());
+    if (isGroup) {
       // After a timeout or a redelivery, a child can have changed later in the same entry.
       completedAtEnd.compute(
-          List.of(seen, wait.group()),
+          List.of(seen, name),
           (_, _) ->
               isRedelivering || !now.isBefore(wait.until())
                   ? null
                   : children.stream().filter(completed::contains).count());
     }
     return true;
+  }
+
+  private Stream<Instant> timers(SeenSteps seen) {
+    QueueTicket ticket = ticket(seen);
+    return Stream.concat(
+        Stream.ofNullable(ticket == null ? null : ticket.deadline()),
+        store.leases().waitDeadlines(Integer.MAX_VALUE).stream()
+            .filter(each -> each.job() == seen.job && each.due().equals(seen.due))
+            .map(WaitDeadline::at));
+  }
+
+  private @Nullable QueueTicket ticket(SeenSteps seen) {
+    return store.queues().standing(QueuePlacement.NONE, seen.job, seen.due).ticket();
+  }
+
+  /// @param hasEnded whether the log entry has ended one of its waits
+  private boolean isOver(
+      SeenSteps seen,
+      Suspension suspension,
+      boolean hasEnded,
+      Instant now,
+      boolean isRedelivering) {
+    SlotEntry entry = store.openExecutions().entry(seen.job, seen.due);
+    StoredLease lease = store.leases().lease(seen.job, seen.due);
+    Instant snoozeEnd = suspension.snoozeEnd();
+    if (entry == null
+        || entry.state() != LEASED
+        || lease == null
+        || !lease.id().equals(suspension.lease())) {
+      boolean isDue =
+          hasEnded
+              || (snoozeEnd != null && (!now.isBefore(snoozeEnd) || retried.contains(seen.job)));
+      check(entry == null || isDue || isRedelivering, "a suspension ended early", suspension);
+      return true;
+    }
+    QueueTicket ticket = ticket(seen);
+    check(
+        !lease.phase().isOpen()
+            && (snoozeEnd != null || ticket == null || !ticket.stage().hasKey()),
+        "a suspended execution holds capacity",
+        suspension);
+    // A wait of an earlier lease can have ended earlier in the same entry.
+    check(
+        !hasEnded || justSuspended.contains(seen),
+        "an execution sleeps through the end of a wait",
+        suspension);
+    Instant earliest =
+        Stream.concat(
+                Stream.ofNullable(snoozeEnd),
+                open.getOrDefault(seen, Map.of()).values().stream().map(Wait::until))
+            .min(Instant::compareTo)
+            .orElse(null);
+    check(
+        lease.timing().expiresAt().equals(earliest),
+        "a suspension has the wrong deadline",
+        suspension,
+        lease);
+    return false;
   }
 
   void checkCounts(SeenSteps seen, StoredStep group) {
@@ -154,8 +268,8 @@ final class WaitsEndOnTime extends Promise {
         expected);
   }
 
-  private static Collection<JobId> members(SeenSteps seen, @Nullable String group) {
-    return group == null ? List.of() : seen.groups.getOrDefault(group, Map.of()).values();
+  private static Collection<JobId> members(SeenSteps seen, String group) {
+    return seen.groups.getOrDefault(group, Map.of()).values();
   }
 
   private boolean hasEnded(JobId id) {

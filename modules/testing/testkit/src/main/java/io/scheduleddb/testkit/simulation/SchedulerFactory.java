@@ -6,11 +6,13 @@ import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.api.service.Services;
+import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Tracing;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
@@ -18,6 +20,14 @@ import java.util.random.RandomGenerator;
 /// this module doesn't have to depend on the scheduler.
 @FunctionalInterface
 public interface SchedulerFactory {
+  /// The steps of an execution, and those of them that are open waits.
+  record Steps(List<StoredStep> all, List<StoredStep> openWaits) {}
+
+  /// Decodes the steps of an execution. Only the histories with steps need this.
+  default Steps steps(JobStore.Reader store, long job, Instant due) {
+    throw new UnsupportedOperationException("this factory doesn't decode steps");
+  }
+
   /// Creates the scheduler of a process that has just started.
   Starting create(Limits limits, JobStore store, InstantSource clock, RandomGenerator random);
 

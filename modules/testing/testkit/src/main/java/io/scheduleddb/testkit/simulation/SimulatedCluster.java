@@ -87,7 +87,7 @@ public final class SimulatedCluster implements AutoCloseable {
     return delegation ? new SimulatedExchange(this, node) : CallExchange.NONE;
   }
 
-  SchedulerFactory schedulers() {
+  public SchedulerFactory schedulers() {
     return schedulers;
   }
 

@@ -332,6 +332,16 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
+  public void removeAttempts(long job, Instant due, int first, int last) {
+    for (int number = first; number <= last; number++) {
+      Try key = new Try(new ExecutionKey(job, due), number);
+      if (tables().attempts.containsKey(key)) {
+        set(tables().attempts, key, null);
+      }
+    }
+  }
+
+  @Override
   public boolean record(
       long job, Instant due, Outcome outcome, Instant recordedAt, @Nullable String reason) {
     return record(new SlotEntry(0, due, job, due, 1), outcome, recordedAt, reason);
