@@ -255,6 +255,23 @@ class JobInspectionTest extends CommandLineTest {
   }
 
   @Test
+  void anEventGoesToAOneTimeJobOrToOneExecution() {
+    String path = "/jobs/a/executions/2026-12-24T08%3A00%3A00Z/events";
+    responses.put("GET /jobs/a", JOB);
+    responses.put("POST /jobs/a/events", "{\"applied\":true}");
+    responses.put("POST " + path, "{\"applied\":false}");
+
+    assertEquals(0, runInNewYork("jobs", "send-event", "a", "ok", "--value", "[1]"), this::err);
+    assertEquals("POST /jobs/a/events {\"name\":\"ok\",\"value\":[1]}", requests.getLast());
+    assertEquals(
+        0,
+        runInNewYork("jobs", "send-event", "a", "ok", "--execution", "2026-12-24T08:00:00Z"),
+        this::err);
+    assertEquals("POST " + path + " {\"name\":\"ok\"}", requests.getLast());
+    assertTrue(out().contains("keeps its first value"), this::out);
+  }
+
+  @Test
   void theChildrenOfAnExecutionCanBeListed() {
     responses.put(
         "GET /jobs?parent=a%401&limit=5", "{\"jobs\":[{\"id\":\"b\",\"child_key\":\"eu\"}]}");

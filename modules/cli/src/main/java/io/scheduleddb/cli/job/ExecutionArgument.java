@@ -31,6 +31,10 @@ record ExecutionArgument(String job, String time) {
         time.isEmpty() ? ExplainCommand.defaultTime(id, invocation) : find(id, time, invocation));
   }
 
+  static ExecutionArgument at(String id, String time, Invocation invocation) {
+    return new ExecutionArgument(id, find(id, time, invocation));
+  }
+
   /// Tables print times in the user's zone and without milliseconds, so such a time is looked up
   /// among the job's executions.
   private static String find(String id, String time, Invocation invocation) {

@@ -12,7 +12,7 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `jobs execution` and `jobs redeliver`, which inspect and repair one execution.
+/// `jobs execution`, `jobs redeliver` and `jobs send-event`, which address one execution.
 final class ExecutionCommands {
   private static final List<String> REDELIVERY_FLAGS =
       List.of("--resume", "--restart", "--failed-children", "--include-dependents");
@@ -40,6 +40,44 @@ final class ExecutionCommands {
         .flag("--include-dependents", "also repeat the jobs that depend on it")
         .examples("scheduled-db jobs redeliver nightly-sync --failed-children")
         .runsAgainstServer(ExecutionCommands::send);
+  }
+
+  static CommandSpec sendEvent() {
+    return CommandBuilder.named(
+            "send-event", "Send an event to a handler that waits for it, now or later.")
+        .arguments("ID NAME", "job ID, and the name of the event", 2, 2)
+        .option(
+            "--value",
+            "JSON",
+            "value of the event, or @FILE to read it from a file (default: null)")
+        .option(
+            "--execution", "TIME", "scheduled time of the execution; required for a recurring job")
+        .examples("scheduled-db jobs send-event refund-42 approval --value '{\"approved\":true}'")
+        .runsAgainstServer(ExecutionCommands::sendEvent);
+  }
+
+  private static int sendEvent(Invocation invocation) {
+    String id = JobIds.of(invocation.arguments().getFirst());
+    String name = invocation.arguments().getLast();
+    String time = invocation.option("--execution");
+    String value = invocation.option("--value");
+    var body = JsonDocuments.JSON.createObjectBuilder().add("name", name);
+    if (value != null) {
+      body.add("value", JobFlags.json("--value", value, invocation));
+    }
+    RequestUrl url =
+        time == null
+            ? RequestUrl.of("jobs", id, "events")
+            : ExecutionArgument.at(id, time, invocation).url("events");
+    boolean applied =
+        JsonFields.isTrue(invocation.server().send("POST", url, body.build()).body(), "applied");
+    invocation
+        .terminal()
+        .show(
+            "job/%s: event \"%s\" %s"
+                .formatted(
+                    id, name, applied ? "sent" : "was sent before, and keeps its first value"));
+    return 0;
   }
 
   private static int print(Invocation invocation) {

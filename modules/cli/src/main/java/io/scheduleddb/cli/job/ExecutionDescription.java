@@ -75,7 +75,7 @@ record ExecutionDescription(Terminal terminal) {
             "steps",
             "name",
             List.of(
-                TableColumn.field("STEP", "name"),
+                TableColumn.of("STEP", ExecutionDescription::name),
                 TableColumn.field("KIND", "kind"),
                 TableColumn.of("STARTED", step -> time(step, "started_at")),
                 TableColumn.of("DURATION", this::duration),
@@ -88,6 +88,11 @@ record ExecutionDescription(Terminal terminal) {
           "List the children with: scheduled-db jobs list --parent "
               + JsonFields.text(execution, "webhook_id"));
     }
+  }
+
+  private static String name(JsonObject step) {
+    return JsonFields.text(step, "name")
+        + (step.containsKey("use") ? " (use " + JsonFields.number(step, "use") + ")" : "");
   }
 
   /// A failure is stored only when the next wait begins, so its duration is unknown.
@@ -111,6 +116,9 @@ record ExecutionDescription(Terminal terminal) {
       return "failed";
     }
     if (!step.containsKey("total")) {
+      if (JsonFields.isTrue(step, "timed_out")) {
+        return "timed out";
+      }
       return JsonFields.isTrue(step, "done") ? "done" : "until " + time(step, "until");
     }
     StringJoiner counts = new StringJoiner(", ").setEmptyValue("no children");

@@ -165,11 +165,16 @@ final class JobFlags {
   }
 
   static JsonValue payload(String argument, Invocation invocation) {
+    return json("--payload", argument, invocation);
+  }
+
+  /// Parses the argument of an option that takes JSON or `@FILE`.
+  static JsonValue json(String option, String argument, Invocation invocation) {
     if (argument.startsWith("@")) {
       String file = argument.substring(1);
       return JsonDocuments.read(TextFile.read(file, invocation.terminal()), file);
     }
-    return JsonDocuments.read(argument, "--payload");
+    return JsonDocuments.read(argument, option);
   }
 
   private static JsonValue merged(JsonValue job, String field, List<String> pairs, String option) {

@@ -54,6 +54,7 @@ public final class JobReadCommands {
             .runsAgainstServer(JobReadCommands::history),
         ExecutionCommands.show(),
         ExecutionCommands.redeliver(),
+        ExecutionCommands.sendEvent(),
         JobProgress.command());
   }
 
