@@ -19,7 +19,7 @@ import { LeasePanel, loadLeases } from './leases.js';
 import {
   childRepairLabel, confirmChildRepair, confirmRedelivery, confirmRestart, repairableChildren,
 } from './redelivery.js';
-import { childCount, ParentNotice, StepsPanel } from './steps.js';
+import { childCount, confirmEvent, ParentNotice, StepsPanel } from './steps.js';
 
 const REFRESH_SECONDS = 3;
 
@@ -89,7 +89,10 @@ function Summary({ execution }) {
 /** @param {{execution: Api.ExecutionDetails, steps: Api.Step[], can: Rights, onChange: () => void}} props */
 function Actions({ execution, steps, can, onChange }) {
   const { job_id: id, state, outcome } = execution;
-  const isSleeping = execution.waiting_for === 'sleep';
+  const openWaits = outcome ? [] : steps.filter(step => !step.done);
+  const isSleeping = execution.waiting_for === 'sleep'
+    || (Boolean(execution.resumes_at) && openWaits.some(step => step.kind === 'sleep'));
+  const event = openWaits.findLast(step => step.kind === 'event');
   const failedChildren = repairableChildren(execution, steps);
   const hasFailed = outcome && outcome !== 'completed';
   const openChildren = steps.reduce((sum, step) => sum + (step.done ? 0 : step.open ?? 0), 0);
@@ -99,7 +102,7 @@ function Actions({ execution, steps, can, onChange }) {
   };
   const wake = () => confirmAction({
     title: 'End the sleep now?',
-    text: 'The handler continues early. This also ends the sleeps of the job\'s other executions.',
+    text: 'The handler continues early. This ends all sleeps of all of the job\'s executions.',
     action: 'End sleep',
     run: retry,
   });
@@ -120,6 +123,8 @@ function Actions({ execution, steps, can, onChange }) {
   });
   return html`
     ${can.trigger && state === 'retrying' && html`<${ActionButton} class="first" run=${retry}>Retry now<//>`}
+    ${can.trigger && event && html`
+      <${ActionButton} run=${() => confirmEvent(execution, event.name, onChange)}>Send event<//>`}
     ${can.trigger && isSleeping && html`<${ActionButton} run=${wake}>End sleep<//>`}
     ${can.trigger && failedChildren > 0 && html`
       <${ActionButton} class="first" run=${repair}>${childRepairLabel(failedChildren)}<//>`}

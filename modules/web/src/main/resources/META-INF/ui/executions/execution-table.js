@@ -21,6 +21,7 @@ const WAITING_REASONS = {
   deliveries_paused: 'Deliveries are paused',
   capacity: 'Waiting for delivery capacity',
   children: 'Waiting for its children',
+  event: 'Waiting for an event',
 };
 
 /** @type {(attempt: {http_status?: number, error_type?: string, error_message?: string}) => string} */

@@ -1,12 +1,14 @@
-// The steps, sleeps and child jobs of a resumable execution.
+// The steps, sleeps, events and child jobs of a resumable execution.
 import { html, useState } from '../standalone.module.js';
 import { CodeBlock } from '../components/controls.js';
 import { Progress, table } from '../components/data.js';
+import { confirmAction, toast } from '../components/dialogs.js';
 import { Panel } from '../components/page.js';
 import { statusColor, statusLabel } from '../components/status.js';
+import { post } from '../lib/api.js';
 import { count, elapsed, relative, timeOfDay } from '../lib/format.js';
-import { indent } from '../lib/json-text.js';
-import { executionLink, query } from '../lib/links.js';
+import { indent, objectText } from '../lib/json-text.js';
+import { executionLink, executionPath, jobLink, query } from '../lib/links.js';
 
 /** @import { LoadedStep } from './execution-api.js' */
 
@@ -31,10 +33,32 @@ export const childCount = (total, adjective = '') => `${count(total)} ${adjectiv
 export const unsuccessfulChildren = ({ total = 0, completed = 0, open = 0, timed_out: timedOut }) =>
   total - completed - (timedOut ? 0 : open);
 
+/** @type {(use?: number) => string} */
+const useSuffix = use => use ? ` (use ${use})` : '';
+
+/** @type {(execution: Api.ExecutionDetails, name: string, onChange: () => void) => Promise<void>} */
+export const confirmEvent = ({ job_id: id, scheduled_at: at }, name, onChange) => confirmAction({
+  title: 'Send an event',
+  text: 'The handler continues with this value. It can\'t be changed afterward.',
+  inputs: [{ label: 'Name', value: name, required: true }, { label: 'Value (JSON, optional)', multiline: true }],
+  action: 'Send event',
+  run: async (chosen, value) => {
+    const json = value.trim() || 'null';
+    try {
+      JSON.parse(json);
+    } catch {
+      throw new Error('The value isn\'t valid JSON. Put text in double quotes.');
+    }
+    const body = objectText([['name', JSON.stringify(chosen)], ['value', json]]);
+    const { applied } = await post(`${executionPath(id, at)}/events`, body).finally(onChange);
+    toast(applied ? 'The event was sent.' : 'The event was sent before, and keeps its first value.');
+  },
+});
+
 /** @param {{parent: NonNullable<Api.ExecutionDetails['parent']>}} props */
 export const ParentNotice = ({ parent }) => html`
   <div class="notice">
-    This is the child <code>${parent.key}</code> in the step <code>${parent.group}</code> of${' '}
+    This is the child <code>${parent.key}</code> in the step <code>${parent.group}</code>${useSuffix(parent.use)} of${' '}
     <a href=${executionLink(parent.job_id, parent.scheduled_at)}>${parent.job_id}</a>.${' '}
     <a href="#/jobs${query({ parent: parent.webhook_id })}">Show all children</a>
   </div>`;
@@ -51,7 +75,9 @@ function Children({ step, parent }) {
         <a class="state ${statusColor(name)}" href="#/jobs${query({ parent, ...filter })}">
           ${count(counts[name] ?? 0)} ${statusLabel(name).toLowerCase()}
         </a>`)}
-    </div>`;
+    </div>
+    ${step.failures?.map(({ key, job_id: id, error }) => html`
+      <div class="sub"><a href=${jobLink(id)}><bdi>${key}</bdi></a>: <bdi>${error}</bdi></div>`)}`;
 }
 
 /** @type {(step: LoadedStep) => View} */
@@ -90,9 +116,10 @@ export function StepsPanel({ execution, steps }) {
       {
         label: 'Step',
         class: 'lead',
-        cell: ({ name, kind, total = 0 }) => html`
-          <bdi class="main">${name}</bdi>
+        cell: ({ name, use, kind, total = 0 }) => html`
+          <bdi class="main">${name}</bdi>${useSuffix(use)}
           ${kind === 'sleep' && html`<div class="sub">Sleep</div>`}
+          ${kind === 'event' && html`<div class="sub">Event</div>`}
           ${kind === 'children' && html`<div class="sub">${childCount(total)}</div>`}`,
       },
       {
@@ -121,5 +148,5 @@ export function StepsPanel({ execution, steps }) {
         cell: step => step.kind !== 'failure' &&
           elapsed(Math.max(0, (step.ended_at ? Date.parse(step.ended_at) : now) - Date.parse(step.started_at))),
       },
-    ], step => step.name)}<//>`;
+    ], step => `${step.use} ${step.name}`)}<//>`;
 }

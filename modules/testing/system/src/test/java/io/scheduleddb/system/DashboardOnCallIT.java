@@ -90,6 +90,42 @@ class DashboardOnCallIT {
   }
 
   @Test
+  void anEventIsSentToAWaitingExecution() throws Exception {
+    create("refund", "refund", NOW);
+    String parent = lease("refund");
+    post(parent + "/step", "{'name':'ask','result':1}");
+    post(parent + "/step", "{'name':'ask','use':2,'result':2}");
+    post(
+        parent + "/children",
+        "{'name':'checks','jobs':[{'key':'fraud','queue':'fraud','handler':'fraud'}]}");
+    post(parent + "/wait", "{'waits':[{'children':'checks'}]}");
+    fail("fraud", "no <b>score</b>");
+    post(
+        parent + "/suspend",
+        "{'waits':[{'event':'approval','timeout':'3d'},{'name':'remind','delay':'1d'}]}");
+    Object at =
+        Json.objects(node.api.get("/executions?job=refund&status=open").json(), "executions")
+            .getFirst()
+            .get("scheduled_at");
+
+    browser
+        .open("executions/refund/" + at)
+        .sees("Waiting for an event")
+        .sees("(use 2)")
+        .sees("no <b>score</b>")
+        .sees("End sleep");
+    assertEquals(List.of(), browser.accessibilityViolations());
+    browser
+        .click("Send event")
+        .type("Value (JSON, optional)", "yes")
+        .confirm("Send event")
+        .sees("isn't valid JSON");
+    browser.type("Value (JSON, optional)", "1234567890123456789").confirm("Send event");
+
+    browser.sees("The event was sent.").sees("1234567890123456789").stopsSeeing("Send event");
+  }
+
+  @Test
   void anErrorGroupIsRepairedWithoutRepeatingWork() throws Exception {
     for (int i = 1; i <= 3; i++) {
       create("mail-" + i, "mail", NOW);
