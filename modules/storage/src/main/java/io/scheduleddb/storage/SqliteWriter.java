@@ -421,6 +421,11 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
+  public void removeAttempts(long job, Instant due, int first, int last) {
+    attempts.remove(job, due, first, last).forEach(bytes -> usage.addHistory(job, -1, -bytes));
+  }
+
+  @Override
   public boolean record(
       long job, Instant due, Outcome outcome, Instant recordedAt, @Nullable String reason) {
     return record(new SlotEntry(0, due, job, due, 1), outcome, recordedAt, reason);

@@ -44,6 +44,7 @@ public final class StoreRepair {
           "slot_entry",
           "turn",
           "lease",
+          "wait_deadline",
           "job_calendar",
           "job_behind",
           "dependency",

@@ -16,6 +16,9 @@ public final class StepLimits {
   public static final int MAX_DEPTH = 5;
   public static final int MAX_TOTAL_CHILD_RESULT_BYTES = 16 << 20;
 
+  /// How many attempts before its last progress an execution keeps, besides its first.
+  public static final int KEPT_ATTEMPTS = 100;
+
   /// No wait ends later than this after the lease that first stored a step or suspended.
   public static final Duration MAX_LIFETIME = Duration.ofDays(366);
 

@@ -161,6 +161,9 @@ public interface JobStore extends AutoCloseable {
 
     void record(long job, Instant due, Attempt attempt);
 
+    /// Deletes the attempts of an open execution whose numbers are from `first` to `last`.
+    void removeAttempts(long job, Instant due, int first, int last);
+
     /// Records the outcome of an execution. Returns false and changes nothing if it already has
     /// one.
     boolean record(

@@ -77,12 +77,15 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
   }
 
   /// Makes `attempt` the first that counts toward the retry policy. Progress can do that once per
-  /// step, so the attempts stay bounded.
+  /// step, so the history keeps only the first attempt and the most recent ones before it.
   static void resetRetryBudget(StepRecords records, int attempt, ApplyContext context) {
     if (attempt > 1 && records.state().isOrdered) {
       context.putNote(
           records.job(), records.due(), ExecutionNote.PROGRESS, Integer.toString(attempt - 1));
       context.putNote(records.job(), records.due(), ExecutionNote.SHUTDOWNS, null);
+      context
+          .writer()
+          .removeAttempts(records.job(), records.due(), 2, attempt - 1 - StepLimits.KEPT_ATTEMPTS);
     }
   }
 

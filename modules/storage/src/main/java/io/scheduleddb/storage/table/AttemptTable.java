@@ -55,6 +55,8 @@ public final class AttemptTable {
   private static final String DELETE = "DELETE FROM attempt" + EXECUTION + " AND number = ?3";
   private static final RowDeletion REMOVE =
       new RowDeletion(ATTEMPT, HistoryRows.ATTEMPT_BYTES, EXECUTION + " AND number = ?3");
+  private static final String NUMBERS =
+      "SELECT number FROM attempt" + EXECUTION + " AND number BETWEEN ?3 AND ?4";
   private static final String FINAL_REFERENCES =
       "SELECT " + ATTEMPT.references("0") + " FROM ledger" + EXECUTION;
   private static final String INSERT_OUTCOME = "INSERT OR IGNORE " + LEDGER.into();
@@ -114,6 +116,20 @@ public final class AttemptTable {
     insert(values);
     attachFinal(job, due);
     return replacedBytes;
+  }
+
+  /// Deletes a range of the attempts of an open execution, and returns their sizes.
+  public List<Long> remove(long job, Instant due, int first, int last) {
+    return session
+        .sql(NUMBERS)
+        .number(job)
+        .instant(due)
+        .number(first)
+        .number(last)
+        .all(Row::number)
+        .stream()
+        .map(number -> requireNonNull(remove(new Object[] {job, due.toEpochMilli(), number})))
+        .toList();
   }
 
   /// Stores an outcome. Returns false and changes nothing if the execution already has one.

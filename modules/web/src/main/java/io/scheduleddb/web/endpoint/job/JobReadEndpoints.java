@@ -71,7 +71,8 @@ public final class JobReadEndpoints {
       out.name("attempts").number(0);
       return;
     }
-    out.name("attempts").number(execution.attempts().size());
+    out.name("attempts")
+        .number(execution.attempts().isEmpty() ? 0 : execution.attempts().getLast().number());
     out.name("scheduled_at").instant(execution.due());
     if (!execution.attempts().isEmpty()) {
       Attempt last = execution.attempts().getLast();

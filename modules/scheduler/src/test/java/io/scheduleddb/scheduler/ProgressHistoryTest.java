@@ -1,0 +1,37 @@
+package io.scheduleddb.scheduler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.step.ResumableHandlers;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests the history of an execution whose progress keeps renewing its retry budget.
+class ProgressHistoryTest {
+  @Test
+  void itKeepsTheFirstAttemptAndAHundredBeforeTheLastProgress(@TempDir Path directory) {
+    try (Simulation simulation = new Simulation(directory, 1)) {
+      LeaseFixture workers = new LeaseFixture(simulation);
+      LeaseRequest poll =
+          new LeaseRequest("work", ResumableHandlers.offered(List.of("run")), "w1", 1, null);
+      workers.enqueue("a");
+      for (int attempt = 1; attempt <= 105; attempt++) {
+        GrantedLease lease = workers.poll(poll).getFirst();
+        workers.report(lease, new LeaseReport.SaveStep("step " + attempt, "1"));
+        workers.report(lease, attempt == 105 ? LeaseFixture.COMPLETE : LeaseFixture.FAIL);
+        workers.advance(11);
+      }
+
+      assertEquals(
+          IntStream.concat(IntStream.of(1), IntStream.rangeClosed(5, 105)).boxed().toList(),
+          workers.attempts("a").stream().map(Attempt::number).toList());
+    }
+  }
+}
