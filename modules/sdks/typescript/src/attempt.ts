@@ -3,12 +3,13 @@ import { performance } from 'node:perf_hooks';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { format } from 'node:util';
 import { AttemptLog } from './attempt-log.js';
+import { awaitHandler } from './call-promise.js';
 import { messageOf } from './errors.js';
 import { failureFields, shortenedMessage } from './failure-report.js';
 import { decode, encode } from './json.js';
 import { withSignal } from './lazy-signal.js';
 import { isLeaseLost, type LeaseReporter, type Report, type ReportResult } from './lease-reporter.js';
-import { LeaseSteps, type Resumable, resumable } from './lease-steps.js';
+import { LeaseSteps } from './lease-steps.js';
 import {
   type Handler,
   HandlerAbandonedError,
@@ -20,6 +21,7 @@ import {
 import { callAround } from './middleware.js';
 import { type DeliveryContext, deliverOutcome } from './outcome-delivery.js';
 import { shortenedResult } from './results.js';
+import { type Resumable, resumable } from './resumable-methods.js';
 import type { LeaseOrigin } from './step-requests.js';
 import { abortable, startTimer } from './timing.js';
 import { pause } from './transport.js';
@@ -81,6 +83,7 @@ export class Attempt {
   #isOver = false;
   #isLost = false;
   #steps: LeaseSteps | undefined;
+  #handlerRuns = 0;
   /** The last checkpoint request. Each waits for its predecessor, so that an older one can't overwrite a newer one. */
   #saving: Promise<unknown> = Promise.resolve();
   /** Has been passed to `onError`, and isn't passed again if the handler throws it. */
@@ -231,19 +234,23 @@ export class Attempt {
   async #call(index: number, handler: Handler): Promise<unknown> {
     const middleware = this.#context.middleware[index];
     let value: unknown;
-    try {
-      value = await (middleware
-        ? callAround(middleware, this.#job, () => this.#call(index + 1, handler))
-        : handler(this.#job));
-    } catch (error) {
-      return this.#steps ? this.#steps.settle({ error }) : Promise.reject(error);
+    if (!middleware) {
+      this.#handlerRuns++;
+      this.#steps?.pass.names.beginHandler(this.#handlerRuns === 1);
     }
-    return this.#steps ? this.#steps.settle().then(() => value) : value;
+    try {
+      value = await awaitHandler(() =>
+        middleware ? callAround(middleware, this.#job, () => this.#call(index + 1, handler)) : handler(this.#job),
+      );
+    } catch (error) {
+      return this.#steps ? this.#steps.pass.settle({ error }) : Promise.reject(error);
+    }
+    return this.#steps ? this.#steps.pass.settle().then(() => value) : value;
   }
 
   #openSteps(): LeaseSteps {
     const { origin, reporter, giveUp, onError } = this.#context;
-    if (!origin || this.#hasEnded) {
+    if (!origin || (this.#hasEnded && !this.#steps)) {
       throw new JobFailure(
         origin ? 'the handler has already ended' : "a callback can't use steps or waits; use a worker job",
         { final: true },
@@ -262,10 +269,9 @@ export class Attempt {
 
   async #outcome(handler: Handler): Promise<[Report, unknown]> {
     try {
-      const value = await this.#call(0, handler);
-      const suspension = this.#steps?.pass.suspension;
+      const value = await this.#call(0, handler).finally(() => this.#steps?.close());
+      const suspension = this.#steps && (await this.#steps.suspension());
       if (suspension) {
-        await this.#steps?.storeCaughtFailures();
         return [{ ...suspension, token: this.#token, action: 'suspend', log: this.#log?.brief() }, undefined];
       }
       return [{ token: this.#token, action: 'complete', result: this.#result(value), log: this.#log?.brief() }, value];

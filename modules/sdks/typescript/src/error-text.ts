@@ -7,9 +7,6 @@ const MAX_SUMMARY_BYTES = 1000;
 const MAX_SUMMARY_PARTS = 4;
 const MAX_CHAIN_LENGTH = 1000;
 const MAX_SECTIONS = 40;
-/** Small enough that every step of an execution can fail within the limit for all values. */
-const MAX_STORED_MESSAGE_BYTES = 512;
-const MAX_STORED_NAME_BYTES = 128;
 const CAUSED_BY = '; caused by ';
 
 /** Returns one line with the error's type, message and causes. */
@@ -47,25 +44,6 @@ export function chainOf(error: unknown): unknown[] {
   return [...chain];
 }
 
-export interface StoredFailure {
-  name: string;
-  message: string;
-  code?: string | number | undefined;
-}
-
-/** Returns what a step keeps of its error. */
-export function storedFailure(error: unknown): StoredFailure {
-  const fields = safely(() => {
-    const { name = 'Error', message = messageOf(error), code } = Object(error);
-    return {
-      name: cut(String(name), MAX_STORED_NAME_BYTES),
-      message: cut(String(message), MAX_STORED_MESSAGE_BYTES),
-      code: typeof code === 'string' ? cut(code, MAX_STORED_NAME_BYTES) : Number.isFinite(code) ? code : undefined,
-    };
-  });
-  return fields ?? { name: 'Error', message: summaryOf(error) };
-}
-
 /** Also recognizes the errors of another realm, as under Jest. */
 function isError(value: unknown): value is NodeJS.ErrnoException {
   return value instanceof Error || types.isNativeError(value);
@@ -84,7 +62,7 @@ function headingOf(error: unknown): string {
 }
 
 /** A getter that throws must not leave the attempt without a report. */
-function safely<T>(read: () => T): T | undefined {
+export function safely<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch {
@@ -96,7 +74,7 @@ function keepEnds<T>(items: T[], max: number): T[] {
   return items.length > max ? [...items.slice(0, max / 2), ...items.slice(-max / 2)] : items;
 }
 
-function cut(text: string, maxBytes: number): string {
+export function cut(text: string, maxBytes: number): string {
   const { read } = new TextEncoder().encodeInto(text, new Uint8Array(Math.floor(maxBytes) - Buffer.byteLength('…')));
   return (read < text.length ? `${text.slice(0, read)}…` : text).toWellFormed();
 }

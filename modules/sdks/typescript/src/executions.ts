@@ -30,7 +30,7 @@ export class Executions extends Resource {
     return guarded(await this.transport.send('GET', routeOf(id), { ...options, query: { attempt } }));
   }
 
-  /** Returns the steps, sleeps and groups of children of an execution, oldest first. */
+  /** Returns the steps, sleeps, events and groups of children of an execution, oldest first. */
   async steps(id: ExecutionId, options?: RequestOptions): Promise<Api.Step[]> {
     return (await this.transport.send<Api.ExecutionSteps>('GET', `${routeOf(id)}/steps`, options)).steps;
   }
@@ -57,6 +57,11 @@ export class Executions extends Resource {
   /** Cancels one open execution. The job keeps its schedule. */
   async cancel(id: ExecutionId, body?: Api.ReasonRequest, options?: RequestOptions): Promise<Api.ExecutionDetails> {
     return this.act(`${routeOf(id)}/cancel`, body, options);
+  }
+
+  /** Sends an event to an open execution. The first value of a name wins, so it is safe to repeat. */
+  async sendEvent(id: ExecutionId, name: string, value?: unknown, options?: RequestOptions): Promise<Api.EventReceipt> {
+    return this.postEvent(routeOf(id), name, value, options);
   }
 
   /** Runs a finished execution again. */

@@ -1,158 +1,319 @@
-import { setImmediate } from 'node:timers/promises';
 import { inspect } from 'node:util';
-import { chainOf, type StoredFailure, summaryOf } from './error-text.js';
-import type { Report } from './lease-reporter.js';
+import { CallPromise } from './call-promise.js';
+import { CallQueue } from './call-queue.js';
+import { chainOf, summaryOf } from './error-text.js';
+import type { GracePeriods } from './grace-periods.js';
+import { IdleDetector } from './idle-detector.js';
 import { JobFailure } from './leased-job.js';
+import { JobFailedError } from './outcome-errors.js';
+import { type Call, describe, isUnhandled, type NameState } from './pending-call.js';
+import { guard } from './rejection-guard.js';
 import { JobSuspension } from './resumable.js';
 import type * as Api from './schemas.js';
+import { keyOf, StepJournal } from './step-journal.js';
+import { advance, StepNames } from './step-names.js';
 import { enclosingStep } from './step-work.js';
+import { forgetErrors, recreatedError } from './stored-errors.js';
 
 const MAX_NAME_LENGTH = 128;
-const MAX_STEPS = 1000;
+export const MAX_STEPS = 1000;
 
-type Wait = 'sleep' | 'snooze' | 'children';
+export interface PassListener {
+  /** The pass stays open while these calls are blocked, so the server must begin their waits and report their ends. */
+  onWaiting(calls: Call[]): void;
+  /** Sets `job.suspended`. */
+  onSuspended(isSuspended: boolean): void;
+  /** The handler was suspended although one of its branches could continue. */
+  onLateActivity(activity: string): void;
+  onError(error: unknown): void;
+}
 
 /**
- * One pass of a handler through its steps. A handler can catch anything, so a wait or a misuse is recorded here before it
- * is thrown. From then on, no step starts, and the record decides the outcome.
+ * One pass of a handler through its steps. A wait stays pending while anything else can make progress. Once the handler is
+ * blocked, all waits are rejected with a `JobSuspension`, which runs its `finally` blocks.
  *
- * A handler that reaches a sleep or a group has acted on the failures that it caught. They are stored with the wait, so
- * that later passes take the same branches.
+ * A handler can catch anything, so a suspension or a misuse is recorded here before it is thrown. From then on, no step
+ * starts, and the record decides the outcome.
  */
 export class HandlerPass {
-  readonly #stored: Map<string, Api.Step>;
-  readonly #used = new Set<string>();
-  readonly #running = new Set<Promise<unknown>>();
-  readonly #onError: (error: unknown) => void;
-  readonly #names: Set<string>;
-  /** The errors of the steps that have thrown in this pass, and haven't been retried. */
-  readonly #caught = new Map<string, unknown>();
-  /** The stored failures that this pass has thrown again. */
-  readonly #replayed = new Map<string, unknown>();
-  /** The waits whose promises haven't settled. */
-  readonly #pending = new Set<{ kind: Wait }>();
-  #suspendedBy: Wait | undefined;
+  readonly journal: StepJournal;
+  readonly names: StepNames;
+  readonly queue: CallQueue;
+  readonly #listener: PassListener;
+  readonly #idle: IdleDetector;
+  readonly #keys: Set<string>;
+  readonly #recreated: unknown[] = [];
+  /** The handlers and middleware that have ended, and wait for the running steps. */
+  readonly #endings: { hasThrown: boolean; resume(): void }[] = [];
+  #suspension: Call[] | undefined;
+  /** Whether the handler is still reacting to its suspension. */
   #isUnwinding = false;
-  #suspension: Partial<Report> | undefined;
+  #isClosed = false;
   #failure: { error: unknown } | undefined;
 
-  constructor(steps: Api.Step[], onError: (error: unknown) => void) {
-    this.#stored = new Map(steps.map((step) => [step.name, step]));
-    this.#names = new Set(this.#stored.keys());
-    this.#onError = onError;
+  constructor(lease: Api.GrantedLease, grace: GracePeriods, listener: PassListener) {
+    this.journal = new StepJournal(lease);
+    this.names = new StepNames(this.journal, lease.attempt);
+    this.queue = new CallQueue(this.journal, () => this.#turn());
+    this.#idle = new IdleDetector(grace, () => this.queue.schedule());
+    this.#keys = new Set(this.journal.keys());
+    this.#listener = listener;
   }
 
-  get suspension(): Partial<Report> | undefined {
+  /** The calls that were blocked when the handler was suspended. */
+  get suspension(): Call[] | undefined {
     return this.#failure ? undefined : this.#suspension;
   }
 
-  /** The failures to store with the pending wait. A snooze has none, because it is used to retry. */
-  get caughtFailures(): [name: string, error: unknown][] {
-    return this.suspension && this.#suspendedBy !== 'snooze' ? [...this.#caught] : [];
+  /** The number of steps that are stored or have been called. */
+  get size(): number {
+    return this.#keys.size;
+  }
+
+  /** Makes a call. Unless its result is stored, `start` must store one, or block the call. Throws if it is refused. */
+  call(kind: Call['kind'], name: string, start: (call: Call) => unknown, read: Call['read']): Promise<unknown> {
+    this.#requireActive({ kind, name });
+    const state = this.#enter(kind, name);
+    const promise = new CallPromise(() => this.queue.schedule());
+    const call: Call = { kind, name, state, promise, read, madeAt: this.queue.settled, use: state.use };
+    const stored = this.journal.find(name, state.use);
+    state.pending = kind === 'snooze' ? undefined : call;
+    this.queue.pending.add(call);
+    this.queue.schedule();
+    this.#idle.onCall();
+    if (stored?.kind === 'failure') {
+      const { rank, error } = this.names.replay(state, stored);
+      call.failure = { rank, error: recreatedError(error), stored };
+      this.#recreated.push(call.failure.error);
+    } else if (!stored?.done) {
+      this.queue.track(this.#start(call, start));
+    }
+    return promise.promise;
+  }
+
+  async #start(call: Call, start: (call: Call) => unknown): Promise<void> {
+    call.isRunning = true;
+    try {
+      await start(call);
+    } catch (error) {
+      this.queue.fail(call, error);
+    }
+    call.isRunning = false;
+    this.#idle.reset();
+  }
+
+  #requireActive(call: Pick<Call, 'kind' | 'name'>): void {
+    const step = call.kind === 'step' ? undefined : enclosingStep(this);
+    if (step !== undefined) {
+      throw this.reject(
+        `${describe(call)} was called inside the step "${step}", whose work would run again; wait between steps`,
+      );
+    }
+    this.throwIfFailed();
+    if (this.#idle.assumption || this.#isClosed) {
+      this.#reportIfLate(`reached ${describe(call)}`);
+    }
+    // A running step can finish its nested steps.
+    if (this.#suspension || (this.queue.isEnding && enclosingStep(this) === undefined)) {
+      throw new JobSuspension();
+    }
+    if (this.#isClosed) {
+      throw new JobFailure('the handler has already ended', { final: true });
+    }
+  }
+
+  #reportIfLate(activity: string): void {
+    if (this.#suspension && !this.#isUnwinding) {
+      this.#idle.onLateActivity();
+      this.#listener.onLateActivity(activity);
+    }
+  }
+
+  #enter(kind: Call['kind'], name: string): NameState {
+    if (kind === 'snooze') {
+      return this.names.next('', false);
+    }
+    this.checkName('step name', name);
+    const state = this.names.next(name, kind !== 'step');
+    if (kind === 'event' && (state.pending || state.use > 1)) {
+      throw this.reject(
+        `the name "${name}" is used twice, but an event has one value; use a new name such as "${name}-2", ` +
+          'or keep the promise and await it again',
+      );
+    }
+    if (state.pending?.kind === 'step' || state.pending?.promise.hasLost === false) {
+      throw this.reject(`the step name "${name}" is used twice at the same time; add an ID to the name`);
+    }
+    if (state.pending) {
+      // The earlier wait has lost a race, and keeps its number.
+      state.successes++;
+      advance(state);
+    }
+    const outer = enclosingStep(this);
+    if (outer !== undefined && state.successes + this.names.next(outer, false).successes > 0) {
+      throw this.reject(
+        `the step "${name}" is inside the step "${outer}", and one of the names is used twice; add an ID to both names`,
+      );
+    }
+    if (state.use > 1) {
+      this.requireOrdered(`the step name "${name}" is used twice, which`);
+    }
+    const stored = this.journal.claim(name, state.use);
+    if (stored && (stored.kind === 'failure' ? 'step' : stored.kind) !== kind) {
+      throw this.reject(
+        `the step "${name}" was stored with the kind ${stored.kind}, but is now used by ` +
+          `${describe({ kind, name })}; choose another name`,
+      );
+    }
+    if (this.#keys.add(keyOf(name, state.use)).size > MAX_STEPS) {
+      throw this.reject(`the step "${name}" exceeds the limit of ${MAX_STEPS} steps; use children for more work`);
+    }
+    return state;
+  }
+
+  #turn(): void {
+    const { queue } = this;
+    const next = this.#failure ? undefined : queue.next();
+    const refused = this.#failure ? [...queue.pending].filter((call) => !call.isRunning) : [];
+    if (next) {
+      const mayOvertake = next.call.promise.isCombined && !queue.isEnding && this.journal.hasUnclaimedBefore(next.rank);
+      if (!mayOvertake || this.#idle.canSkipSteps()) {
+        this.#idle.reset();
+        queue.deliver(next.call);
+      }
+    } else if (refused.length > 0) {
+      queue.unwind(refused, this.#failure?.error);
+    } else if (queue.isEnding) {
+      this.#end();
+    } else if (!queue.isBusy && this.#isBlocked()) {
+      this.#suspend(queue.blocked);
+    } else {
+      this.#isUnwinding = false;
+      this.#listener.onWaiting(this.#idle.isProbing ? [] : queue.blocked);
+    }
+  }
+
+  #isBlocked(): boolean {
+    const awaited = this.queue.blocked.filter(({ promise }) => promise.isObserved && !promise.hasLost);
+    return (
+      awaited.some((call) => call.isHandedBack) ||
+      (awaited.length > 0 && this.#idle.isBlockedOn(awaited, this.queue.settled))
+    );
+  }
+
+  #suspend(calls: Call[]): void {
+    this.#failIfUnhandled();
+    if (this.#failure) {
+      this.queue.schedule();
+    } else {
+      this.#suspension = calls;
+      this.#unwind(calls);
+    }
+  }
+
+  #unwind(calls: Call[]): void {
+    this.#isUnwinding = true;
+    this.#listener.onSuspended(true);
+    this.queue.unwind(calls, new JobSuspension());
+  }
+
+  /** A step that has failed beside a wait, or after the handler's end, would otherwise not be retried. */
+  #failIfUnhandled(): void {
+    const call = this.queue.rejected.find(
+      (each) => each.kind === 'step' && !each.failure?.stored && each.rejection?.isLate && isUnhandled(each),
+    );
+    if (call) {
+      this.fail(call.rejection?.error);
+    }
+  }
+
+  /** Abandons the waits that have lost a race. One that the handler has never awaited still suspends it. */
+  #end(): void {
+    const { queue } = this;
+    if (queue.isBusy) {
+      return;
+    }
+    const { blocked } = queue;
+    const hasReturned = !this.#endings.some(({ hasThrown }) => hasThrown);
+    if (blocked.length === 0) {
+      queue.isEnding = this.#isUnwinding = false;
+      this.#endings.splice(0).forEach(({ resume }) => resume());
+    } else if (hasReturned && blocked.some(({ promise }) => !promise.isObserved)) {
+      this.#suspend(blocked);
+    } else {
+      this.#unwind(blocked);
+    }
   }
 
   /**
-   * Runs a wait. Waits take turns, so a sleep that is concurrent with another would end late, and is rejected. A handler
-   * that has swallowed a suspension differs in that it has seen its first wait settle, and is still running.
+   * Waits for the running steps after a handler or a middleware has ended, because their work must not overlap with the
+   * next lease. Rejects if the attempt has failed.
    */
-  async wait<T>(kind: Wait, name: string | undefined, begin: () => Promise<T>): Promise<T> {
-    const call = `${kind}(${name === undefined ? '' : `"${name}"`})`;
-    const step = enclosingStep(this);
-    if (step !== undefined) {
-      throw this.reject(`${call} was called inside the step "${step}", whose work would run again; wait between steps`);
+  async settle(thrown?: { error: unknown }): Promise<void> {
+    // `Promise.any` combines a suspension with the errors of the other branches.
+    const source = thrown && !isSuspension(thrown.error) ? this.#sourceOf(thrown.error) : undefined;
+    const own = this.#failure || (this.#suspension && (!source || source.failure?.stored)) ? undefined : thrown;
+    if (!thrown && this.#idle.assumption === 'race') {
+      this.#reportIfLate('returned');
     }
-    const others = [...this.#pending].map((other) => other.kind);
-    if (this.#isUnwinding && this.#suspension && this.#suspendedBy) {
-      others.push(this.#suspendedBy);
+    this.queue.isEnding = true;
+    this.queue.schedule();
+    await new Promise<void>((resume) => this.#endings.push({ hasThrown: thrown !== undefined, resume }));
+    if (own) {
+      this.#failure = this.#suspension = undefined;
+    } else {
+      this.#failIfUnhandled();
     }
-    if (!this.#failure && others.some((other) => other === 'sleep' || kind === 'sleep')) {
-      throw this.reject(
-        `${call} is concurrent with another wait, and one of them is a sleep; ` +
-          "use sequential sleeps, children with a delay, or the group's timeout",
-      );
+    this.#listener.onSuspended(this.suspension !== undefined);
+    if (own) {
+      // Middleware can catch the error, and run the handler again.
+      this.queue.rejected.length = 0;
+      throw source ? this.#uncaught(source, own.error) : own.error;
     }
-    const pending = { kind };
-    this.#pending.add(pending);
-    try {
-      return await begin();
-    } catch (error) {
-      if (isSuspension(error)) {
-        // This also ends a `Promise.all` of groups, which the handler may swallow.
-        this.#pending.clear();
-      }
-      throw error;
-    } finally {
-      this.#pending.delete(pending);
+    this.throwIfFailed();
+    if (thrown && !isSuspension(thrown.error)) {
+      this.#listener.onError(thrown.error);
     }
   }
 
-  /** Runs a step, and gives it what an earlier pass has stored for it. */
-  run<T>(name: string, kind: Api.Step['kind'], work: (stored: Api.Step | undefined) => Promise<T>): Promise<T> {
-    const stored = this.#enter(name, kind);
-    if (stored?.kind === 'failure') {
-      throw this.#replay(stored);
-    }
-    const running = work(stored)
-      .catch((error: unknown) => {
-        // Nothing was stored, so the handler can retry the step.
-        this.#used.delete(name);
-        if (kind === 'step' && !isSuspension(error)) {
-          this.#caught.set(name, error);
-        }
-        const isUnobserved = (this.#suspension || this.#isUnwinding) && !isSuspension(error);
-        throw isUnobserved ? this.fail(error) : error;
-      })
-      .finally(() => this.#running.delete(running));
-    this.#running.add(running);
-    return running;
+  #sourceOf(error: unknown): Call | undefined {
+    const chain = chainOf(error);
+    return this.queue.rejected.findLast(({ rejection }) => chain.includes(rejection?.error));
   }
 
-  #replay(step: Api.Step): Error {
-    const { name = 'Error', message, code }: Partial<StoredFailure> = Object(step.result);
-    const error = Object.assign(new Error(message), code === undefined ? { name } : { name, code });
-    this.#used.delete(step.name);
-    this.#replayed.set(step.name, error);
-    return error;
+  /** Makes the error of a call final if a retry would only get it again. */
+  #uncaught({ name, kind, failure }: Call, cause: unknown): unknown {
+    if (failure?.stored && this.names.isPermanent(failure.stored)) {
+      const message = `the step "${name}" failed before a wait, so only a restart runs it again: ${summaryOf(cause)}`;
+      return new JobFailure(message, { final: true, cause });
+    }
+    const isChildError = kind === 'children' && cause instanceof JobFailedError;
+    return isChildError ? new JobFailure(`the call "${name}" failed: ${cause.message}`, { final: true, cause }) : cause;
   }
 
-  #enter(name: string, kind: Api.Step['kind']): Api.Step | undefined {
-    this.requireActive();
-    this.checkName('step name', name);
-    const stored = this.#stored.get(name);
-    if (this.#used.has(name)) {
-      throw this.reject(`the step name "${name}" is used twice; in a loop, add an ID to the name`);
+  /** Refuses all further calls, once the handler and its middleware have ended. */
+  close(): void {
+    this.#isClosed = true;
+    this.#idle.stop();
+    forgetErrors(this.#recreated);
+    if (!this.#suspension && !this.#failure) {
+      this.queue.rejected.filter(isUnhandled).forEach(({ rejection }) => this.#listener.onError(rejection?.error));
     }
-    if (stored && (stored.kind === 'failure' ? 'step' : stored.kind) !== kind) {
-      throw this.reject(
-        `the step "${name}" was stored with the kind ${stored.kind}, but is now used by ${kind}(); choose another name`,
-      );
-    }
-    if (this.#names.add(name).size > MAX_STEPS) {
-      throw this.reject(`the step "${name}" exceeds the limit of ${MAX_STEPS} steps; use children for more work`);
-    }
-    this.#used.add(name);
-    this.#caught.delete(name);
-    if (kind !== 'step') {
-      // After a wait, the same name would mean another try, which could never succeed.
-      for (const failed of this.#replayed.keys()) {
-        this.#used.add(failed);
-      }
-    }
-    return stored;
   }
 
   checkName(subject: string, name: string): void {
-    if (typeof name !== 'string' || name.length === 0 || name.length > MAX_NAME_LENGTH) {
+    if (typeof name !== 'string' || name.length === 0 || name.length > MAX_NAME_LENGTH || name.includes('\0')) {
       throw this.reject(
-        `the ${subject} is ${inspect(name).slice(0, 200)}; expected a string of 1 to ${MAX_NAME_LENGTH} characters`,
+        `the ${subject} is ${inspect(name).slice(0, 200)}; expected a string of 1 to ${MAX_NAME_LENGTH} characters ` +
+          'other than NUL',
       );
     }
   }
 
-  requireActive(): void {
-    this.throwIfFailed();
-    if (this.#suspension) {
-      throw new JobSuspension();
+  /** Fails the attempt if the server is too old. A retry can succeed after the upgrade. */
+  requireOrdered(subject: string): void {
+    if (!this.journal.isOrdered) {
+      throw this.reject(`${subject} needs release 1.3 on all nodes of the cluster`, false);
     }
   }
 
@@ -163,61 +324,17 @@ export class HandlerPass {
   }
 
   /** Fails the execution, even if the handler catches the returned error. */
-  reject(message: string): unknown {
-    const error = new JobFailure(message, { final: true });
-    this.#onError(error);
+  reject(message: string, final = true): unknown {
+    const error = new JobFailure(message, { final });
+    this.#listener.onError(error);
     return this.fail(error);
   }
 
   fail(error: unknown): unknown {
     this.#failure ??= { error };
-    return error;
+    this.queue.schedule();
+    return guard(error);
   }
-
-  /** Records a wait. If another is pending, this one starts in a later pass. */
-  suspend(fields: Partial<Report>, kind?: Wait): JobSuspension {
-    if (!this.#suspension) {
-      this.#suspension = fields;
-      this.#suspendedBy = kind ?? (fields.children ? 'children' : fields.name ? 'sleep' : 'snooze');
-    }
-    return new JobSuspension();
-  }
-
-  /**
-   * Waits for the running steps after a handler or a middleware has ended, because their work must not overlap with the
-   * next lease. Rejects if the attempt has failed.
-   */
-  async settle(thrown?: { error: unknown }): Promise<void> {
-    const isUncaught = thrown && stepThatThrew(thrown.error, this.#caught);
-    const own = this.#failure || (this.#suspension && !isUncaught) ? undefined : thrown;
-    this.#isUnwinding = true;
-    while (this.#running.size > 0) {
-      await Promise.allSettled(this.#running);
-    }
-    if (this.#suspension) {
-      // Lets the other branches of the handler reach their waits.
-      await setImmediate();
-    }
-    this.#isUnwinding = false;
-    if (own) {
-      this.#failure = this.#suspension = undefined;
-      const step = stepThatThrew(own.error, this.#replayed);
-      if (step === undefined) {
-        throw own.error;
-      }
-      const message = `the step "${step}" failed before a wait, so only a restart runs it again: ${summaryOf(own.error)}`;
-      throw new JobFailure(message, { final: true, cause: own.error });
-    }
-    this.throwIfFailed();
-    if (thrown && !isSuspension(thrown.error)) {
-      this.#onError(thrown.error);
-    }
-  }
-}
-
-function stepThatThrew(error: unknown, byStep: Map<string, unknown>): string | undefined {
-  const chain = chainOf(error);
-  return [...byStep].find(([, thrown]) => chain.includes(thrown))?.[0];
 }
 
 export function isSuspension(error: unknown): boolean {

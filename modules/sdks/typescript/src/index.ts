@@ -37,9 +37,12 @@ export type { ApiRequest, IdempotentOptions, RequestOptions, RevisionOptions } f
 export type { Listing, Page } from './resource.js';
 export { ResultTooLargeError } from './results.js';
 export {
+  type CallOptions,
   type ChildGroup,
   type ChildJob,
   type ChildrenOptions,
+  type EventOptions,
+  type EventResult,
   JobSuspension,
   type StepContext,
   type Stored,

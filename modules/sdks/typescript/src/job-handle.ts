@@ -4,7 +4,7 @@ import type { Jobs } from './jobs.js';
 import { outcomeError, WaitTimeoutError } from './outcome-errors.js';
 import { inRange, type RequestOptions } from './request.js';
 import { guardResult } from './results.js';
-import type { ExecutionDetails } from './schemas.js';
+import type { EventReceipt, ExecutionDetails } from './schemas.js';
 import { onAbort } from './shared-abort.js';
 import { checkTask, type UntypedTask } from './task.js';
 import { startTimer } from './timing.js';
@@ -40,7 +40,7 @@ export class JobHandle<Result = unknown> {
     this.#jobs = jobs;
     this.#task = task;
     // The methods can be destructured, but aren't copied or printed with the fields.
-    for (const name of ['result', 'cancel'] as const) {
+    for (const name of ['result', 'cancel', 'sendEvent'] as const) {
       Object.defineProperty(this, name, { value: this[name].bind(this), writable: true, configurable: true });
     }
   }
@@ -121,6 +121,15 @@ export class JobHandle<Result = unknown> {
     } catch (error) {
       return `. Its state is unknown: ${messageOf(error)}`;
     }
+  }
+
+  /**
+   * Sends the value that the handler gets from `job.waitForEvent`. The first value of a name wins.
+   *
+   * @throws ConflictError if the job isn't due yet or has ended, or if the wait has timed out
+   */
+  sendEvent(name: string, value?: unknown, options?: RequestOptions): Promise<EventReceipt> {
+    return this.#jobs.sendEvent(this.id, name, value, options);
   }
 
   /**

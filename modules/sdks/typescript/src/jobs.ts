@@ -155,6 +155,11 @@ export class Jobs extends Resource {
     return this.act(path`/jobs/${id}/retry`, undefined, once(options, this.transport.timeoutMs));
   }
 
+  /** Sends an event to the execution of a one-time job. The first value of a name wins, so it is safe to repeat. */
+  async sendEvent(id: string, name: string, value?: unknown, options?: RequestOptions): Promise<Api.EventReceipt> {
+    return this.postEvent(path`/jobs/${id}`, name, value, options);
+  }
+
   /** Runs the scheduled times of a past period. */
   async backfill(id: string, body: Api.BackfillRequest, options?: RevisionOptions): Promise<Api.Backfilled> {
     return this.transport.send('POST', path`/jobs/${id}/backfill`, { ...options, body });

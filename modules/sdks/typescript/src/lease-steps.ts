@@ -1,44 +1,60 @@
 import { createHash } from 'node:crypto';
 import { types } from 'node:util';
-import { storedFailure, summaryOf } from './error-text.js';
+import { type ChildJobs, childGroup, encodedChildren } from './child-groups.js';
+import { summaryOf } from './error-text.js';
 import { messageOf } from './errors.js';
-import { HandlerPass, isSuspension } from './handler-pass.js';
-import { encodeJob } from './job-creator.js';
+import { HandlerPass, isSuspension, MAX_STEPS } from './handler-pass.js';
 import { decode, encode } from './json.js';
-import { JobFailure, type LeasedJob } from './leased-job.js';
-import { Listing } from './resource.js';
-import type { ChildGroup, ChildJob, ChildrenOptions, StepContext } from './resumable.js';
+import { JobFailure } from './leased-job.js';
+import { OpenWaits } from './open-waits.js';
+import { type Call, isUnhandled } from './pending-call.js';
+import type { ChildGroup, ChildrenOptions, EventOptions, StepContext } from './resumable.js';
 import type * as Api from './schemas.js';
-import { type EncodedChild, type StepHost, StepRequests } from './step-requests.js';
-import { insideStep } from './step-work.js';
-import { checkTask, type UntypedTask } from './task.js';
-import { childJobs, withParsedResults } from './task-children.js';
-import type { TaskChild } from './task-options.js';
-import { ValidationError } from './validation.js';
+import { type Entry, keyOf } from './step-journal.js';
+import { advance, storedFailure } from './step-names.js';
+import { LARGE_VALUE_ADVICE, type StepHost, StepRequests } from './step-requests.js';
+import { enclosingStep, insideStep } from './step-work.js';
+import { unrestorableClass } from './stored-errors.js';
+import type { UntypedTask } from './task.js';
+import { withParsedResults } from './task-children.js';
+import { clampedDuration } from './wait-durations.js';
 
 const MAX_VALUE_BYTES = 256 << 10;
-const MIN_SNOOZE_MS = 30_000;
+/** The server's minimum for snoozes and timeouts. */
+const MIN_WAIT_MS = 1000;
+const MIN_QUOTA_SNOOZE_MS = 30_000;
 /** Each pass sends the group again, so a large one snoozes longer in a full namespace. */
 const SNOOZE_MS_PER_CHILD = 10;
-const MAX_CHILDREN = 100_000;
 const ISO_DATE = /^\d{4}-\d\d-\d\d/;
-
-type ChildJobs = Iterable<ChildJob> | AsyncIterable<ChildJob>;
 
 /** Runs the steps and waits of one lease. It is created when the handler first uses one. */
 export class LeaseSteps {
   readonly pass: HandlerPass;
   readonly #host: StepHost;
   readonly #requests: StepRequests;
+  readonly #waits: OpenWaits;
 
   constructor(host: StepHost) {
-    if (!host.lease.steps) {
+    const { lease, handler } = host;
+    if (!lease.steps) {
       throw new JobFailure('steps and waits need a release later than 1.1 on all nodes of the cluster');
     }
     this.#host = host;
-    this.pass = new HandlerPass(host.lease.steps, host.onError);
+    this.pass = new HandlerPass(lease, handler.grace, {
+      onWaiting: (calls) => this.#waits.watch(calls),
+      // A getter would make every job slower to create.
+      onSuspended: (suspended) => Object.assign(host.job, { suspended }),
+      onLateActivity: (activity) =>
+        handler.warnOnce(
+          'branch',
+          `${activity} after it was suspended, so it is delayed until a pending wait ends; ` +
+            'while a wait is pending, do slow work only inside steps',
+        ),
+      onError: host.onError,
+    });
     this.#requests = new StepRequests(host, this.pass);
-    if (host.lease.at_most_once) {
+    this.#waits = new OpenWaits(this.pass, this.#requests);
+    if (lease.at_most_once) {
       this.pass.reject(
         "a job with delivery at_most_once can't use steps or waits, because resuming runs its handler again",
       );
@@ -46,37 +62,59 @@ export class LeaseSteps {
   }
 
   step(name: string, work: (step: StepContext) => unknown): Promise<unknown> {
-    const { job, lease } = this.#host;
-    return this.pass.run(name, 'step', async (stored) => {
-      if (stored) {
-        return stored.result ?? null;
+    const start = (call: Call) => {
+      if (this.#host.job.signal.aborted) {
+        throw this.pass.fail(this.#host.job.signal.reason);
       }
-      if (job.signal.aborted) {
-        throw this.pass.fail(job.signal.reason);
-      }
-      const identity = `${lease.webhook_id}\n${lease.restarts ?? 0}\n${name}`;
-      const idempotencyKey = createHash('sha256').update(identity).digest('hex').slice(0, 32);
-      try {
-        const value = await insideStep(this.pass, name, () => work({ idempotencyKey }));
-        return await this.#requests.store(name, this.#checked(name, value));
-      } catch (error) {
-        if (!isSuspension(error)) {
-          job.log(`The step "${name}" failed: ${summaryOf(error)}`);
-          if (job.signal.aborted) {
-            // The step was interrupted, so the handler must not continue as if it had failed.
-            this.pass.fail(error);
-          }
-        }
-        throw error;
-      }
-    });
+      return this.#shouldHandBack() ? Object.assign(call, { delay: '0s', isHandedBack: true }) : this.#run(call, work);
+    };
+    return this.pass.call('step', name, start, (entry) => entry.result ?? null);
   }
 
-  /** Is called before a wait is reported. */
-  async storeCaughtFailures(): Promise<void> {
-    await Promise.all(
-      this.pass.caughtFailures.map(([name, error]) => this.#requests.store(name, storedFailure(error), true)),
+  #shouldHandBack(): boolean {
+    const { stopping, lease } = this.#host;
+    const { journal, names } = this.pass;
+    return (
+      stopping.aborted &&
+      (lease.shutdown_returns ?? 0) > 0 &&
+      enclosingStep(this.pass) === undefined &&
+      // With a 1.2 server, a stored failure could never be retried.
+      (journal.isOrdered || names.failing().length === 0)
     );
+  }
+
+  async #run(call: Call, work: (step: StepContext) => unknown): Promise<void> {
+    const { job, lease } = this.#host;
+    const { name, state } = call;
+    const identity = `${lease.webhook_id}\n${lease.restarts ?? 0}\n${keyOf(name, state.successes + 1)}`;
+    const idempotencyKey = createHash('sha256').update(identity).digest('hex').slice(0, 32);
+    try {
+      const value = this.#checked(name, await insideStep(this.pass, name, () => work({ idempotencyKey })));
+      await this.#storeEarlierTries(call);
+      await this.#requests.store(name, call.use, value);
+    } catch (error) {
+      if (!isSuspension(error)) {
+        job.log(`The step "${name}" failed: ${summaryOf(error)}`);
+        if (job.signal.aborted) {
+          // The step was interrupted, so the handler must not continue as if it had failed.
+          this.pass.fail(error);
+        }
+      }
+      throw error;
+    }
+  }
+
+  /**
+   * A later pass must fail as often as this one did. Otherwise it would skip the `catch` blocks, and number the later
+   * steps differently. The record takes a step, so it is omitted near the limit if no numbers depend on it.
+   */
+  async #storeEarlierTries(call: Call): Promise<void> {
+    const { journal, names, size } = this.pass;
+    if (call.state.failed.length > 0 && journal.isOrdered && (size < MAX_STEPS / 2 || names.hasRepeats)) {
+      await this.#requests.store(call.name, call.use, storedFailure(call.state.failed), true);
+      advance(call.state);
+      call.use = call.state.use;
+    }
   }
 
   /** Returns a copy. A value that can't be stored is a permanent failure, because each retry would repeat the work. */
@@ -90,132 +128,117 @@ export class LeaseSteps {
     const bytes = Buffer.byteLength(json);
     if (bytes > MAX_VALUE_BYTES) {
       throw this.pass.reject(
-        `the value of the step "${name}" has ${bytes} bytes as JSON; the limit is ${MAX_VALUE_BYTES}`,
+        `the value of the step "${name}" has ${bytes} bytes as JSON; the limit is ${MAX_VALUE_BYTES}. ${LARGE_VALUE_ADVICE}`,
       );
     }
     return decode(json);
   }
 
-  sleep(name: string, duration: string | Date): Promise<void> {
-    return this.#wait(name, 'sleep', async (stored) => {
-      if (!stored?.done) {
-        throw this.#suspend(
-          types.isDate(duration)
-            ? { name, until: duration.toJSON() ?? String(duration) }
-            : { name, [ISO_DATE.test(duration) ? 'until' : 'delay']: String(duration) },
-        );
-      }
-    });
-  }
-
-  snooze(delay: string): Promise<never> {
-    return this.pass.wait('snooze', undefined, async () => {
-      this.pass.requireActive();
-      throw this.#suspend({ delay: String(delay) });
-    });
-  }
-
-  #wait<T>(name: string, kind: 'sleep' | 'children', work: (stored: Api.Step | undefined) => Promise<T>): Promise<T> {
-    return this.pass.wait(kind, name, () => this.pass.run(name, kind, work));
-  }
-
-  /** Ends a handler or a middleware; see `HandlerPass.settle`. */
-  settle(thrown?: { error: unknown }): Promise<void> {
-    return this.pass.settle(thrown).finally(() => this.#showSuspension());
-  }
-
-  #suspend(fields: Partial<Api.LeaseReport>, kind?: 'children'): Error {
-    const suspension = this.pass.suspend(fields, kind);
-    this.#showSuspension();
-    return suspension;
-  }
-
-  /** A getter would make every job slower to create. */
-  #showSuspension(): void {
-    Object.assign(this.#host.job, { suspended: this.pass.suspension !== undefined });
-  }
-
-  children(name: string, jobs: ChildJobs, { timeout }: ChildrenOptions = {}, task?: UntypedTask): Promise<ChildGroup> {
-    return this.#wait(name, 'children', async (stored) => {
-      if (stored?.done) {
-        return this.#group(stored, task);
-      }
-      if (!stored?.sealed) {
-        const children = await this.#encoded(name, jobs).catch((error: unknown) => {
-          throw error instanceof ValidationError
-            ? this.pass.reject(`the group "${name}" was rejected: ${error.message}`)
-            : error;
-        });
-        if (!(await this.#requests.addChildren(name, children))) {
-          // The children that exist may need this worker's slot.
-          const delay = `${Math.max(MIN_SNOOZE_MS, children.length * SNOOZE_MS_PER_CHILD)}ms`;
-          throw this.#suspend({ delay }, 'children');
-        }
-      }
-      throw this.#suspend({ children: name, timeout: timeout?.toString() });
-    });
-  }
-
-  /** Converts all children before the first is created. */
-  async #encoded(name: string, jobs: ChildJobs): Promise<EncodedChild[]> {
-    const children = new Map<string, EncodedChild>();
-    for await (const job of jobs) {
-      const key = typeof job.key === 'number' ? String(job.key) : job.key;
-      this.pass.checkName('child key', key);
-      if (children.has(key)) {
-        throw this.pass.reject(`the key "${key}" is used twice in the group "${name}"; each child needs its own`);
-      }
-      if (children.size === MAX_CHILDREN) {
-        throw this.pass.reject(`the group "${name}" exceeds the limit of ${MAX_CHILDREN} children`);
-      }
-      const fields = { ...job, key, queue: job.queue ?? (job.handler ? this.#host.queue : undefined) };
-      children.set(key, { key, json: encodeJob(fields) });
-    }
-    return [...children.values()];
-  }
-
-  #group(step: Api.Step, task: UntypedTask | undefined): ChildGroup {
-    const { total = 0, completed = 0, failed = 0, timeout = 0, open = 0 } = step;
-    const { cancelled = 0, missed = 0, skipped = 0, unknown = 0 } = step;
-    const counts = { total, completed, failed, timeout, open, cancelled, missed, skipped, unknown };
-    const timedOut = step.timed_out === true;
-    const throwIfIncomplete = () => {
-      if (completed < total) {
-        const message = `${total - completed} of ${total} children in the group "${step.name}" did not complete`;
-        throw new JobFailure(message + (timedOut ? ' before its timeout' : ''), { final: true });
+  sleep(name: string, duration: string | number | Date): Promise<unknown> {
+    const start = (call: Call) => {
+      if (types.isDate(duration)) {
+        call.wait = { name, until: duration.toJSON() ?? String(duration) };
+      } else {
+        const isInstant = typeof duration === 'string' && ISO_DATE.test(duration);
+        call.wait = isInstant ? { name, until: duration } : { name, delay: clampedDuration(duration, 0) };
       }
     };
-    const results = () =>
-      new Listing(async (cursor) => {
-        const page = await this.#requests.children(step.name, cursor);
-        return task ? withParsedResults(task, page) : page;
-      });
-    return { ...counts, timedOut, throwIfIncomplete, results };
+    return this.pass.call('sleep', name, start, () => {});
   }
-}
 
-export type Resumable = Pick<LeasedJob, 'step' | 'sleep' | 'snooze' | 'children' | 'suspended'>;
+  snooze(delay: string | number): Promise<unknown> {
+    const start = (call: Call) => Object.assign(call, { delay: clampedDuration(delay, MIN_WAIT_MS) });
+    return this.pass.call('snooze', '', start, () => {});
+  }
 
-/** Returns the methods of a job. A call that the handler doesn't await must not end the process when it rejects. */
-export function resumable(steps: () => LeaseSteps): Resumable {
-  const call = (action: () => unknown) => {
-    const outcome = (async () => action())() as Promise<never>;
-    outcome.catch(() => {});
-    return outcome;
-  };
-  return {
-    step: (name, work) => call(() => steps().step(name, work)),
-    sleep: (name, duration) => call(() => steps().sleep(name, duration)),
-    snooze: (delay) => call(() => steps().snooze(delay)),
-    children: (name: string, source: object, ...rest: (object | undefined)[]) =>
-      call(() => {
-        if (Symbol.iterator in source) {
-          return steps().children(name, source as Iterable<ChildJob>, rest[0]);
+  waitForEvent(name: string, options: EventOptions): Promise<unknown> {
+    this.pass.requireOrdered('waitForEvent');
+    if (options?.timeout === undefined) {
+      throw this.pass.reject(`waitForEvent("${name}") has no timeout; expected options such as { timeout: '3d' }`);
+    }
+    const wait = { event: name, timeout: clampedDuration(options.timeout, MIN_WAIT_MS) };
+    const read = (entry: Entry) =>
+      entry.timed_out ? { timedOut: true } : { timedOut: false, value: entry.result ?? null };
+    return this.pass.call('event', name, (call) => Object.assign(call, { wait }), read);
+  }
+
+  /** @param convert replaces the group as the value of the call */
+  children(
+    name: string,
+    jobs: ChildJobs,
+    { timeout }: ChildrenOptions = {},
+    task?: UntypedTask,
+    convert: (group: ChildGroup) => unknown = (group) => group,
+  ): Promise<unknown> {
+    const start = async (call: Call) => {
+      if (!this.pass.journal.find(name, call.use)?.sealed) {
+        const children = await encodedChildren(this.pass, name, jobs, this.#host.queue);
+        if (!(await this.#requests.addChildren(name, call.use, children))) {
+          // The children that exist may need this worker's slot.
+          call.delay = `${Math.max(MIN_QUOTA_SNOOZE_MS, children.length * SNOOZE_MS_PER_CHILD)}ms`;
+          return;
         }
-        const task = source as UntypedTask;
-        checkTask(task);
-        return steps().children(name, childJobs(task, rest[0] as Iterable<TaskChild<unknown>>), rest[1], task);
-      }),
-    suspended: false,
-  };
+      }
+      call.wait = { children: name, timeout: timeout == null ? undefined : clampedDuration(timeout, MIN_WAIT_MS) };
+    };
+    return this.pass.call('children', name, start, (entry) => convert(this.#group(entry, task)));
+  }
+
+  #group(entry: Entry, task: UntypedTask | undefined): ChildGroup {
+    const readPage = async (cursor?: string) => {
+      const page = await this.#requests.children(entry.name, entry.use ?? 1, cursor);
+      return task ? withParsedResults(task, page) : page;
+    };
+    return childGroup(entry, (cursor) => this.pass.queue.reading(readPage(cursor)));
+  }
+
+  /** Returns the fields of the report if the handler was suspended, after storing the failures that it has caught. */
+  async suspension(): Promise<Partial<Api.LeaseReport> | undefined> {
+    const calls = this.pass.suspension;
+    if (!calls) {
+      return undefined;
+    }
+    const fields = this.#waits.suspension(calls);
+    await this.#storeCaughtFailures(calls);
+    if (this.#host.lease.hold_key_unset && calls.some((call) => call.wait)) {
+      this.#host.handler.warnOnce(
+        'key',
+        'waits while its job has a concurrency key, so other jobs with that key can run in between; ' +
+          'set hold_key to true to keep the key, or to false to accept this',
+      );
+    }
+    return fields;
+  }
+
+  /** A handler that reaches a wait has acted on the failures that it caught, whereas a snooze is used to retry. */
+  async #storeCaughtFailures(calls: Call[]): Promise<void> {
+    const waits = calls.filter(({ kind }) => kind !== 'snooze' && kind !== 'step');
+    const isSnoozing = calls.some(({ kind }) => kind === 'snooze');
+    const provisional = calls.some((call) => call.isHandedBack) || undefined;
+    const stores = this.pass.names.failing().map(async ([name, { use, failed }]) => {
+      const last = failed.at(-1) as Call;
+      const isBeforeWait = waits.some(({ madeAt }) => madeAt >= (last.rejection?.at ?? 0));
+      if (!isUnhandled(last) && (isBeforeWait || !isSnoozing)) {
+        this.#warnIfClassIsLost(name, last.failure?.error);
+        await this.#requests.store(name, use, storedFailure(failed, provisional), true);
+      }
+    });
+    await Promise.all(stores);
+  }
+
+  #warnIfClassIsLost(step: string, error: unknown): void {
+    const lost = unrestorableClass(error);
+    if (lost !== undefined) {
+      this.#host.handler.warnOnce(
+        'class',
+        `catches ${lost} from the step "${step}". That class doesn't extend Error, so after the wait, ` +
+          '`instanceof` is false for it; catch it inside the step, or compare its name',
+      );
+    }
+  }
+
+  close(): void {
+    this.#waits.close();
+    this.pass.close();
+  }
 }

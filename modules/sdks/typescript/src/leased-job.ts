@@ -1,8 +1,17 @@
 import { ScheduledDbError } from './errors.js';
-import type { ChildGroup, ChildJob, ChildrenOptions, StepContext, Stored } from './resumable.js';
+import type {
+  CallOptions,
+  ChildGroup,
+  ChildJob,
+  ChildrenOptions,
+  EventOptions,
+  EventResult,
+  StepContext,
+  Stored,
+} from './resumable.js';
 import type { Predecessor } from './schemas.js';
 import type { TaskDefinition } from './task-definition.js';
-import type { Fixed, TaskChild } from './task-options.js';
+import type { Fixed, TaskArguments, TaskChild } from './task-options.js';
 
 /** One attempt of a job, as its handler sees it. Only a task's schema checks the type of the payload. */
 export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
@@ -16,11 +25,16 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   readonly attempt: number;
   /**
    * Whether the retry policy allows no further attempt, also after a redelivery. `retry.max_age` or a recurring job's
-   * next execution can end the retries without this notice. Always false for a callback, and with a 1.1 server.
+   * next execution can end the retries without this notice. It becomes false when a step or wait resets the retry
+   * budget. Always false for a callback, and with a 1.1 server.
    */
   readonly isLastAttempt: boolean;
   /** Is higher for each later attempt. Store it with your writes, and reject lower ones. */
   readonly fence: number;
+  /** The job's priority, which its children inherit. Undefined for a callback, and with a server before 1.3. */
+  readonly priority?: number | undefined;
+  /** The job's own or inherited concurrency key. Undefined for a callback, and with a server before 1.3. */
+  readonly concurrencyKey?: string | undefined;
   /** The job's payload. */
   readonly data: Data;
   /** The last checkpoint of an earlier attempt. */
@@ -38,17 +52,31 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   saveCheckpoint(checkpoint: Checkpoint): Promise<void>;
   /**
    * Runs `work` unless the step is stored, and resolves to the stored value. A crash before that repeats the work. After a
-   * retry or a wait, the handler runs again from its beginning. Using a name twice fails the execution permanently.
-   * An error that the handler catches is stored by the next sleep or group, and is then thrown as a plain `Error`.
+   * retry or a wait, the handler runs again from its beginning. A name that is used again after it has succeeded is
+   * numbered. An error that the handler catches is stored by the next wait, and is thrown again in later passes.
    */
   step<T>(name: string, work: (step: StepContext) => T): Promise<Stored<Awaited<T>>>;
   /**
-   * Suspends the execution for a duration such as `7d`, or until a `Date` or an ISO instant. Resolves if this sleep is
-   * over. It can't be inside a step, or concurrent with another wait.
+   * Waits for a duration such as `7d`, a number of milliseconds, or until a `Date` or an ISO instant. Like every wait, it
+   * suspends the execution once nothing else can continue, and it can't be inside a step.
    */
+  sleep(name: string, duration: string | number | Date): Promise<void>;
   sleep(name: string, duration: string | Date): Promise<void>;
   /** Runs the handler again after at least a second, without using an attempt or storing a step. */
+  snooze(delay: string | number): Promise<never>;
   snooze(delay: string): Promise<never>;
+  /** Waits for the value that `sendEvent` stores under this name, even if it was sent earlier. Each name has one value. */
+  waitForEvent<T = unknown>(name: string, options: EventOptions): Promise<EventResult<T>>;
+  /**
+   * Runs a task as one child, and resolves to its result.
+   *
+   * @throws JobFailedError if the child didn't complete. Unless it is caught, the execution fails without a retry
+   */
+  call<Payload, ParsedResult>(
+    name: string,
+    task: TaskDefinition<Payload, unknown, unknown, ParsedResult>,
+    ...job: TaskArguments<Fixed<Payload>, CallOptions>
+  ): Promise<ParsedResult>;
   /** Creates one-time jobs, and suspends the execution until they have ended. The API key needs the scope `write`. */
   children<Result = unknown>(
     name: string,
@@ -85,9 +113,11 @@ export interface FailureOptions {
   retryAfter?: string | undefined;
   /**
    * Reports that another service has rate limited the work. The failure uses up no attempt, and holds the job's queue
-   * for `retryAfter` (30 seconds by default), or only its concurrency key if the queue has a `key_rate`.
+   * for `retryAfter` (30 seconds by default), or only its concurrency key if the queue is fair or has a `key_rate`.
    */
   rateLimited?: boolean | undefined;
+  /** Makes `rateLimited` hold the whole queue, for a limit that all keys share. */
+  wholeQueue?: boolean | undefined;
   /** Is kept in the history, and passed to dependent jobs. */
   result?: unknown;
   cause?: unknown;

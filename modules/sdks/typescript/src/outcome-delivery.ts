@@ -1,4 +1,4 @@
-import { reduced } from './failure-report.js';
+import { describeWaits, reduced } from './failure-report.js';
 import { isInvalid, isLeaseLost, isPermanent, type LeaseReporter, type Report } from './lease-reporter.js';
 import { JobFailure, JobStoppedError, type LeasedJob } from './leased-job.js';
 import { ResultTooLargeError } from './results.js';
@@ -44,8 +44,7 @@ export async function deliverOutcome(
       onError(error, job);
     }
     if (action === 'suspend' && isPermanent(error)) {
-      const name = report.name ?? report.children;
-      const message = `${name ? `the wait "${name}"` : 'the snooze'} was rejected: ${error.message}`;
+      const message = `${describeWaits(report)} was rejected: ${error.message}`;
       const failure: Report = { token, action: 'fail', final: true, error: message, log };
       return deliverOutcome(context, job, failure, new JobFailure(message, { final: true }), isOverdue);
     }

@@ -3,6 +3,9 @@ import type { ExecutionDetails, Outcome } from './schemas.js';
 
 /** A job has ended with another outcome than `completed`. */
 export class JobFailedError extends ScheduledDbError {
+  /** For `job.call`, the `result` of the child's `JobFailure`. */
+  declare readonly result?: unknown;
+
   /** @param execution has the attempts with their stack traces. Undefined if the job ended without an execution */
   constructor(
     readonly jobId: string,

@@ -1,4 +1,5 @@
 import { NotFoundError } from './errors.js';
+import { encode } from './json.js';
 import type { RequestOptions, RevisionOptions } from './request.js';
 import type { Transport } from './transport.js';
 
@@ -57,6 +58,11 @@ export abstract class Resource {
   /** Sends a POST that has no further effect when it is repeated. */
   protected act<T>(route: string, body: object | undefined, options: RevisionOptions | undefined): Promise<T> {
     return this.transport.send('POST', route, { ...options, body, repeatable: true });
+  }
+
+  protected postEvent<T>(owner: string, name: string, value: unknown, options: RequestOptions | undefined): Promise<T> {
+    const json = encode({ name, value }, true);
+    return this.transport.send('POST', `${owner}/events`, { ...options, json, repeatable: true });
   }
 
   protected async remove(route: string, options: RevisionOptions | undefined): Promise<void> {

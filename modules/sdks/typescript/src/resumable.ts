@@ -2,6 +2,7 @@ import { ScheduledDbError } from './errors.js';
 import type { JobInput } from './job-input.js';
 import type { Listing } from './resource.js';
 import type * as Api from './schemas.js';
+import type { TaskDefaults, TaskJobOptions } from './task-options.js';
 
 export interface StepContext {
   /** Lets another service detect a repeat of this step. It changes only if the execution is restarted. */
@@ -25,9 +26,21 @@ type AsJson<T> = T extends { toJSON(): infer Json }
 export type ChildJob = Omit<JobInput, 'id' | 'after' | 'unique_key'> & { key: string | number };
 
 export interface ChildrenOptions {
-  /** How long to wait before the remaining children are cancelled. Default: until 24 hours after all are due. */
+  /** How long to wait before the remaining children are cancelled. Default: until the group has been stuck for 24 hours. */
   timeout?: string | undefined;
 }
+
+/** The fields of the child that `job.call` creates, and how long to wait for it. */
+export type CallOptions = TaskDefaults & Pick<TaskJobOptions, 'delay' | 'timestamp'> & ChildrenOptions;
+
+export interface EventOptions {
+  /** How long to wait: a duration such as `3d`, or a number of milliseconds. */
+  timeout: string | number;
+}
+
+/** How the wait for an event has ended. Nothing checks the type of the value. */
+export type EventResult<T = unknown> =
+  { readonly timedOut: false; readonly value: Stored<T> } | { readonly timedOut: true; readonly value?: undefined };
 
 /** The number of children by outcome, once all have ended or the group has timed out. */
 export interface ChildGroup<Result = unknown> {
@@ -43,9 +56,9 @@ export interface ChildGroup<Result = unknown> {
   /** The children that hadn't ended at the timeout. */
   readonly open: number;
   readonly timedOut: boolean;
-  /** Fails the execution permanently unless every child has completed. A retry would get the same counts. */
+  /** Unless every child has completed, fails the execution permanently, and names the first causes. */
   throwIfIncomplete(): void;
-  /** Lists the children by key, while the handler runs. Reading a result that was too large throws. */
+  /** Lists the children in the order of creation, while the handler runs. Reading a result that was too large throws. */
   results(): Listing<Omit<Api.Child, 'result'> & { result?: Result }>;
 }
 

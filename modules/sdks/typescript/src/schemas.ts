@@ -94,7 +94,7 @@ export interface GrantedLeases {
 export interface LeaseReport {
   token: string;
   /** Each action accepts the fields of its own route */
-  action: 'heartbeat' | 'complete' | 'fail' | 'release' | 'step' | 'suspend';
+  action: 'heartbeat' | 'complete' | 'fail' | 'release' | 'step' | 'wait' | 'suspend';
   /** Whether the step threw an error, which `result` describes. It gets the kind `failure` */
   failure?: boolean;
   /** The fraction of the work that is done */
@@ -116,6 +116,11 @@ export interface LeaseReport {
    * `retry_after`
    */
   rate_limited?: boolean;
+  /**
+   * Holds the queue even if it is fair or has a `key_rate`, where the default is to hold only the key of the job.
+   * Requires `rate_limited`
+   */
+  whole_queue?: boolean;
   /** The least time until the next attempt, at most 30 days */
   retry_after?: string;
   /** How long to wait before the execution is leased again, at most 30 days. The default is 0 */
@@ -131,11 +136,21 @@ export interface LeaseReport {
   result_truncated?: boolean;
   /** The name of the step or sleep */
   name?: string;
+  /** Which use of the name is meant, for a name in a loop. The default is 1 */
+  use?: number;
+  /** The name of the event to wait for. Requires `timeout` */
+  event?: string;
+  /** Waits that begin together, unless they have begun before */
+  waits?: Wait[];
+  /** Asks for the waits that have ended with a higher `order` */
+  after?: number;
   /** The end of a sleep, instead of `delay` */
   until?: string;
   /** The name of the group to wait for */
   children?: string;
-  /** How long to wait for the group. By default, the wait ends 24 hours after all children are due */
+  /**
+   * How long to wait for the group or event. By default, the wait for a group ends 24 hours after all children are due
+   */
   timeout?: string;
 }
 
@@ -290,6 +305,11 @@ export interface JobRequest {
    */
   concurrency_key?: string;
   /**
+   * If `true`, an execution keeps its `concurrency_key` while it sleeps or waits, and lends it only to its own
+   * descendants. Otherwise, waits release the key. Requires `handler`
+   */
+  hold_key?: boolean;
+  /**
    * A namespace has at most one unfinished job with this key. Creating another returns the stored job with `duplicate:
    * true`. Requires `timestamp` or `delay`, without `after`
    */
@@ -419,6 +439,7 @@ export interface Job {
   queue?: string;
   priority?: number;
   concurrency_key?: string;
+  hold_key?: boolean;
   unique_key?: string;
   unique_for?: string;
   /** Omitted, like the other `webhook_` fields, if the job makes no call */
@@ -893,7 +914,10 @@ export interface ExecutionDetails {
   attempts: Attempt[];
   /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
   state: string;
-  /** `queue`, `worker`, `sleep`, `children`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
+  /**
+   * `queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `job_paused`, `deliveries_paused` or
+   * `capacity`
+   */
   waiting_for?: string;
   /** When a retrying or scheduled execution starts its next attempt */
   next_attempt_at?: string;
@@ -985,6 +1009,22 @@ export interface ExecutionSteps {
   restarts: number;
 }
 
+export interface EventRequest {
+  name: string;
+  /** Any JSON value of at most 256 KB. The default is null */
+  value?: unknown;
+}
+
+export interface EventReceipt {
+  /** False if the name already had a value */
+  applied: boolean;
+  /**
+   * The stored value. Omitted once the execution has completed, or if it differs from the one sent and the key lacks
+   * the scope `read`
+   */
+  value?: unknown;
+}
+
 /** `pending`, `in_progress`, `completed`, `failed`, `cancelled`, `timeout` or `paused` */
 export type Status = 'pending' | 'in_progress' | 'completed' | 'failed' | 'cancelled' | 'timeout' | 'paused' | (string & {});
 
@@ -1049,6 +1089,10 @@ export interface GrantedLease {
   steps?: Step[];
   /** How often a redelivery has discarded the steps */
   restarts?: number;
+  /** How many earlier attempts count toward `max_attempts`. Progress resets it */
+  failures?: number;
+  /** The highest `order` so far. Present once all nodes support several waits, events and `use` */
+  last_order?: number;
   /**
    * Present and true if the retry policy allows no further attempt. `retry.max_age` or the next execution of a
    * recurring job can also end the retries without this notice
@@ -1056,6 +1100,33 @@ export interface GrantedLease {
   last_attempt?: boolean;
   /** Present and true if the job has this `delivery`, which rules out steps and waits */
   at_most_once?: boolean;
+  /** The priority of the job. Its children inherit it */
+  priority?: number;
+  /** The concurrency key of the job, if it has one */
+  concurrency_key?: string;
+  /**
+   * Present and true if the poll was `resumable`, a wait would release a limited concurrency key, and the job has no
+   * `hold_key`
+   */
+  hold_key_unset?: boolean;
+}
+
+/** A sleep has `name` with `delay` or `until`, a group has `children`, and an event has `event` and `timeout` */
+export interface Wait {
+  /** The name of a sleep */
+  name?: string;
+  /** The length of a sleep */
+  delay?: string;
+  /** The end of a sleep, instead of `delay` */
+  until?: string;
+  /** The name of the group to wait for */
+  children?: string;
+  /** The name of the event to wait for. Requires `timeout` */
+  event?: string;
+  /** Which use of the name is meant, for a name in a loop. The default is 1 */
+  use?: number;
+  /** How long to wait for the group or event */
+  timeout?: string;
 }
 
 export interface LeaseReportResult {
@@ -1072,6 +1143,12 @@ export interface LeaseReportResult {
   next_attempt_at?: string;
   /** True if `result` was too large, or storage was short. Only its excerpt was kept */
   result_truncated?: boolean;
+  /** The position of the step in the order of finishing */
+  order?: number;
+  /** The sleeps, groups and events that `after` asks for */
+  steps?: Step[];
+  /** When to ask again which waits have ended. Omitted if none is open */
+  check_after_ms?: number;
   problem?: Problem;
   /** The stored result of a step */
   result?: unknown;
@@ -1081,7 +1158,9 @@ export interface Child {
   key: string;
   job_id: string;
   outcome?: Outcome;
-  /** The result of a completed child */
+  /** Why the child didn't complete */
+  error?: string;
+  /** The result of a completed child or of a failure */
   result?: unknown;
   /** Present instead of a `result` that was too large */
   result_truncated?: boolean;
@@ -1246,6 +1325,8 @@ export interface Refusal {
   job_id: string;
   /** Omitted in the default namespace */
   namespace?: string;
+  /** The `code` of the problem that a request for this job alone would get */
+  code?: string;
   detail: string;
 }
 
@@ -1261,9 +1342,9 @@ export interface ExplanationReason {
    * `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
    * `queue`, `concurrency_key`, `unique_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`,
    * `uncertain`, `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`,
-   * `worker`, `sleep`, `children`, `lease`, `dependency`
+   * `worker`, `sleep`, `children`, `event`, `lease`, `dependency`
    */
-  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'unique_key' | 'dependency' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'worker' | 'lease' | 'sleep' | 'children' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
+  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'unique_key' | 'dependency' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'worker' | 'lease' | 'sleep' | 'children' | 'event' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
   text: string;
   /** The values in `text` in machine-readable form: strings, numbers and times */
   parameters: Record<string, unknown>;
@@ -1296,7 +1377,10 @@ export interface SettledExecution {
   attempts: Attempt[];
   /** The outcome, or `running`, `retrying`, `waiting` or `scheduled` while the execution is open */
   state?: string;
-  /** `queue`, `worker`, `sleep`, `children`, `earlier_execution`, `job_paused`, `deliveries_paused` or `capacity` */
+  /**
+   * `queue`, `worker`, `sleep`, `children`, `event`, `earlier_execution`, `job_paused`, `deliveries_paused` or
+   * `capacity`
+   */
   waiting_for?: string;
   /** When a retrying or scheduled execution starts its next attempt */
   next_attempt_at?: string;
@@ -1463,6 +1547,8 @@ export interface ParentExecution {
   webhook_id: string;
   scheduled_at: string;
   group: string;
+  /** From 2, if the parent has used the name of the group before */
+  use?: number;
   key: string;
 }
 
@@ -1533,17 +1619,23 @@ export interface ErrorGroup {
 
 export interface Step {
   name: string;
-  /** `step`, `sleep`, `children`, or `failure` for a step whose error the handler has caught */
-  kind: 'step' | 'sleep' | 'children' | 'failure' | (string & {});
+  /** From 2, if the handler has used the name before */
+  use?: number;
+  /** `step`, `sleep`, `children`, `event`, or `failure` for a step whose error the handler has caught */
+  kind: 'step' | 'sleep' | 'children' | 'event' | 'failure' | (string & {});
   /** False until its wait is over */
   done: boolean;
+  /** Its position in the order of finishing, once it is done */
+  order?: number;
+  /** The first three unsuccessful children of a group, with the start of their errors */
+  failures?: Child[];
   attempt: number;
   /** For the kind `step`, the end of the previous step or the start of the lease */
   started_at: string;
   ended_at?: string;
   /** The deadline of its wait */
   until?: string;
-  /** The value of a step. It is deleted when the execution completes */
+  /** The value of a step or event. It is deleted when the execution completes */
   result?: unknown;
   /** Whether the group has been awaited and so accepts no new keys */
   sealed?: boolean;

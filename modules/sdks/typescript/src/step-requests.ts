@@ -1,7 +1,10 @@
 import { ApiError, QuotaError } from './errors.js';
+import { describeWaits } from './failure-report.js';
 import type { HandlerPass } from './handler-pass.js';
+import type { HandlerState } from './handler-state.js';
 import { isLeaseLost, isPermanent, isTemporary, type Report, type ReportResult } from './lease-reporter.js';
 import type { LeasedJob } from './leased-job.js';
+import { guard } from './rejection-guard.js';
 import { path } from './request.js';
 import type { Page } from './resource.js';
 import { guardResult } from './results.js';
@@ -14,11 +17,17 @@ const MAX_CHUNK_BYTES = 512 << 10;
 const CHUNK_DIVISOR = 4;
 const RETRY_PAUSE_MS = 500;
 
+export const LARGE_VALUE_ADVICE =
+  'Store the data elsewhere and return a reference to it, return only the fields that you need, or use children';
+
 /** Where a worker got a lease. A callback has no such origin. */
 export interface LeaseOrigin {
   lease: Api.GrantedLease;
   queue: string;
   transport: Transport;
+  handler: HandlerState;
+  /** Is aborted when the worker begins to shut down. */
+  stopping: AbortSignal;
 }
 
 /** What steps need from their attempt. */
@@ -47,14 +56,43 @@ export class StepRequests {
   }
 
   /** Stores finished work, even after the stop signal, because it would otherwise run again. */
-  async store(name: string, result: unknown, failure?: true): Promise<unknown> {
-    const subject = `the step "${name}"`;
-    const onRetry = (error: unknown) => this.#showObstacle(subject, error);
+  async store(name: string, use: number, value: unknown, failure?: true): Promise<void> {
+    const fields = { action: 'step', name, use: wireUse(use), result: value, failure } as const;
+    const { result, order } = await this.#report(`the step "${name}"`, fields);
+    this.#pass.journal.add({ name, use, kind: failure ? 'failure' : 'step', done: true, result, order });
+    if (!failure) {
+      this.#onProgress();
+    }
+  }
+
+  /** Begins waits without ending the lease, and returns the time after which to ask again whether any has ended. */
+  async beginWaits(waits: Api.Wait[]): Promise<number | undefined> {
+    return (await this.#report(describeWaits({ waits }), { action: 'wait', waits })).check_after_ms;
+  }
+
+  async #report(subject: string, fields: Partial<Report>): Promise<ReportResult> {
+    const { journal } = this.#pass;
+    const after = journal.isOrdered ? journal.cursor : undefined;
     try {
-      return (await this.#host.deliver({ action: 'step', name, result, failure }, onRetry)).result ?? null;
+      const response = await this.#host.deliver({ ...fields, after }, (error) => this.#showObstacle(subject, error));
+      for (const ended of response.steps ?? []) {
+        journal.add(ended);
+        if (ended.kind !== 'event' || ended.until !== undefined) {
+          this.#onProgress();
+        }
+      }
+      return response;
     } catch (error) {
       // The work is done, so the handler must not continue as if it had failed.
-      throw this.#pass.fail(this.#failure(subject, error));
+      throw this.#pass.fail(this.#failure(subject, error, fields.action === 'step'));
+    }
+  }
+
+  /** Progress resets the retry budget, so only a job that allows a single attempt is still in its last. */
+  #onProgress(): void {
+    const { job, lease } = this.#host;
+    if (job.isLastAttempt && this.#pass.journal.isOrdered && (lease.failures ?? lease.attempt - 1) > 0) {
+      Object.assign(job, { isLastAttempt: false });
     }
   }
 
@@ -62,13 +100,14 @@ export class StepRequests {
    * Adds children in chunks, which shrink if they exceed a quota or the size of a request. Returns false if the namespace
    * is full, which waiting alone doesn't change.
    */
-  async addChildren(group: string, children: EncodedChild[]): Promise<boolean> {
+  async addChildren(group: string, use: number, children: EncodedChild[]): Promise<boolean> {
+    const fields = JSON.stringify({ name: group, use: wireUse(use) }).slice(1, -1);
     for (let from = 0, limit = MAX_CHUNK_JOBS; from < children.length; ) {
       this.#pass.throwIfFailed();
       const chunk = chunkOf(children.slice(from, from + limit));
       try {
         await this.#send('POST', {
-          json: `{"name":${JSON.stringify(group)},"jobs":[${chunk.map(({ json }) => json).join()}]}`,
+          json: `{${fields},"jobs":[${chunk.map(({ json }) => json).join()}]}`,
         });
         from += chunk.length;
         limit = Math.min(MAX_CHUNK_JOBS, limit + 1);
@@ -85,12 +124,12 @@ export class StepRequests {
     return true;
   }
 
-  async children(name: string, cursor: string | undefined): Promise<Page<Api.Child>> {
+  async children(name: string, use: number, cursor: string | undefined): Promise<Page<Api.Child>> {
     for (;;) {
       try {
         const page = await this.#send<Api.ChildPage>('GET', {
           global: true,
-          query: { name, cursor, limit: MAX_CHUNK_JOBS },
+          query: { name, use: wireUse(use), cursor, limit: MAX_CHUNK_JOBS },
         });
         return { items: page.children.map(guardResult), cursor: page.next_cursor };
       } catch (error) {
@@ -103,7 +142,6 @@ export class StepRequests {
     const { transport, lease, job } = this.#host;
     return transport.send(method, path`/leases/${lease.token}/children`, {
       ...request,
-
       repeatable: true,
       signal: job.signal,
     });
@@ -125,12 +163,21 @@ export class StepRequests {
     }
   }
 
-  #failure(subject: string, error: unknown): unknown {
+  #failure(subject: string, error: unknown, isValue = false): unknown {
     if (isLeaseLost(error)) {
       this.#host.onLeaseLost();
     }
-    return isPermanent(error) ? this.#pass.reject(`${subject} was rejected: ${error.message}`) : error;
+    if (!isPermanent(error)) {
+      return guard(error);
+    }
+    const advice = isValue && error.status === 413 ? `. ${LARGE_VALUE_ADVICE}` : '';
+    return this.#pass.reject(`${subject} was rejected: ${error.message}${advice}`);
   }
+}
+
+/** A 1.2 server rejects the field. */
+function wireUse(use: number): number | undefined {
+  return use > 1 ? use : undefined;
 }
 
 /** A quota's message includes the current usage, which each log line increases. */

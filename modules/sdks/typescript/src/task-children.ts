@@ -4,11 +4,12 @@ import type { Child } from './schemas.js';
 import type { UntypedTask } from './task.js';
 import { requestOf, type TaskChild } from './task-options.js';
 import { parse, validated } from './validation.js';
+import { withClampedDelay } from './wait-durations.js';
 
 /** Validates the children of a task, and converts them to jobs. */
 export async function* childJobs(task: UntypedTask, children: Iterable<TaskChild<unknown>>): AsyncIterable<ChildJob> {
   for (const { key, payload, ...options } of children) {
-    yield { ...requestOf(task, await validated(task, 'payload', payload), options), key };
+    yield { ...requestOf(task, await validated(task, 'payload', payload), withClampedDelay(options)), key };
   }
 }
 

@@ -21,6 +21,7 @@ export type TaskDefaults = Pick<
   | 'heartbeat_timeout'
   | 'delivery'
   | 'concurrency_key'
+  | 'hold_key'
   | 'labels'
   | 'name'
   | 'description'

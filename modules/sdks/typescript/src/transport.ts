@@ -46,7 +46,7 @@ export class Transport {
   readonly #nodes: Connection[];
   readonly #prefix: string;
   readonly #headers: Record<string, string> = { accept: 'application/json', 'user-agent': 'scheduled-db-typescript' };
-  readonly #onWarning: (message: string) => void;
+  readonly onWarning: (message: string) => void;
   /** The node that responded last. The random start spreads clients over the nodes. */
   #preferred: number;
 
@@ -72,7 +72,7 @@ export class Transport {
       this.#headers.authorization = `Bearer ${apiKey}`;
     }
     this.timeoutMs = inRange('timeoutMs', options.timeoutMs ?? 10_000, 1, MAX_TIMEOUT_MS);
-    this.#onWarning = options.onWarning ?? ((message) => process.emitWarning(message, 'ScheduledDbWarning'));
+    this.onWarning = options.onWarning ?? ((message) => process.emitWarning(message, 'ScheduledDbWarning'));
   }
 
   async send<T>(method: string, route: string, request: TransportRequest = {}): Promise<T> {
@@ -146,7 +146,7 @@ export class Transport {
       throw apiError(problemOf(response), mayHaveBeenApplied);
     }
     for (const warning of response.warnings) {
-      this.#onWarning(warning.replace(/^299 - "(.*)"$/, '$1').replace(/\\(.)/g, '$1'));
+      this.onWarning(warning.replace(/^299 - "(.*)"$/, '$1').replace(/\\(.)/g, '$1'));
     }
     try {
       return response.status === 204 ? undefined : decode(response.body);

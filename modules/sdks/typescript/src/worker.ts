@@ -7,6 +7,7 @@ import { type AbandonedHandler, AbandonedHandlers, refusalBehind } from './aband
 import { Attempt, type JobFacts } from './attempt.js';
 import { rejects } from './errors.js';
 import { errorListener, type HandlerOptions, middlewareOf, stopTimeoutOf } from './handler-options.js';
+import { HandlerState } from './handler-state.js';
 import { checkedName, handlersOf } from './handlers.js';
 import type { LeaseReporter, Report } from './lease-reporter.js';
 import type { Handler, LeasedJob, Middleware } from './leased-job.js';
@@ -43,6 +44,7 @@ export class Worker {
   readonly #reporter: LeaseReporter;
   readonly #queue: string;
   readonly #handlers: Map<string, Handler>;
+  readonly #handlerStates = new Map<string, HandlerState>();
   readonly #name: string;
   readonly #concurrency: number;
   readonly #heartbeatIntervalMs: number;
@@ -117,9 +119,9 @@ export class Worker {
   }
 
   /**
-   * Fetches no more jobs, and waits until the running handlers have ended and their outcomes are reported. Handlers that
-   * outlast the shutdown timeout are aborted, and their executions return to the queue. A handler must not
-   * wait for this promise.
+   * Fetches no more jobs, and waits until the running handlers have ended and their outcomes are reported. A resumable
+   * job returns to the queue before its next step. Handlers that outlast the shutdown timeout are aborted, and their
+   * executions return too. A handler must not wait for this promise.
    */
   stop(): Promise<void> {
     this.#stopped ??= this.#shutDown();
@@ -216,6 +218,12 @@ export class Worker {
     await Promise.all([this.#reporter.interleave(starts), ...refusals]);
   }
 
+  #stateOf(handler: string): HandlerState {
+    const state = this.#handlerStates.get(handler) ?? new HandlerState(handler, this.#transport.onWarning);
+    this.#handlerStates.set(handler, state);
+    return state;
+  }
+
   /** Gives a lease a slot and heartbeats, and returns the function that starts its handler. */
   #accept(lease: Api.GrantedLease, handler: Handler): () => void {
     let resolveSlot = () => {};
@@ -234,7 +242,13 @@ export class Worker {
       sendsDetails: lease.max_log_bytes !== undefined,
       middleware: this.#middleware,
       events: this.#events,
-      origin: { lease, queue: this.#queue, transport: this.#transport },
+      origin: {
+        lease,
+        queue: this.#queue,
+        transport: this.#transport,
+        handler: this.#stateOf(lease.handler),
+        stopping: this.#stopping.signal,
+      },
       onAbandon: () => {
         this.#abandoned.add(attempt, lease.handler);
         freeSlot();
@@ -272,6 +286,8 @@ function factsOf(lease: Api.GrantedLease): JobFacts {
     attempt: lease.attempt,
     isLastAttempt: lease.last_attempt === true,
     fence: lease.fence,
+    priority: lease.priority,
+    concurrencyKey: lease.concurrency_key,
     data: lease.data,
     checkpoint: lease.checkpoint ?? undefined,
     after: lease.after?.map(guardResult) ?? [],

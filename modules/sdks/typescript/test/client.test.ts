@@ -37,6 +37,11 @@ describe('ScheduledDb', () => {
     assert.equal((await db.executions.redeliverAll({ status: ['cancelled'], handler: 'send' })).left, 1);
     assert.equal((await db.executions.retryAll({ handler: 'send' })).taken, 0);
     await db.jobs.delete(unwanted.id);
+    await db.jobs.create({ id: 'asked', delay: '0s', queue: 'mail', handler: 'ask' });
+    await node().advance('0s');
+    assert.equal((await db.jobs.sendEvent('asked', 'answer', 1)).applied, true);
+    assert.equal((await db.executions.sendEvent({ job_id: 'asked', scheduled_at: START }, 'answer', 2)).value, 1);
+    await db.jobs.delete('asked');
 
     const hourly = { cron_expression: '0 * * * *', webhook_url: hook.url };
     assert.equal((await db.jobs.preview(hourly)).next[0], '2030-01-01T01:00:00.000Z');

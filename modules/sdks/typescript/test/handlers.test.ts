@@ -177,7 +177,7 @@ describe('resumable jobs', () => {
     const byError: Record<string, Handler> = {
       twice: (job) => [1, 2].map(() => job.step('a', () => 1)),
       Map: (job) => job.step('a', () => new Map()),
-      262144: (job) => job.step('a', () => 'x'.repeat(300_000)),
+      '262144.*reference': (job) => job.step('a', () => 'x'.repeat(300_000)),
       wait: (job) => job.sleep('a', 'soon'),
       inside: (job) =>
         job.step('a', () =>
@@ -185,16 +185,17 @@ describe('resumable jobs', () => {
             .now()
             .then(() => job.sleep('b', '1s').catch(() => {})),
         ),
-      concurrent: (job) => [7, 3, 1].map((days) => job.sleep(`s${days}`, `${days}d`)),
+      value: (job) => [1, 2].map(() => job.waitForEvent('a', { timeout: '1d' })),
+      both: (job) => job.step('a', () => job.step('b', () => 1).then(() => job.step('b', () => 2))),
       own: (job) => job.children('a', [{ key: 1 }, { key: '1' }]),
       group: (job) => job.children('a', [{ key: 1, handler: 'run', cron_expression: '* * * * *' }]),
       another: (job) => (job.checkpoint ? job.step('a', () => 1) : [job.saveCheckpoint(1), job.sleep('a', '1s')]),
     };
-    await node().work('q', { run: (job) => void byError[job.id]?.(job) }, QUIET);
-    await Promise.all(Object.keys(byError).map((id) => create(id)));
+    await node().work('q', { run: (job) => void byError[String(job.data)]?.(job) }, QUIET);
+    await Promise.all(Object.keys(byError).map((payload, index) => create(String(index), { payload })));
     await node().advance('1d');
-    for (const id of Object.keys(byError)) {
-      const { outcome, attempts } = await execution(id);
+    for (const [index, id] of Object.keys(byError).entries()) {
+      const { outcome, attempts } = await execution(String(index));
       assert.deepEqual([id, outcome, attempts.length], [id, 'failed', 1]);
       assert.match(attempts[0]?.error_message ?? '', new RegExp(id));
     }
@@ -248,30 +249,14 @@ describe('resumable jobs', () => {
     assert.deepEqual(sent, ['a', 'b']);
   });
 
-  it('waits that cannot work fail the execution at once, with the reason', async () => {
-    const fail = () => assert.fail('down');
-    const cases: [RegExp, Handler][] = [
-      [
-        /the group's timeout/,
-        (job) => Promise.race([job.children('a', [{ key: 1, handler: 'x' }]), job.sleep('b', '3d')]),
-      ],
-      [
-        /sequential sleeps/,
-        (job) =>
-          Promise.all(['7d', '3d'].map((d) => job.step(`a${d}`, () => node().now()).then(() => job.sleep(d, d)))),
-      ],
-      [/only a restart/, (job) => job.step('a', fail).finally(() => job.sleep('b', '1s'))],
-      [/used twice/, (job) => job.step('a', fail).catch(() => job.sleep('b', '1s').then(() => job.step('a', fail)))],
-    ];
-    await node().work('q', { run: (job) => cases[Number(job.id)]?.[1](job) }, QUIET);
-    await Promise.all(cases.map((_, index) => create(String(index))));
+  it('a stored failure that is not caught fails the execution at once', async () => {
+    const run: Handler = (job) => job.step('a', () => assert.fail('down')).finally(() => job.sleep('b', '1s'));
+    await node().work('q', { run }, QUIET);
+    await create('a');
     await node().advance('1h');
-    for (const [index, [message]] of cases.entries()) {
-      const { outcome, attempts } = await execution(String(index));
-      assert.deepEqual([index, outcome, attempts.length], [index, 'failed', 1]);
-      assert.match(attempts[0]?.error_message ?? '', message);
-    }
-    assert.equal((await node().client.jobs.list().toArray()).length, cases.length);
+    const { outcome, attempts } = await execution('a');
+    assert.deepEqual([outcome, attempts.length], ['failed', 1]);
+    assert.match(attempts[0]?.error_message ?? '', /only a restart/);
   });
 
   it('a sleep can follow concurrent groups and a swallowed suspension, and end at a stored time', async () => {

@@ -9,6 +9,8 @@ import { listApi } from './support/api-listing.js';
 import { PACKAGE } from './support/openapi.js';
 
 const RELEASED = `${PACKAGE}test/released`;
+/** The worker constructs this type, so it can gain methods. It was recorded as an input, because middleware receives it. */
+const NOT_AN_INPUT = 'LeasedJob requires ';
 
 function currentApi(): string[] {
   const output = `${PACKAGE}target/declarations`;
@@ -28,7 +30,7 @@ it('nothing released is removed or changed', () => {
   for (const release of readdirSync(RELEASED)) {
     const facts = readFileSync(`${RELEASED}/${release}`, 'utf8').trimEnd().split('\n');
     assert.ok(facts.length > 400, `recorded facts: ${facts.length}`);
-    const missing = facts.filter((fact) => !current.includes(fact));
+    const missing = facts.filter((fact) => !current.includes(fact) && !fact.startsWith(NOT_AN_INPUT));
     assert.ok(missing.length === 0, `removed or changed since ${release}:\n${missing.join('\n')}`);
   }
 });

@@ -58,7 +58,7 @@ export interface Exchange {
 }
 
 /** What a proxy does with a request instead of passing it on. `lose` passes it on and drops the response. */
-export type Fault = 'lose' | 'hang' | Omit<Problem, 'type' | 'title'> | undefined;
+export type Fault = 'lose' | 'hang' | { send: string } | Omit<Problem, 'type' | 'title'> | undefined;
 
 /** Returns an older node's rejection of a field or parameter that it doesn't know. */
 export function unknown(pointer: string): Fault {
@@ -76,10 +76,12 @@ export async function proxy(test: TestContext, target: string, fault: (exchange:
     const exchange = { method, url, body, operationId: operation?.operationId };
     exchanges.push(exchange);
     const action = fault(exchange);
-    if (typeof action === 'object') {
+    if (typeof action === 'object' && 'status' in action) {
       response.writeHead(action.status).end(JSON.stringify({ type: 'about:blank', title: 'Injected', ...action }));
     } else if (action !== 'hang') {
-      const upstream = http.request(target + url, { method, headers }, async (answer) => {
+      const sent = typeof action === 'object' ? action.send : body;
+      const length = { 'content-length': Buffer.byteLength(sent) };
+      const upstream = http.request(target + url, { method, headers: { ...headers, ...length } }, async (answer) => {
         const text = (await buffer(answer).catch(() => '')).toString();
         const described = operation?.responses[answer.statusCode ?? 0];
         const content = described && resolve(described).content?.['application/json'];
@@ -89,7 +91,7 @@ export async function proxy(test: TestContext, target: string, fault: (exchange:
         violations.push(...(schema && text ? differences(JSON.parse(text), schema, `${method} ${url} `) : []));
         action === 'lose' ? response.destroy() : response.writeHead(answer.statusCode ?? 0, answer.headers).end(text);
       });
-      upstream.on('error', () => response.destroy()).end(body);
+      upstream.on('error', () => response.destroy()).end(sent);
       response.on('close', () => response.writableEnded || upstream.destroy());
     }
   });

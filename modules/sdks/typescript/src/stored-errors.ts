@@ -1,0 +1,132 @@
+// Converts the error of a step to JSON and back, so that it matches the same `catch` clause in a later pass.
+import { cut, safely, summaryOf } from './error-text.js';
+import { messageOf } from './errors.js';
+
+/** Small enough that every step of an execution can fail within the limit for all values. */
+const MAX_MESSAGE_BYTES = 512;
+const MAX_NAME_BYTES = 128;
+const MAX_FIELDS_BYTES = 256;
+const MAX_CLASSES = 6;
+/** All that is kept of nested objects, such as `response` or `cause`. Their other fields can hold credentials. */
+const NESTED_FIELDS = ['name', 'code', 'type', 'status', 'statusCode'];
+
+export interface StoredError {
+  name: string;
+  message: string;
+  code?: string | number | undefined;
+  /** The names of its class and superclasses, up to `Error` or `Object`, which are left out. */
+  classes?: string[] | undefined;
+  fields?: Record<string, unknown> | undefined;
+  /** What was thrown, if it wasn't an object. */
+  value?: unknown;
+}
+
+/** Returns what a step keeps of its error. */
+export function storedError(error: unknown): StoredError {
+  const stored = safely(() => {
+    const { name = 'Error', message = messageOf(error), code } = Object(error);
+    const isObject = Object(error) === error;
+    const classes = isObject ? classesOf(error).map((type) => cut(type.name, MAX_NAME_BYTES)) : [];
+    return {
+      name: cut(String(name), MAX_NAME_BYTES),
+      message: cut(String(message), MAX_MESSAGE_BYTES),
+      code: typeof code === 'boolean' ? undefined : (scalar(code) as StoredError['code']),
+      classes: classes.length > 0 ? classes : undefined,
+      fields: isObject ? fieldsOf(error as object) : undefined,
+      value: scalar(error),
+    };
+  });
+  return stored ?? { name: 'Error', message: summaryOf(error) };
+}
+
+/** Returns the name of a class for which `instanceof` will be false in later passes, if the error has one. */
+export function unrestorableClass(error: unknown): string | undefined {
+  const isLost = (type: Class) => !Object.prototype.isPrototypeOf.call(Error, type) && !globalClass(type.name);
+  return Object(error) === error ? safely(() => classesOf(error).find(isLost)?.name) : undefined;
+}
+
+interface Class {
+  name: string;
+  prototype: object;
+}
+
+function classesOf(error: unknown): Class[] {
+  const classes: Class[] = [];
+  for (let at = Object.getPrototypeOf(error); at && classes.length < MAX_CLASSES; at = Object.getPrototypeOf(at)) {
+    if (typeof at.constructor === 'function' && !['Error', 'Object'].includes(at.constructor.name)) {
+      classes.push(at.constructor);
+    }
+  }
+  return classes;
+}
+
+function globalClass(name: string): Class | undefined {
+  const type = name.endsWith('Error') || name === 'DOMException' ? Reflect.get(globalThis, name) : undefined;
+  return type?.prototype instanceof Error ? type : undefined;
+}
+
+function scalar(value: unknown): unknown {
+  const isExact = typeof value === 'boolean' || Number.isFinite(value);
+  return typeof value === 'string' ? cut(value, MAX_NAME_BYTES) : isExact ? value : undefined;
+}
+
+/** Returns as many of the simple fields as fit, shortest first. */
+function fieldsOf(error: object): StoredError['fields'] {
+  const nested = (value: unknown) => {
+    const fields = NESTED_FIELDS.map((field) => [field, safely(() => scalar(Reflect.get(value as object, field)))]);
+    const present = fields.filter(([, each]) => each !== undefined);
+    return present.length > 0 ? Object.fromEntries(present) : undefined;
+  };
+  const entries = Object.getOwnPropertyNames(error)
+    .filter((field) => !['name', 'message', 'code', 'stack'].includes(field) && field.isWellFormed())
+    .map((field) => [field, safely(() => Reflect.get(error, field))] as const)
+    .map(([field, value]) => [field, scalar(value) ?? nested(value)] as const)
+    .filter(([, value]) => value !== undefined)
+    .map((entry) => ({ entry, bytes: Buffer.byteLength(JSON.stringify(entry)) }))
+    .sort((a, b) => a.bytes - b.bytes);
+  let total = 0;
+  const kept = entries.filter(({ bytes }) => {
+    total += bytes;
+    return total <= MAX_FIELDS_BYTES;
+  });
+  return kept.length > 0 ? Object.fromEntries(kept.map(({ entry }) => entry)) : undefined;
+}
+
+/** The recreated errors of the passes that are running, with the names of their classes. */
+const RECREATED = new Map<unknown, string[]>();
+
+/**
+ * Recreates a stored error. An application's class can't be looked up by name, so until `forgetErrors` is called,
+ * `instanceof` compares the names of the classes for this one object, and gives it the prototype that matches.
+ */
+export function recreatedError({ name, message, code, classes = [], fields, value }: Partial<StoredError>): unknown {
+  if (value !== undefined) {
+    return value;
+  }
+  const own = { ...fields, name: name ?? 'Error', message: message ?? '', ...(code === undefined ? {} : { code }) };
+  const error = Object.defineProperties(new Error(message), Object.getOwnPropertyDescriptors(own));
+  const builtIn = classes.map(globalClass).find(Boolean);
+  Object.setPrototypeOf(error, (builtIn ?? Error).prototype);
+  if (classes[0] !== builtIn?.name) {
+    RECREATED.set(error, classes);
+    Reflect.defineProperty(Error, Symbol.hasInstance, { configurable: true, value: hasInstance });
+  }
+  return error;
+}
+
+export function forgetErrors(errors: Iterable<unknown>): void {
+  for (const error of errors) {
+    if (RECREATED.delete(error) && RECREATED.size === 0) {
+      Reflect.deleteProperty(Error, Symbol.hasInstance);
+    }
+  }
+}
+
+function hasInstance(this: Class, value: unknown): boolean {
+  const isInstance = Function.prototype[Symbol.hasInstance].call(this, value);
+  if (isInstance || !RECREATED.get(value)?.includes(this.name)) {
+    return isInstance;
+  }
+  Object.setPrototypeOf(value, this.prototype);
+  return true;
+}

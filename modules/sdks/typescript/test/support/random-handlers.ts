@@ -1,0 +1,169 @@
+// Generates handlers from steps, waits and combinators, and runs them with plain promises to get the expected effects.
+import { setImmediate } from 'node:timers/promises';
+
+/** What a generated handler needs. Durations are in minutes. */
+export interface Runtime {
+  step(name: string, work: () => unknown): Promise<unknown>;
+  sleep(name: string, minutes: number): Promise<unknown>;
+  /** Runs a child that is due after a delay, and returns its name. */
+  call(name: string, minutes: number): Promise<unknown>;
+  /** Waits for an event that is sent after a delay. Returns its name, or `undefined` after the timeout. */
+  event(name: string, minutes: number, timeoutMinutes: number): Promise<unknown>;
+  effect(text: string): void;
+}
+
+type Program = (runtime: Runtime) => Promise<unknown>;
+
+class Declined extends Error {}
+
+const MAX_DEPTH = 3;
+const MAX_MINUTES = 10_000;
+
+/** Returns a generator of integers below a bound. */
+export function randomOf(seed: number): (bound: number) => number {
+  let state = Math.imul(seed + 1, 0x9e3779b1);
+  return (bound) => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((state / 2 ** 32) * bound);
+  };
+}
+
+/** Returns a handler in which every race has a clear winner, so that its effects don't depend on real time. */
+export function randomHandler(seed: number): Program {
+  const random = randomOf(seed);
+  const pick = <T>(...choices: (() => T)[]) => (choices[random(choices.length)] as () => T)();
+  const several = <T>(make: (index: number) => T) => Array.from({ length: 2 + random(2) }, (_, index) => make(index));
+  let names = 0;
+  const fresh = (kind: string) => `${kind}${names++}`;
+
+  /** Passes the value on through a step, whose effect shows it. */
+  function noted(program: Program): Program {
+    const name = fresh('note');
+    return async (runtime) => {
+      const value = JSON.stringify((await program(runtime)) ?? null);
+      await runtime.step(name, () => runtime.effect(`${name} ${value}`));
+      return JSON.parse(value);
+    };
+  }
+
+  function step(): Program {
+    const name = fresh('step');
+    return (runtime) =>
+      runtime.step(name, () => {
+        runtime.effect(name);
+        return name;
+      });
+  }
+
+  function failingStep(): Program {
+    const name = fresh('declined');
+    return (runtime) => runtime.step(name, () => Promise.reject(new Declined(name)));
+  }
+
+  function wait(): Program {
+    const [name, minutes, timeout] = [fresh('wait'), 1 + random(MAX_MINUTES), 1 + random(MAX_MINUTES)];
+    return pick<Program>(
+      () => (runtime) => runtime.sleep(name, minutes).then(() => name),
+      () => (runtime) => runtime.call(name, minutes),
+      () => (runtime) => runtime.event(name, minutes, timeout),
+    );
+  }
+
+  function sequence(programs: Program[]): Program {
+    return async (runtime) => {
+      const values: unknown[] = [];
+      for (const program of programs) {
+        values.push(await program(runtime));
+      }
+      return values;
+    };
+  }
+
+  function caught(program: Program): Program {
+    return async (runtime) => {
+      try {
+        return await program(runtime);
+      } catch (error) {
+        const errors: unknown[] = error instanceof AggregateError ? error.errors : [error];
+        if (!errors.every((each) => each instanceof Declined || each instanceof AggregateError)) {
+          throw error;
+        }
+        return 'caught';
+      }
+    };
+  }
+
+  /** Repeats names. Each round has its own value, so that a wrong number shows. */
+  function loop(): Program {
+    const [name, minutes, failing] = [fresh('loop'), 1 + random(MAX_MINUTES), random(4)];
+    const sleeps = several(() => random(2) === 0);
+    const round = (sleep: boolean, index: number) => async (runtime: Runtime) => {
+      const work = () => (index === failing ? Promise.reject(new Declined(name)) : index);
+      const value = await caught(() => runtime.step(name, work))(runtime);
+      return [value, sleep ? await runtime.sleep(`${name} rest`, minutes) : null];
+    };
+    return sequence(sleeps.map(round));
+  }
+
+  /** The step that is called first finishes last. */
+  function raceOfSteps(): Program {
+    const [slow, quick] = [fresh('slow'), fresh('quick')];
+    return async (runtime) => {
+      let release = () => {};
+      const gate = new Promise<void>((resolve) => {
+        release = resolve;
+      });
+      const steps = [runtime.step(slow, () => gate.then(() => slow)), runtime.step(quick, () => quick)];
+      return Promise.race(steps).finally(release);
+    };
+  }
+
+  function combination(depth: number): Program {
+    const immediate = random(3);
+    const branches = several((index) => {
+      const branch = random(5) === 0 ? failingStep() : any(depth + 1);
+      return index === immediate ? branch : sequence([wait(), branch]);
+    });
+    const combine = pick<(promises: Promise<unknown>[]) => Promise<unknown>>(
+      () => (promises) => Promise.all(promises),
+      () => (promises) => Promise.race(promises),
+      () => (promises) => Promise.any(promises),
+      () => async (promises) => (await Promise.allSettled(promises)).map(({ status }) => status),
+    );
+    return caught((runtime) => combine(branches.map((branch) => branch(runtime))));
+  }
+
+  function any(depth: number): Program {
+    const leaf = () => pick(step, wait, loop, raceOfSteps);
+    const nested = [() => combination(depth), () => sequence(several(() => any(depth + 1)))];
+    return noted(depth < MAX_DEPTH ? pick(leaf, ...nested) : leaf());
+  }
+
+  // The last wait separates the end of the handler from the steps of branches that have lost.
+  return sequence([noted(combination(1)), any(1), noted(wait()), wait()]);
+}
+
+/** Runs a handler once, on a virtual clock, and returns its result and its effects. */
+export async function runWithPlainPromises(handler: Program): Promise<{ result: unknown; effects: string[] }> {
+  const effects: string[] = [];
+  const timers: { at: number; fire(): void }[] = [];
+  let now = 0;
+  const after = (minutes: number, value?: string) =>
+    new Promise((resolve) => timers.push({ at: now + minutes, fire: () => resolve(value) }));
+  let outcome: { result: unknown } | undefined;
+  void handler({
+    step: async (_, work) => (await work()) ?? null,
+    sleep: (_, minutes) => after(minutes),
+    call: (name, minutes) => after(minutes, name),
+    event: (name, minutes, timeout) => (minutes < timeout ? after(minutes, name) : after(timeout)),
+    effect: (text) => effects.push(text),
+  }).then((result) => {
+    outcome = { result: JSON.parse(JSON.stringify(result)) };
+  });
+  for (await setImmediate(); !outcome; await setImmediate()) {
+    const [next] = timers.sort((a, b) => a.at - b.at).splice(0, 1);
+    now = next?.at ?? now;
+    next?.fire();
+  }
+  return { ...outcome, effects: effects.sort() };
+}
