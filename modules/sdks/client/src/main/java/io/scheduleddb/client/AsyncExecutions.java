@@ -2,6 +2,7 @@ package io.scheduleddb.client;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +81,29 @@ public final class AsyncExecutions {
             poll(requests, jobId, webhookId, deadline, result);
           }
         });
+  }
+
+  /** Runs {@link Executions#sendEvent} asynchronously. */
+  public CompletableFuture<Boolean> sendEvent(
+      String jobId,
+      String webhookId,
+      String name,
+      @Nullable Object value,
+      RequestOption... options) {
+    ApiRequest request = ApiRequest.post("/jobs", jobId, "executions", webhookId, "events");
+    return sendEvent(requests, request.with(options), name, value);
+  }
+
+  static CompletableFuture<Boolean> sendEvent(
+      Requests requests, ApiRequest request, String name, @Nullable Object value) {
+    Object json = Payloads.encode(value, requests.codec());
+    return requests.send(
+        request.field("name", name).field("value", json).repeatable(),
+        // After a lost response, the stored value can be this call's own.
+        response ->
+            response.json().bool("applied").orElse(false)
+                || (response.followsLostResponse()
+                    && Objects.equals(response.json().value("value"), json)));
   }
 
   /** Runs {@link Executions#cancel} asynchronously. */

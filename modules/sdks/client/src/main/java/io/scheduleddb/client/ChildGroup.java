@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -49,23 +50,39 @@ public final class ChildGroup extends ApiObject {
   /**
    * Fails the execution unless every child has completed.
    *
-   * @throws JobFailedException which is permanent, because a retry would get the same counts
+   * @throws JobFailedException which names the first causes. It is permanent, because a retry would
+   *     get the same counts
    */
   public void throwIfIncomplete() {
     if (completed() < total()) {
       throw JobFailedException.permanent(
-          "%d of %d children in the group \"%s\" did not complete%s"
+          "%d of %d children in the group \"%s\" did not complete%s%s"
               .formatted(
                   total() - completed(),
                   total(),
                   step.name(),
-                  isTimedOut() ? " before its timeout" : ""));
+                  isTimedOut() ? " before its timeout" : "",
+                  firstCauses()));
     }
   }
 
+  private String firstCauses() {
+    List<String> causes =
+        json().objects("failures").stream()
+            .map(failure -> new Child(failure, PayloadCodec.plain()))
+            .map(child ->
+                "\"%s\" %s%s"
+                    .formatted(
+                        child.key(),
+                        JobOutcomeException.describe(child.outcome().orElse(Outcome.UNKNOWN)),
+                        child.error().map(error -> " (" + error + ")").orElse("")))
+            .toList();
+    return causes.isEmpty() ? "" : ": " + String.join(", ", causes);
+  }
+
   /**
-   * Lists the children by key. The stream fetches pages lazily, and works only while the handler
-   * runs.
+   * Lists the children in the order of their creation. The stream fetches pages lazily, and works
+   * only while the handler runs.
    */
   public Stream<Child> results() {
     return children.get();
@@ -97,8 +114,13 @@ public final class ChildGroup extends ApiObject {
           .map(word -> EnumNames.constant(Outcome.class, word, Outcome.UNRECOGNIZED));
     }
 
+    /** Returns why the child didn't complete, or empty if it did or no cause is known. */
+    public Optional<String> error() {
+      return json().string("error");
+    }
+
     /**
-     * Returns the result, or null if there is none.
+     * Returns the result, which a failed child can have too, or null if there is none.
      *
      * @throws IllegalStateException if the result was truncated or omitted
      */

@@ -3,6 +3,7 @@ package io.scheduleddb.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists and redelivers executions across all jobs. For a single job, see {@link Jobs#executions}.
@@ -68,6 +69,20 @@ public final class Executions {
   /** Waits for a listed execution, like {@link #await(String, String, Duration)}. */
   public Execution await(Execution execution, Duration timeout) {
     return await(execution.jobId().orElseThrow(), execution.webhookId(), timeout);
+  }
+
+  /**
+   * Sends an event to one execution, as {@link JobHandle#sendEvent} does.
+   *
+   * @return false if the name already had a value
+   */
+  public boolean sendEvent(
+      String jobId,
+      String webhookId,
+      String name,
+      @Nullable Object value,
+      RequestOption... options) {
+    return Requests.await(async.sendEvent(jobId, webhookId, name, value, options));
   }
 
   /** Cancels a listed execution that is open. */

@@ -29,10 +29,10 @@ final class HandlerLimits {
     limits
         .maxAttempts()
         .ifPresent(max -> {
-          if (job.isLastAttempt() && job.attempt() < max) {
+          if (job.isLastAttempt() && state.attemptInBudget() < max) {
             warnOnce(job, "maxAttempts", max);
           } else if (!job.isLastAttempt()
-              && job.attempt() >= max
+              && state.attemptInBudget() >= max
               && !isEnforcedByServer(job, max)) {
             state.forbidRetry();
           }

@@ -16,25 +16,28 @@ import org.jspecify.annotations.Nullable;
 public final class HandlerOptions {
   private static final int UNLIMITED = Integer.MAX_VALUE;
   private static final HandlerOptions NONE =
-      new HandlerOptions(null, List.of(), UNLIMITED, UNLIMITED, null);
+      new HandlerOptions(null, List.of(), UNLIMITED, UNLIMITED, null, null);
 
   private final @Nullable String queue;
   private final List<String> previousQueues;
   private final int concurrency;
   private final int maxAttempts;
   private final @Nullable Duration workTimeout;
+  private final @Nullable Boolean holdKey;
 
   private HandlerOptions(
       @Nullable String queue,
       List<String> previousQueues,
       int concurrency,
       int maxAttempts,
-      @Nullable Duration workTimeout) {
+      @Nullable Duration workTimeout,
+      @Nullable Boolean holdKey) {
     this.queue = queue;
     this.previousQueues = previousQueues;
     this.concurrency = concurrency;
     this.maxAttempts = maxAttempts;
     this.workTimeout = workTimeout;
+    this.holdKey = holdKey;
   }
 
   /** Returns the options of a handler that has no queue or limit of its own. */
@@ -45,13 +48,13 @@ public final class HandlerOptions {
   /** Returns a copy with a queue, from which the handler gets jobs in addition to the worker's. */
   public HandlerOptions withQueue(String name) {
     return new HandlerOptions(
-        Names.queue(name), previousQueues, concurrency, maxAttempts, workTimeout);
+        Names.queue(name), previousQueues, concurrency, maxAttempts, workTimeout, holdKey);
   }
 
   /** Returns a copy that also runs the jobs that remain in these queues. */
   public HandlerOptions withPreviousQueues(String... names) {
     List<String> checked = Arrays.stream(names).map(name -> Names.queue(name)).toList();
-    return new HandlerOptions(queue, checked, concurrency, maxAttempts, workTimeout);
+    return new HandlerOptions(queue, checked, concurrency, maxAttempts, workTimeout, holdKey);
   }
 
   /** Returns a copy that uses at most this many of the worker's slots. */
@@ -59,7 +62,7 @@ public final class HandlerOptions {
     if (slots < 1) {
       throw new IllegalArgumentException("concurrency is " + slots + "; expected at least 1");
     }
-    return new HandlerOptions(queue, previousQueues, slots, maxAttempts, workTimeout);
+    return new HandlerOptions(queue, previousQueues, slots, maxAttempts, workTimeout, holdKey);
   }
 
   /** Returns a copy whose failures are final from this attempt on, even if the job allows more. */
@@ -67,7 +70,7 @@ public final class HandlerOptions {
     if (attempts < 1 || attempts > 100) {
       throw new IllegalArgumentException("maxAttempts is " + attempts + "; expected 1 to 100");
     }
-    return new HandlerOptions(queue, previousQueues, concurrency, attempts, workTimeout);
+    return new HandlerOptions(queue, previousQueues, concurrency, attempts, workTimeout, holdKey);
   }
 
   /** Returns a copy that is stopped after this time, even if the job allows more. */
@@ -76,11 +79,20 @@ public final class HandlerOptions {
       throw new IllegalArgumentException(
           "workTimeout is " + timeout + "; expected 1 second to 30 days");
     }
-    return new HandlerOptions(queue, previousQueues, concurrency, maxAttempts, timeout);
+    return new HandlerOptions(queue, previousQueues, concurrency, maxAttempts, timeout, holdKey);
   }
 
   /**
-   * Gives a job the handler's queue, attempts and timeout, except for those that it sets itself.
+   * Returns a copy with a default for {@link JobSettings#holdKey}. Unlike the limits, it reaches
+   * only children and the jobs passed to {@link #applyTo}, because the server enforces it.
+   */
+  public HandlerOptions withHoldKey(boolean holds) {
+    return new HandlerOptions(queue, previousQueues, concurrency, maxAttempts, workTimeout, holds);
+  }
+
+  /**
+   * Gives a job the handler's queue, attempts, timeout and key policy, except for those that it
+   * sets itself.
    */
   public void applyTo(NewJob job) {
     addDefaults(job.fields());
@@ -95,6 +107,9 @@ public final class HandlerOptions {
     }
     if (workTimeout != null) {
       fields.putIfAbsent("work_timeout", workTimeout.toString());
+    }
+    if (holdKey != null) {
+      fields.putIfAbsent("hold_key", holdKey);
     }
   }
 

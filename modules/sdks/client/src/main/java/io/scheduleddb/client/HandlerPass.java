@@ -1,146 +1,286 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.CaughtFailures.Failure;
+import io.scheduleddb.client.PendingWaits.Suspension;
+import io.scheduleddb.client.StoredSteps.Rank;
 import java.lang.System.Logger.Level;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass of a handler through its steps, which any of its threads can call.
+ * One pass of a handler through its steps, which any of its threads can call. No method blocks
+ * except {@link #settle}; {@link PassGate} parks the threads.
  *
- * <p>A handler can catch anything, so a wait or a misuse is recorded here before it is thrown. From
- * then on, no step starts, and the record decides the outcome.
- *
- * <p>A handler that reaches a sleep or a group has acted on the failures that it caught. They are
- * stored with the wait, so that later passes take the same branches.
+ * <p>A wait blocks its thread while other threads can still make progress. Then the pass is
+ * suspended, and all waits throw together. A handler can catch anything, so a suspension or a
+ * misuse is recorded here before it is thrown. From then on, no step starts, and the record decides
+ * the outcome.
  */
 final class HandlerPass {
-  private static final int MAX_NAME_LENGTH = 128;
-  private static final int MAX_STEPS = 1000;
+  private final LeaseState state;
+  private final HandlerThreads threads;
+  private final StoredSteps stored;
+  private final CallOrder order;
+  private final StepNames names = new StepNames();
+  private final CaughtFailures caught = new CaughtFailures();
+  private final PendingWaits waits = new PendingWaits();
+  private final OpenCalls calls;
 
-  private final Map<String, Step> stored = new HashMap<>();
-  private final Set<String> used = new HashSet<>();
-
-  /** The steps that have thrown in this pass, and haven't been retried. */
-  private final Map<String, Throwable> caught = new LinkedHashMap<>();
-
-  /** The stored failures that this pass has thrown again. */
-  private final Map<String, Throwable> replayed = new HashMap<>();
-
-  /** The waits that aren't over, by the thread that began each. */
-  private final Map<Thread, Wait> waits = new HashMap<>();
-
-  private final Set<String> names = new HashSet<>();
-  private boolean isSnoozing;
-  private int running;
-  private boolean isUnwinding;
-  private volatile @Nullable LeaseReport suspension;
+  private boolean hasBranches;
+  private boolean hasMissedBranch;
+  private boolean isSettling;
+  private volatile @Nullable Suspension suspension;
   private volatile @Nullable Throwable failure;
 
-  /** What a handler can wait for. */
-  enum Wait {
-    SLEEP,
-    SNOOZE,
-    CHILDREN
+  HandlerPass(JsonObject lease, LeaseState state, HandlerThreads threads, boolean hasBranches) {
+    this.state = state;
+    this.threads = threads;
+    this.hasBranches = hasBranches;
+    stored = new StoredSteps(lease);
+    order = new CallOrder(threads);
+    calls = new OpenCalls(order, waits);
+    stored.forEachDone(order::expect);
   }
 
-  HandlerPass(List<JsonObject> steps) {
-    steps.stream().map(Step::new).forEach(step -> stored.put(step.name(), step));
-    names.addAll(stored.keySet());
+  boolean isOrdered() {
+    return stored.isOrdered();
+  }
+
+  synchronized long cursor() {
+    return stored.cursor();
+  }
+
+  synchronized StepId forKey(String name) {
+    return names.forKey(name);
+  }
+
+  synchronized boolean hasBranches() {
+    return hasBranches;
   }
 
   /**
-   * Starts a step, and returns what an earlier pass has stored for it. The caller must call {@link
-   * #leave}.
+   * Notes a call of the current thread. Returns true once, if it is a branch that arrives after a
+   * suspension for which none was expected.
    */
-  synchronized @Nullable Step enter(String name, Step.Kind kind) {
+  synchronized boolean arrive() {
+    Thread thread = Thread.currentThread();
+    boolean isBranch = threads.isBranch(thread);
+    if (suspension != null && isBranch && !hasBranches && !hasMissedBranch) {
+      hasMissedBranch = true;
+      suspension = suspension.withoutDelay();
+      return true;
+    }
+    hasBranches |= !HandlerThreads.isInsideStep() && (isBranch || threads.takeFork());
+    caught.calledBy(thread);
+    order.entered(thread);
+    return false;
+  }
+
+  /** Returns whether the current thread runs the work of a step. */
+  synchronized boolean isWorking() {
+    return calls.isCurrentThreadWorking();
+  }
+
+  /** Starts a call. The caller must call {@link #leave}. */
+  synchronized StepCall enter(String name, Step.Kind kind) {
+    if (failure != null || !isWorking()) {
+      requireActive();
+    }
+    try {
+      if (kind != Step.Kind.STEP) {
+        caught.finishUncounted(names);
+      }
+      StepId id = names.begin(name, kind, isWorking());
+      StepCall call = new StepCall(id, kind, stored.get(id), order.now());
+      stored.admit(call);
+      caught.remove(id);
+      calls.add(call);
+      return call;
+    } catch (JobFailedException e) {
+      throw fail(e);
+    }
+  }
+
+  /** Starts a snooze. */
+  synchronized StepCall enterSnooze() {
     requireActive();
-    checkLength("the step name", name);
-    Step step = stored.get(name);
-    if (!used.add(name)) {
-      throw reject(
-          "the step name \"" + name + "\" is used twice; in a loop, add an ID to the name");
-    }
-    if (step != null && (step.kind() == Step.Kind.FAILURE ? Step.Kind.STEP : step.kind()) != kind) {
-      throw reject(
-          "the step \"%s\" was stored with the kind %s, but is now used by %s(); choose another name"
-              .formatted(name, EnumNames.of(step.kind()), EnumNames.of(kind)));
-    }
-    if (names.add(name) && names.size() > MAX_STEPS) {
-      throw reject(
-          "the step \"%s\" exceeds the limit of %d steps; use children for more work"
-              .formatted(name, MAX_STEPS));
-    }
-    caught.remove(name);
-    if (kind != Step.Kind.STEP) {
-      // After a wait, the same name would mean another try, which could never succeed.
-      used.addAll(replayed.keySet());
-    }
-    running++;
-    return step;
+    StepCall call = StepCall.snooze(order.now());
+    calls.add(call);
+    return call;
   }
 
   /**
-   * Rejects a sleep that is concurrent with another wait. Waits take turns, so it would end late.
-   *
-   * @param name null for a snooze
-   * @param isHandlerThread whether the caller may merely have ignored the suspensions of its tasks
+   * Returns whether a call that isn't stored may begin now. A stopping worker suspends the pass
+   * instead, unless that would make a step's failure permanent or forget it.
    */
-  synchronized void beginWait(
-      Wait wait, @Nullable String name, String call, boolean isHandlerThread) {
-    Step step = name == null ? null : stored.get(name);
-    if (step != null && step.isDone()) {
-      return;
+  synchronized boolean mayStart(StepCall call) {
+    if (isWorking()) {
+      return true;
     }
-    Thread current = Thread.currentThread();
-    boolean isSequential =
-        waits.containsKey(current)
-            || (isHandlerThread && suspension != null && !waits.containsValue(Wait.SLEEP));
-    if (isSequential) {
-      return;
+    if (call.kind == Step.Kind.STEP && state.wantsHandBack() && !caught.hasUnstored() && isOpen()) {
+      suspension = waits.suspension().withoutDelay();
+      calls.wakeAll();
     }
-    if (waits.containsValue(Wait.SLEEP) || (wait == Wait.SLEEP && !waits.isEmpty())) {
-      throw reject(
-          call
-              + " is concurrent with another wait, and one of them is a sleep; use sequential sleeps, children with a delay, or the group's timeout");
-    }
-    waits.put(current, wait);
+    requireActive();
+    return !threads.isBranch(call.thread) || order.mayStartBranch();
   }
 
-  synchronized void leave() {
-    running--;
-    notifyAll();
+  /** Records steps that the server has finished. */
+  synchronized void learn(List<Step> steps) {
+    for (Step step : steps) {
+      Rank rank = stored.add(step);
+      if (rank == null || step.kind() == Step.Kind.FAILURE) {
+        continue;
+      }
+      order.expect(step, rank);
+      StepId id = StepId.of(step);
+      waits.calls().stream().filter(call -> call.id.equals(id)).forEach(StepCall::wake);
+      if (isOrdered() && (step.kind() != Step.Kind.EVENT || stored.isNamed(id))) {
+        state.markProgress();
+      }
+      if (suspension != null && step.kind() == Step.Kind.STEP && hasBranches && isOrdered()) {
+        // Its branch can't continue in this pass.
+        suspension = suspension.withoutDelay();
+      }
+    }
+    calls.wakeFirst();
   }
 
-  /** Frees the name of a step that stored nothing, so that the handler can retry it. */
-  synchronized void failed(String name, Throwable error) {
-    used.remove(name);
+  /** Queues a call for its turn if it is done, and returns its step. Otherwise, returns null. */
+  synchronized @Nullable Step claim(StepCall call) {
+    Rank rank = stored.rank(call.id);
+    if (rank == null) {
+      return null;
+    }
+    waits.remove(call);
+    order.add(call, rank, false);
+    calls.wakeFirst();
+    return stored.get(call.id);
+  }
+
+  /** Returns whether a stored failure is thrown again after this call. Only the last has a rank. */
+  synchronized boolean isEarlierTry(Step failure) {
+    return caught.triesLeft(failure) > 1;
+  }
+
+  /** Queues a step whose work has thrown for its turn. */
+  synchronized Failure claimFailure(StepCall call, Throwable error) {
+    Rank rank = stored.nextFailure();
+    order.add(call, rank, true);
+    return new Failure(call.id, error, rank, 1);
+  }
+
+  /** Returns whether the call may return. The handler's own thread races with nothing. */
+  synchronized boolean hasTurn(StepCall call) {
+    return !threads.isBranch(call.thread)
+        || !isOpen()
+        || HandlerThreads.isInsideStep()
+        || state.stopReason() != null
+        || calls.hasTurn(call, stored.cursor());
+  }
+
+  /** Returns whether the call watches the time for all calls, and must therefore wake up often. */
+  synchronized boolean isFirst(StepCall call) {
+    return calls.isFirst(call);
+  }
+
+  synchronized void addWait(StepCall call, PendingWaits.Wait wait) {
+    if (!isOrdered() && waits.hasSleepBeside(call)) {
+      throw fail(StoredSteps.needsUpgrade("a sleep that is concurrent with another wait"));
+    }
+    requireActive();
+    calls.addWait(call, wait);
+  }
+
+  /**
+   * Suspends the pass if no thread can continue.
+   *
+   * @return the waits with which the caller must check for results, or null if no check is due
+   * @throws JobSuspension if the pass is suspended
+   */
+  synchronized @Nullable List<Map<String, Object>> continueWaiting() {
+    if (isOpen() && (!hasBranches || state.stopReason() != null || calls.areAllBlocked(stored))) {
+      suspension = waits.suspension();
+      caught.firstUnobserved().ifPresent(each -> failUnobserved(each.id(), each.error()));
+      calls.wakeAll();
+    }
+    if (!isOpen()) {
+      throw new JobSuspension();
+    }
+    return isOrdered() ? waits.startCheck() : null;
+  }
+
+  synchronized void endCheck(JsonObject response) {
+    waits.endCheck(response);
+  }
+
+  private void failUnobserved(StepId id, Throwable error) {
+    state.log(
+        "No thread was waiting for the step %s, so its exception fails the attempt; catch an expected exception inside the step"
+            .formatted(id));
+    fail(error);
+  }
+
+  /** Records that a call returns its result. */
+  synchronized void finished(StepCall call) {
+    names.succeed(call.id);
+  }
+
+  /** Records that a step throws. */
+  synchronized void failed(StepCall call, Throwable error, @Nullable Failure unstored) {
+    names.allowRetry(call.id);
     if (isSuspension(error)) {
+      if (call.enclosesWait) {
+        fail(insideStep("a wait on another thread"));
+      }
       return;
     }
-    Step step = stored.get(name);
-    if (step == null) {
-      caught.put(name, error);
-    } else if (step.kind() == Step.Kind.FAILURE) {
-      replayed.put(name, error);
+    boolean isBranch = threads.isBranch(call.thread);
+    boolean isCancelled = isBranch && CaughtFailures.isCancellation(error);
+    if (unstored != null) {
+      caught.add(
+          unstored,
+          isCancelled || !isBranch ? Set.of() : calls.hidingFailureOf(call),
+          names,
+          isOrdered());
+    } else if (call.stored != null && call.stored.kind() == Step.Kind.FAILURE) {
+      caught.addReplay(call.stored, error, names);
       return;
     }
-    if (suspension != null || isUnwinding) {
-      // The handler no longer looks at this step.
-      fail(error);
+    if (!isOpen() && !isCancelled && failure == null) {
+      failUnobserved(call.id, error);
     }
   }
 
-  void checkLength(String subject, String name) {
-    if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
-      throw reject(
-          "%s \"%.200s\" has %d characters; expected 1 to %d"
-              .formatted(subject, name, name.length(), MAX_NAME_LENGTH));
+  static JobFailedException insideStep(String call) {
+    return JobFailedException.permanent(
+        call + " was called inside a step, whose work would run again; wait between steps");
+  }
+
+  /** Returns the failures that aren't stored yet. */
+  synchronized List<Failure> caughtFailures() {
+    return caught.unstored();
+  }
+
+  synchronized void storedFailure(Failure failure) {
+    caught.remove(failure.id());
+  }
+
+  /** Makes the attempt's failure permanent if this exception causes it. */
+  synchronized void markPermanent(Throwable error) {
+    caught.addPermanent(error, "");
+  }
+
+  synchronized void leave(StepCall call) {
+    calls.remove(call);
+    if (!threads.isBranch(call.thread)) {
+      // These threads were created by the step's work or by requests.
+      threads.takeFork();
     }
+    notifyAll();
   }
 
   /** Fails the execution, even if the handler catches the returned exception. */
@@ -149,41 +289,31 @@ final class HandlerPass {
   }
 
   synchronized <T extends Throwable> T fail(T error) {
-    failure = failure == null ? error : failure;
+    failure = Objects.requireNonNullElse(failure, error);
+    calls.wakeAll();
     return error;
   }
 
-  /** Records a wait. If another is pending, this one starts in a later pass. */
-  synchronized JobSuspension suspend(Wait wait, LeaseReport report) {
-    isSnoozing = suspension == null ? wait == Wait.SNOOZE : isSnoozing;
-    suspension = suspension == null ? report : suspension;
-    return new JobSuspension();
-  }
-
-  @Nullable LeaseReport suspension() {
+  @Nullable Suspension suspension() {
     return failure == null ? suspension : null;
   }
 
-  /**
-   * Returns the failures to store with the pending wait. A snooze has none, because it is used to
-   * retry.
-   */
-  synchronized Map<String, Throwable> caughtFailures() {
-    return suspension() == null || isSnoozing ? Map.of() : new LinkedHashMap<>(caught);
+  private boolean isOpen() {
+    return failure == null && suspension == null && !isSettling;
   }
 
-  void requireActive() {
+  private void requireActive() {
     if (failure != null) {
       throw new IllegalStateException("the attempt has already failed", failure);
     }
-    if (suspension != null) {
+    if (!isOpen()) {
       throw new JobSuspension();
     }
   }
 
   /**
    * Waits for the running steps after a handler or an interceptor has ended. Their work must not
-   * overlap with the next lease.
+   * overlap with the next lease. Waits that are still pending have lost a race, and are abandoned.
    *
    * @return the exception to continue with, or null after a success or a suspension
    */
@@ -191,45 +321,31 @@ final class HandlerPass {
     boolean isOwnFailure =
         thrown != null
             && failure == null
-            && (suspension == null || stepThatThrew(thrown, caught) != null);
+            && (suspension == null || caught.isUnstoredCauseOf(thrown));
     boolean isInterrupted = false;
-    isUnwinding = true;
-    while (running > 0) {
+    isSettling = true;
+    calls.wakeAll();
+    while (!calls.isEmpty()) {
       try {
         wait();
       } catch (InterruptedException e) {
         isInterrupted = true;
       }
     }
-    isUnwinding = false;
+    isSettling = false;
     if (isInterrupted) {
       Thread.currentThread().interrupt();
     }
     if (thrown != null && isOwnFailure) {
-      waits.clear();
       failure = null;
       suspension = null;
-      String step = stepThatThrew(thrown, replayed);
-      return step == null
-          ? thrown
-          : JobFailedException.permanent(
-              "the step \"%s\" failed before a wait, so only a restart runs it again: %s"
-                  .formatted(step, ErrorText.summary(thrown)));
+      return Objects.requireNonNullElse(caught.asPermanent(thrown), thrown);
     }
     if (thrown != null && failure == null && !isSuspension(thrown)) {
       BackgroundLog.log(
           Level.WARNING, "A handler threw after its suspension, which still applies", thrown);
     }
-
     return failure;
-  }
-
-  private static @Nullable String stepThatThrew(Throwable error, Map<String, Throwable> byStep) {
-    List<Throwable> chain = ErrorText.chain(error);
-    return byStep.keySet().stream()
-        .filter(name -> chain.contains(byStep.get(name)))
-        .findFirst()
-        .orElse(null);
   }
 
   static boolean isSuspension(Throwable error) {

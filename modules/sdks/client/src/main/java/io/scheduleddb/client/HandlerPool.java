@@ -283,6 +283,7 @@ final class HandlerPool {
    */
   synchronized void drain(Duration timeout) throws InterruptedException {
     threads.shutdown();
+    running.keySet().forEach(LeaseState::workerIsStopping);
     long start = System.nanoTime();
     long limit = TimeUnit.NANOSECONDS.convert(timeout);
     try {

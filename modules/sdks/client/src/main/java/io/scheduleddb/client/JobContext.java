@@ -29,10 +29,21 @@ public interface JobContext extends Resumable {
   /**
    * Returns whether the retry policy allows no further attempt, also after a redelivery. Retries
    * can end without this notice because of {@code retry.max_age} or a recurring job's next
-   * execution. It is false for callbacks, and with a server of release 1.1.
+   * execution. It turns false once a new step is stored, which resets the count of failures. It is
+   * false for callbacks, and with a server of release 1.1.
    */
   default boolean isLastAttempt() {
     return false;
+  }
+
+  /** Returns the job's priority, from 0 to 9. It is 5 for callbacks and before release 1.3. */
+  default int priority() {
+    return 5;
+  }
+
+  /** Returns the job's concurrency key. It is empty for callbacks and before release 1.3. */
+  default Optional<String> concurrencyKey() {
+    return Optional.empty();
   }
 
   /**

@@ -10,16 +10,22 @@ public final class JobFailedException extends RuntimeException {
 
   private final boolean isPermanent;
   private final boolean isRateLimited;
+  private final boolean holdsWholeQueue;
   private final @Nullable Duration retryAfter;
 
   /** Creates a failure that is retried according to the job's policy. */
   public JobFailedException(String message) {
-    this(message, false, null, false);
+    this(message, false, null, false, false);
   }
 
   private JobFailedException(
-      String message, boolean isPermanent, @Nullable Duration retryAfter, boolean isRateLimited) {
+      String message,
+      boolean isPermanent,
+      @Nullable Duration retryAfter,
+      boolean isRateLimited,
+      boolean holdsWholeQueue) {
     super(message);
+    this.holdsWholeQueue = holdsWholeQueue;
     this.isRateLimited = isRateLimited;
     this.isPermanent = isPermanent;
     this.retryAfter = retryAfter;
@@ -27,7 +33,7 @@ public final class JobFailedException extends RuntimeException {
 
   /** Creates a failure that ends the execution, even if attempts remain. */
   public static JobFailedException permanent(String message) {
-    return new JobFailedException(message, true, null, false);
+    return new JobFailedException(message, true, null, false, false);
   }
 
   /**
@@ -41,8 +47,8 @@ public final class JobFailedException extends RuntimeException {
 
   /**
    * Creates a failure for work that another service has rate limited. It uses up no attempt, and
-   * holds the job's queue for {@code delay}, or only its concurrency key if the queue has a {@code
-   * key_rate}.
+   * holds the job's queue for {@code delay}, or only its concurrency key if the queue is fair or
+   * has a {@code key_rate}.
    *
    * @throws IllegalArgumentException if the delay is negative
    */
@@ -54,7 +60,24 @@ public final class JobFailedException extends RuntimeException {
     if (delay.isNegative()) {
       throw new IllegalArgumentException("the delay must not be negative, but is " + delay);
     }
-    return new JobFailedException(message, false, delay, isRateLimited);
+    return new JobFailedException(message, false, delay, isRateLimited, false);
+  }
+
+  /**
+   * Returns a copy of a {@linkplain #rateLimited rate limit} that holds the whole queue, even if it
+   * would hold only the job's concurrency key.
+   *
+   * @throws IllegalStateException if this failure is not a rate limit
+   */
+  public JobFailedException wholeQueue() {
+    if (!isRateLimited) {
+      throw new IllegalStateException("wholeQueue() applies only to a failure from rateLimited()");
+    }
+    return new JobFailedException(String.valueOf(getMessage()), false, retryAfter, true, true);
+  }
+
+  boolean holdsWholeQueue() {
+    return holdsWholeQueue;
   }
 
   /** Returns whether the failure reports a rate limit. */

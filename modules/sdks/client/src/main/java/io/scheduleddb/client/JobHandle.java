@@ -44,6 +44,18 @@ public interface JobHandle<R extends @Nullable Object> {
   R result(Duration timeout);
 
   /**
+   * Sends an event, which the job's handler gets from {@link JobContext#waitForEvent}. The first
+   * value of a name wins, so the call is safe to repeat. It never joins a transaction.
+   *
+   * @return false if the name already had a value
+   * @throws ApiException with status 409 if the job isn't due or has ended, or the wait has timed
+   *     out
+   */
+  default boolean sendEvent(String name, @Nullable Object value) {
+    throw new UnsupportedOperationException(getClass().getName() + " doesn't implement events");
+  }
+
+  /**
    * Cancels the job, and stops its handler if it is running. Has no effect on a finished or deleted
    * job. It returns nothing, because an outbox applies it later.
    */

@@ -11,6 +11,7 @@ public final class JobOutcomeException extends RuntimeException {
   private final String jobId;
   private final Outcome outcome;
   private final transient @Nullable Execution execution;
+  private final transient ChildGroup.@Nullable Child child;
 
   JobOutcomeException(Job job, Outcome outcome, @Nullable Execution execution) {
     super(
@@ -26,9 +27,24 @@ public final class JobOutcomeException extends RuntimeException {
     this.jobId = job.id();
     this.outcome = outcome;
     this.execution = execution;
+    this.child = null;
   }
 
-  private static String describe(Outcome outcome) {
+  /** Creates the exception of {@link JobContext#call}. */
+  JobOutcomeException(StepId call, ChildGroup.Child child) {
+    super(
+        "the call %s %s%s"
+            .formatted(
+                call,
+                describe(child.outcome().orElse(Outcome.TIMEOUT)),
+                child.error().map(text -> ": " + text).orElse("")));
+    this.jobId = child.jobId();
+    this.outcome = child.outcome().orElse(Outcome.TIMEOUT);
+    this.execution = null;
+    this.child = child;
+  }
+
+  static String describe(Outcome outcome) {
     return switch (outcome) {
       case COMPLETED, FAILED -> EnumNames.of(outcome);
       case TIMEOUT -> "timed out";
@@ -52,6 +68,11 @@ public final class JobOutcomeException extends RuntimeException {
   /** Returns how the job has ended. */
   public Outcome outcome() {
     return outcome;
+  }
+
+  /** Returns the child with its error and result, if {@link JobContext#call} has thrown this. */
+  public Optional<ChildGroup.Child> child() {
+    return Optional.ofNullable(child);
   }
 
   /** Returns the execution with its attempts and stack traces, if the history has one. */

@@ -243,6 +243,14 @@ public abstract class JobSettings<T extends JobSettings<T>> {
   }
 
   /**
+   * Sets whether an execution keeps its {@link #concurrencyKey} while it sleeps or waits, and lends
+   * it to its own descendants. By default, it releases the key, and the worker logs a warning.
+   */
+  public T holdKey(boolean holds) {
+    return set("hold_key", holds);
+  }
+
+  /**
    * Allows one unfinished job with this key in the namespace. Creating another returns the stored
    * job; see {@link Job#isDuplicate}. Only for one-time jobs without predecessors.
    */

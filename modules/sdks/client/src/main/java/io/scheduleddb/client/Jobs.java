@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, reads and manages jobs.
@@ -168,6 +169,17 @@ public final class Jobs {
    */
   public Occurrence triggerWith(String id, Object payload, RequestOption... options) {
     return Requests.await(async.triggerWith(id, payload, options));
+  }
+
+  /**
+   * Sends an event to a one-time job, as {@link JobHandle#sendEvent} does. For a recurring job, use
+   * {@link Executions#sendEvent}.
+   *
+   * @return false if the name already had a value
+   */
+  public boolean sendEvent(
+      String id, String name, @Nullable Object value, RequestOption... options) {
+    return Requests.await(async.sendEvent(id, name, value, options));
   }
 
   /** Returns the newest run of all jobs that are connected to this job by dependencies. */

@@ -5,6 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,7 @@ final class LeaseReport {
   private static final int MAX_TEXT_LENGTH = 8192;
 
   private static final int MAX_RESULT_BYTES = 65_536;
+  private static final int MAX_NAMED_WAITS = 3;
 
   private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
@@ -43,6 +47,10 @@ final class LeaseReport {
     return new LeaseReport(token, "step");
   }
 
+  static LeaseReport waitFor(String token) {
+    return new LeaseReport(token, "wait");
+  }
+
   static LeaseReport suspend(String token) {
     return new LeaseReport(token, "suspend");
   }
@@ -54,6 +62,7 @@ final class LeaseReport {
           .with("error", cut(String.valueOf(failure.getMessage()), MAX_TEXT_LENGTH))
           .with("final", failure.isPermanent() ? true : null)
           .with("rate_limited", failure.isRateLimited() ? true : null)
+          .with("whole_queue", failure.holdsWholeQueue() ? true : null)
           .with("retry_after", failure.retryDelay().map(Object::toString).orElse(null));
     }
     return report.with("error", ErrorText.summary(error));
@@ -91,6 +100,11 @@ final class LeaseReport {
     return true;
   }
 
+  /** Removes the field that a 1.2 server rejects, and returns whether it was set. */
+  boolean dropWholeQueue() {
+    return fields.remove("whole_queue") != null;
+  }
+
   /** Removes the field that a 1.1 server rejects, and returns whether it was set. */
   boolean dropRateLimited() {
     return fields.remove("rate_limited") != null;
@@ -103,18 +117,27 @@ final class LeaseReport {
 
   /** Turns a suspension that the server has rejected into a permanent failure. */
   void failInstead(String problem) {
-    Object name = fields.getOrDefault("name", fields.get("children"));
+    String subject =
+        describeWaits(fields.get("waits") instanceof List<?> waits ? waits : List.of(fields));
     fields.keySet().retainAll(List.of("token", "log"));
     fields.putAll(
-        Map.of(
-            "action",
-            "fail",
-            "final",
-            true,
-            "error",
-            (name == null ? "the snooze" : "the wait \"" + name + "\"")
-                + " was rejected: "
-                + problem));
+        Map.of("action", "fail", "final", true, "error", subject + " was rejected: " + problem));
+  }
+
+  /** Names the elements of {@code waits} for an error message. */
+  static String describeWaits(List<?> waits) {
+    String names =
+        waits.stream()
+            .map(Map.class::cast)
+            .flatMap(wait -> Stream.of("name", "children", "event").map(wait::get))
+            .filter(Objects::nonNull)
+            .limit(MAX_NAMED_WAITS)
+            .map(name -> "\"" + name + "\"")
+            .collect(Collectors.joining(" or "));
+    if (names.isEmpty()) {
+      return "the snooze";
+    }
+    return "the wait " + names + (waits.size() > MAX_NAMED_WAITS ? " or another" : "");
   }
 
   boolean isSuspension() {

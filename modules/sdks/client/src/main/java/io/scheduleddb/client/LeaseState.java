@@ -25,6 +25,10 @@ final class LeaseState {
 
   private final long stopTimeoutNanos;
   private final boolean hasShutdownReturns;
+
+  /** The number of this attempt since the execution last made progress. */
+  private final long attemptInBudget;
+
   private final long startedAt = System.nanoTime();
 
   /** Null if the server doesn't accept logs and stack traces. */
@@ -33,6 +37,8 @@ final class LeaseState {
   private long workTimeoutNanos;
   private boolean isTimeoutShortened;
   private boolean isRetryForbidden;
+  private boolean hasProgress;
+  private boolean isWorkerStopping;
   private long stoppedAt;
   private boolean isHangReported;
   private boolean isAbandoned;
@@ -60,6 +66,12 @@ final class LeaseState {
         lease.duration("work_timeout").map(Duration::toNanos).orElse(Long.MAX_VALUE);
     this.stopTimeoutNanos = TimeUnit.NANOSECONDS.convert(stopTimeout);
     this.hasShutdownReturns = lease.integer("shutdown_returns").orElse(0L) > 0;
+    this.attemptInBudget =
+        lease
+            .integer("failures")
+            .map(count -> count + 1)
+            .or(() -> lease.integer("attempt"))
+            .orElse(1L);
     this.details = lease.value("max_log_bytes") == null ? null : new AttemptDetails();
     this.intervalNanos = heartbeatInterval.toNanos();
   }
@@ -162,7 +174,35 @@ final class LeaseState {
   }
 
   synchronized boolean isRetryForbidden() {
-    return isRetryForbidden;
+    return isRetryForbidden && !hasNewBudget();
+  }
+
+  long attemptInBudget() {
+    return attemptInBudget;
+  }
+
+  /** Records that a step was stored or a wait has ended. */
+  synchronized void markProgress() {
+    hasProgress = true;
+  }
+
+  /**
+   * Returns whether progress has reset a count of failures, so that this attempt isn't the last.
+   */
+  synchronized boolean hasNewBudget() {
+    return hasProgress && attemptInBudget > 1;
+  }
+
+  synchronized void workerIsStopping() {
+    isWorkerStopping = true;
+  }
+
+  /** Returns whether the execution should return to its queue instead of starting a step. */
+  synchronized boolean wantsHandBack() {
+    return isWorkerStopping
+        && hasShutdownReturns
+        && !completesIfStopped
+        && (stopReason == null || stopReason == StopReason.SHUTDOWN);
   }
 
   private LeaseReport failureReport(Throwable failure) {
@@ -176,7 +216,7 @@ final class LeaseState {
             "error",
             "the handler exceeded its workTimeout of " + Duration.ofNanos(workTimeoutNanos));
       }
-      return report.with("final", isRetryForbidden && !isRateLimited ? true : null);
+      return report.with("final", isRetryForbidden() && !isRateLimited ? true : null);
     }
     Throwable reported =
         failure instanceof JobFailedException

@@ -23,7 +23,7 @@ final class LeasedJob implements JobContext {
   private final @Nullable StepOrigin origin;
   private volatile @Nullable LeaseSteps steps;
   private volatile boolean hasEnded;
-  private volatile Thread handlerThread = Thread.currentThread();
+  private final HandlerThreads threads = new HandlerThreads();
 
   /** Creates the context. The origin is null for a callback. */
   LeasedJob(JsonObject lease, PayloadCodec codec, LeaseState state, @Nullable StepOrigin origin) {
@@ -60,7 +60,18 @@ final class LeasedJob implements JobContext {
 
   @Override
   public boolean isLastAttempt() {
-    return lease.bool("last_attempt").orElse(false) || state.isRetryForbidden();
+    return (lease.bool("last_attempt").orElse(false) && !state.hasNewBudget())
+        || state.isRetryForbidden();
+  }
+
+  @Override
+  public int priority() {
+    return lease.integer("priority").map(Math::toIntExact).orElse(JobContext.super.priority());
+  }
+
+  @Override
+  public Optional<String> concurrencyKey() {
+    return lease.string("concurrency_key");
   }
 
   @Override
@@ -148,6 +159,7 @@ final class LeasedJob implements JobContext {
   @Override
   public void workThread(@Nullable Thread thread) {
     state.workThread(thread);
+    threads.workThread(thread);
   }
 
   @Override
@@ -183,7 +195,9 @@ final class LeasedJob implements JobContext {
 
   @Override
   public String idempotencyKey(String step) {
-    String identity = webhookId() + "\n" + lease.integer("restarts").orElse(0L) + "\n" + step;
+    LeaseSteps used = steps;
+    String use = used == null ? step : used.pass().forKey(step).keyText();
+    String identity = webhookId() + "\n" + lease.integer("restarts").orElse(0L) + "\n" + use;
     try {
       return HexFormat.of()
           .formatHex(
@@ -198,22 +212,33 @@ final class LeasedJob implements JobContext {
 
   @Override
   public void sleep(String name, Duration duration) {
-    steps().sleep(name, "delay", LeaseSteps.text(duration.isNegative() ? Duration.ZERO : duration));
+    steps().waits().sleep(name, duration);
   }
 
   @Override
   public void sleepUntil(String name, Instant time) {
-    steps().sleep(name, "until", time.toString());
+    steps().waits().sleepUntil(name, time);
   }
 
   @Override
   public void snooze(Duration delay) {
-    steps().snooze(delay);
+    steps().waits().snooze(delay);
   }
 
   @Override
   public ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
-    return steps().children(name, jobs, timeout);
+    return steps().waits().children(name, jobs, timeout);
+  }
+
+  @Override
+  public <P extends @Nullable Object, R extends @Nullable Object> R call(
+      String name, Task<P, R> task, P payload) {
+    return steps().waits().call(name, task, payload);
+  }
+
+  @Override
+  public <T> EventResult<T> waitForEvent(String name, Type type, Duration timeout) {
+    return steps().waits().event(name, type, timeout);
   }
 
   @Override
@@ -223,13 +248,17 @@ final class LeasedJob implements JobContext {
   }
 
   private synchronized LeaseSteps steps() {
-    if (hasEnded) {
+    if (steps == null && !hasEnded) {
+      steps = new LeaseSteps(lease, state, origin, threads);
+    }
+    LeaseSteps used = steps;
+    if (used != null && used.pass().arrive() && origin != null) {
+      origin.notes().missedBranch(handler());
+    }
+    if (used == null || hasEnded) {
       throw new IllegalStateException("the handler has already ended in " + this);
     }
-    if (steps == null) {
-      steps = new LeaseSteps(lease, state, origin, handlerThread);
-    }
-    return steps;
+    return used;
   }
 
   /**
@@ -253,7 +282,7 @@ final class LeasedJob implements JobContext {
 
   private void call(List<HandlerInterceptor> interceptors, WorkHandler handler, JobContext job)
       throws Exception {
-    handlerThread = Thread.currentThread();
+    Runnable unbind = threads.bind();
     Throwable thrown = null;
     try {
       if (interceptors.isEmpty()) {
@@ -266,6 +295,8 @@ final class LeasedJob implements JobContext {
       }
     } catch (Exception | Error e) {
       thrown = e;
+    } finally {
+      unbind.run();
     }
     LeaseSteps used = steps;
     Throwable failure = used == null ? thrown : used.pass().settle(thrown);

@@ -111,7 +111,7 @@ final class ReportSender {
     if (status(result) != 400) {
       return false;
     }
-    if (report.dropDetails() || report.flagLongResult()) {
+    if (report.dropWholeQueue() || report.dropDetails() || report.flagLongResult()) {
       return true;
     }
     if (report.dropRateLimited()) {

@@ -19,12 +19,17 @@ import org.jspecify.annotations.Nullable;
  * };
  * }</pre>
  *
- * <p>Steps are matched by a name of 1 to 128 characters. Using one twice, or exceeding a limit,
- * fails the execution permanently. A wait ends the handler with a {@link JobSuspension}, and holds
- * no worker. It can't be inside a step, and a sleep can't be concurrent with another wait.
+ * <p>Steps are matched by a name of 1 to 128 characters. Its uses are numbered, so a loop can
+ * repeat it. Using a name concurrently, or exceeding a limit, fails the execution permanently. A
+ * wait ends the handler with a {@link JobSuspension}, and holds no worker. It can't be inside a
+ * step.
  *
- * <p>If the handler catches a step's exception and then sleeps or waits for children, that step
- * throws again in later passes, without running.
+ * <p>Several threads can call steps and waits. A wait then blocks until it is over or no thread can
+ * continue, and the calls return in the order in which they first finished. {@code invokeAll} and
+ * {@code invokeAny} therefore work, provided that everything else that blocks is inside a step.
+ *
+ * <p>If the handler catches a step's exception and then waits, that step throws an exception of the
+ * same class in later passes, without running.
  */
 public interface Resumable {
   /**
@@ -75,7 +80,8 @@ public interface Resumable {
 
   /**
    * Returns a key with which another service can detect a repeat of this step. It changes only if
-   * the execution is restarted.
+   * the execution is restarted. In a loop, call this inside the step, where each use has its own
+   * key.
    */
   default String idempotencyKey(String step) {
     throw unsupported();
@@ -100,10 +106,11 @@ public interface Resumable {
   }
 
   /**
-   * Creates one-time jobs, and suspends the execution until they have ended, for at most 24 hours
-   * after all are due. The worker's API key needs the scope {@code write}.
+   * Creates one-time jobs, and suspends the execution until they have ended, or have been stuck for
+   * 24 hours. The worker's API key needs the scope {@code write}.
    *
-   * @param jobs the children by key. One with a handler and no queue gets this worker's queue
+   * @param jobs the children by key, in the order of their results. One with a handler and no queue
+   *     gets this worker's queue
    */
   default ChildGroup children(String name, Map<String, NewJob> jobs) {
     return children(name, jobs, null);
@@ -116,6 +123,35 @@ public interface Resumable {
    *     default
    */
   default ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
+    throw unsupported();
+  }
+
+  /**
+   * Runs a task as a child, and returns its result. The worker's API key needs the scope {@code
+   * write}.
+   *
+   * @throws JobOutcomeException if the child doesn't complete. Unless the handler catches it, the
+   *     execution fails without a retry
+   */
+  default <P extends @Nullable Object, R extends @Nullable Object> R call(
+      String name, Task<P, R> task, P payload) {
+    throw unsupported();
+  }
+
+  /**
+   * Suspends the execution until an event of this name is {@linkplain JobHandle#sendEvent sent} to
+   * it, or returns an event that was sent earlier.
+   *
+   * @param timeout at most 366 days. One below a second is a second
+   * @throws IllegalArgumentException if the client's {@link PayloadCodec} cannot convert the value
+   */
+  @SuppressWarnings("unchecked") // The value is converted to this class.
+  default <T> EventResult<T> waitForEvent(String name, Class<T> type, Duration timeout) {
+    return (EventResult<T>) waitForEvent(name, (Type) type, timeout);
+  }
+
+  /** Waits for an event whose value has a generic type, such as {@code List<Order>}. */
+  default <T> EventResult<T> waitForEvent(String name, Type type, Duration timeout) {
     throw unsupported();
   }
 

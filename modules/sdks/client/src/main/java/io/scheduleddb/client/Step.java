@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A stored step, sleep or group of children of an execution. */
+/** A stored step, sleep, group of children or event of an execution. */
 public final class Step extends ApiObject {
   /** What created a step. */
   public enum Kind {
@@ -19,7 +19,9 @@ public final class Step extends ApiObject {
      */
     FAILURE,
     /** A kind that this release of the client doesn't know. */
-    UNRECOGNIZED
+    UNRECOGNIZED,
+    /** {@link JobContext#waitForEvent}, or an event that was sent before its wait. */
+    EVENT
   }
 
   /** Creates a step from the JSON that the API returns. */
@@ -27,9 +29,14 @@ public final class Step extends ApiObject {
     super(json);
   }
 
-  /** Returns the name, which is unique in the execution. */
+  /** Returns the name. Together with {@link #use()}, it is unique in the execution. */
   public String name() {
     return requiredString("name");
+  }
+
+  /** Returns which use of its name this step is, from 1. */
+  public int use() {
+    return Math.max(1, number("use"));
   }
 
   /** Returns the kind of step. */
@@ -52,7 +59,7 @@ public final class Step extends ApiObject {
     return json().instant("ended_at");
   }
 
-  /** Returns the end of a sleep, or the deadline of a group. */
+  /** Returns the end of a sleep, or the deadline of a group or an event. */
   public Optional<Instant> until() {
     return json().instant("until");
   }

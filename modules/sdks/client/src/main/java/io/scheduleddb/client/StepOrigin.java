@@ -8,5 +8,11 @@ package io.scheduleddb.client;
  * @param namespaced creates children
  * @param queue the default queue of children
  * @param limits the options of the handlers, which also give children their defaults
+ * @param notes what the worker has learned about its handlers
  */
-record StepOrigin(Requests clusterWide, Requests namespaced, String queue, HandlerLimits limits) {}
+record StepOrigin(
+    Requests clusterWide,
+    Requests namespaced,
+    String queue,
+    HandlerLimits limits,
+    HandlerNotes notes) {}

@@ -57,26 +57,26 @@ final class StepRequests {
    * Adds children in chunks, which shrink if they exceed a quota or the size of a request. Returns
    * false if the namespace is full, which waiting alone doesn't change.
    */
-  boolean addChildren(String group, List<Map<String, @Nullable Object>> jobs)
+  boolean addChildren(StepId group, List<Map<String, @Nullable Object>> jobs)
       throws InterruptedException {
     int limit = MAX_CHUNK_JOBS;
     for (int from = 0; from < jobs.size(); ) {
       requireRunning();
       List<?> chunk = chunk(jobs.subList(from, Math.min(jobs.size(), from + limit)));
       try {
-        send(
+        ApiRequest request =
             ApiRequest.post("/leases", state.token(), "children")
-                .field("name", group)
+                .field("name", group.name())
                 .field("jobs", chunk)
-                .repeatable());
+                .repeatable();
+        send(group.use() == 1 ? request : request.field("use", group.use()));
         from += chunk.size();
         limit = Math.min(MAX_CHUNK_JOBS, limit + 1);
       } catch (ApiException | NoAnswerException e) {
         limit = Math.max(1, chunk.size() / CHUNK_DIVISOR);
         if (!(e instanceof ApiException rejected && rejected.status() == 413 && chunk.size() > 1)) {
           pauseAfter(
-              "the group \"%s\" (from the key \"%s\" on)"
-                  .formatted(group, jobs.get(from).get("key")),
+              "the group %s (from the key \"%s\" on)".formatted(group, jobs.get(from).get("key")),
               e);
         }
         if (chunk.size() == 1
@@ -101,13 +101,16 @@ final class StepRequests {
     return jobs;
   }
 
-  Page<ChildGroup.Child> children(String group, @Nullable String cursor) {
+  Page<ChildGroup.Child> children(StepId group, @Nullable String cursor) {
     try {
       while (true) {
         ApiRequest request =
             ApiRequest.get("/leases", state.token(), "children")
-                .parameter("name", group)
+                .parameter("name", group.name())
                 .parameter("limit", MAX_CHUNK_JOBS);
+        if (group.use() > 1) {
+          request.parameter("use", group.use());
+        }
         try {
           return Requests.await(
               requests.page(
@@ -116,7 +119,7 @@ final class StepRequests {
                   "children",
                   json -> new ChildGroup.Child(json, requests.codec())));
         } catch (ApiException | NoAnswerException e) {
-          pauseAfter("reading the group \"" + group + "\"", e);
+          pauseAfter("reading the group " + group, e);
         }
       }
     } catch (InterruptedException e) {

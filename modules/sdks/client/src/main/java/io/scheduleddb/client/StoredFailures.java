@@ -1,82 +1,77 @@
 package io.scheduleddb.client;
 
-import java.lang.reflect.Constructor;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the exception of a step to a stored value, and back. */
+/**
+ * Converts the exception of a step to a stored value, and back. The copy has the same class,
+ * message and simple fields, and so do its first causes.
+ */
 final class StoredFailures {
-  /** Small enough that every step of an execution can fail within the limit for all values. */
   private static final int MAX_MESSAGE_BYTES = 512;
+  private static final int MAX_CAUSE_MESSAGE_BYTES = 128;
+  private static final int MAX_CAUSES = 2;
 
   private StoredFailures() {}
 
-  static Map<String, String> describe(Throwable error) {
-    Map<String, String> fields = new LinkedHashMap<>();
-    fields.put("name", error.getClass().getName());
+  static Map<String, Object> describe(Throwable error) {
+    return describe(error, 0);
+  }
+
+  private static Map<String, Object> describe(Throwable error, int depth) {
+    Map<String, Object> value = new LinkedHashMap<>();
+    value.put("name", error.getClass().getName());
     String message = error.getMessage();
     if (message != null) {
-      fields.put("message", ErrorText.cut(message, MAX_MESSAGE_BYTES));
+      value.put(
+          "message",
+          ErrorText.cut(message, depth == 0 ? MAX_MESSAGE_BYTES : MAX_CAUSE_MESSAGE_BYTES));
     }
-    return fields;
+    Map<String, String> fields = ExceptionFields.read(error);
+    if (!fields.isEmpty()) {
+      value.put("fields", fields);
+    }
+    if (error.getCause() != null && depth < MAX_CAUSES) {
+      value.put("cause", describe(error.getCause(), depth + 1));
+    }
+    return value;
+  }
+
+  /** Returns whether one stored failure can stand for both. */
+  static boolean areAlike(Throwable one, Throwable other) {
+    return classes(one).equals(classes(other))
+        && ExceptionFields.read(one).equals(ExceptionFields.read(other));
+  }
+
+  private static List<?> classes(Throwable error) {
+    return ErrorText.chain(error).stream().map(Object::getClass).toList();
+  }
+
+  /** Returns whether a later pass can throw an exception of the same class. */
+  static boolean canRecreate(Throwable error) {
+    return ExceptionClasses.create(error.getClass(), error.getMessage(), null) != null;
   }
 
   /**
-   * Returns an exception of the stored class, or of its nearest superclass that can be created from
-   * a message. No class other than an exception is initialized.
+   * Returns a copy of the stored exception. If a deployment has removed its class, the copy is a
+   * {@link RuntimeException}. Only exceptions and enums are initialized.
    */
-  static Exception recreate(Step step) {
-    Map<?, ?> fields = step.result() instanceof Map<?, ?> map ? map : Map.of();
-    String message = fields.get("message") instanceof String text ? text : null;
-    for (Class<?> type = load(String.valueOf(fields.get("name")));
-        type != null && Exception.class.isAssignableFrom(type);
+  static Throwable recreate(@Nullable Object stored) {
+    Map<?, ?> value = stored instanceof Map<?, ?> map ? map : Map.of();
+    String message = value.get("message") instanceof String text ? text : null;
+    Throwable cause = value.get("cause") == null ? null : recreate(value.get("cause"));
+    for (Class<?> type = ExceptionClasses.load(String.valueOf(value.get("name")));
+        type != null && Throwable.class.isAssignableFrom(type);
         type = type.getSuperclass()) {
-      Exception created = create(type, message);
+      Throwable created = ExceptionClasses.create(type, message, cause);
       if (created != null) {
+        ExceptionFields.restore(
+            created, value.get("fields") instanceof Map<?, ?> map ? map : Map.of());
         return created;
       }
     }
-    return new RuntimeException(message);
-  }
-
-  /** Asks the loaders of the callers, because one of them has the catch clause. */
-  private static @Nullable Class<?> load(String name) {
-    return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-        .walk(frames ->
-            frames
-                .map(frame -> frame.getDeclaringClass().getClassLoader())
-                .distinct()
-                .<Class<?>>flatMap(loader -> Stream.ofNullable(load(name, loader)))
-                .findFirst())
-        .orElse(null);
-  }
-
-  private static @Nullable Class<?> load(String name, @Nullable ClassLoader loader) {
-    try {
-      return Class.forName(name, false, loader);
-    } catch (ClassNotFoundException | LinkageError e) {
-      return null;
-    }
-  }
-
-  private static @Nullable Exception create(Class<?> type, @Nullable String message) {
-    Class<?>[][] signatures = {{String.class}, {String.class, Throwable.class}, {}};
-    for (Class<?>[] parameters : signatures) {
-      try {
-        Constructor<?> constructor = type.getDeclaredConstructor(parameters);
-        @Nullable Object[] arguments = new Object[parameters.length];
-        if (arguments.length > 0) {
-          arguments[0] = message;
-        }
-        if (constructor.trySetAccessible()) {
-          return (Exception) constructor.newInstance(arguments);
-        }
-      } catch (ReflectiveOperationException | LinkageError e) {
-        // Another constructor, or that of a superclass, may work.
-      }
-    }
-    return null;
+    return new RuntimeException(message, cause);
   }
 }

@@ -229,6 +229,11 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   }
 
   @Override
+  public boolean sendEvent(String name, @Nullable Object value) {
+    return jobs.sendEvent(id, name, value);
+  }
+
+  @Override
   public void cancel() {
     try {
       jobs.cancel(id);

@@ -56,7 +56,8 @@ public final class Worker implements AutoCloseable {
                 builder.clusterWide.independent(),
                 builder.requests.independent(),
                 builder.queue,
-                new HandlerLimits(builder.options, builder.requests.independent())),
+                new HandlerLimits(builder.options, builder.requests.independent()),
+                new HandlerNotes()),
             concurrency,
             builder.threads,
             builder.interceptors,
@@ -131,9 +132,9 @@ public final class Worker implements AutoCloseable {
 
   /**
    * Stops fetching jobs and waits until the running handlers have ended and their outcomes are
-   * reported. Handlers that still run after the shutdown timeout are interrupted. Their executions
-   * return to the queue with their last checkpoints. That uses up no attempt if the job and the
-   * server allow it.
+   * reported. A resumable job returns to its queue before its next step. Handlers that still run
+   * after the shutdown timeout are interrupted. Their executions return to the queue with their
+   * last checkpoints. That uses up no attempt if the job and the server allow it.
    */
   @Override
   public synchronized void close() {

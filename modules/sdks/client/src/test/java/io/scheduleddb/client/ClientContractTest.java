@@ -33,6 +33,7 @@ class ClientContractTest {
           Map.entry(Object.class, "a"),
           Map.entry(NotificationRule.class, NotificationRule.to("http://a.test/")),
           Map.entry(byte[].class, new byte[1]),
+          Map.entry(boolean.class, true),
           Map.entry(int.class, 1),
           Map.entry(long.class, 1L),
           Map.entry(Duration.class, Duration.ofSeconds(1)),

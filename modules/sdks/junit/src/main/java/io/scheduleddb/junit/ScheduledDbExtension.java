@@ -327,6 +327,19 @@ public final class ScheduledDbExtension
         ApiRequest.post("/test/clock").field("advance", span.toString()).field("outage", true));
   }
 
+  /**
+   * Sends an event to a one-time job, and waits until its handler has acted on it. The clock stays
+   * where it is.
+   *
+   * @return false if the name already had a value
+   */
+  public boolean sendEvent(String jobId, String name, @Nullable Object value) {
+    advance(Duration.ZERO);
+    boolean isApplied = client().jobs().sendEvent(jobId, name, value);
+    advance(Duration.ZERO);
+    return isApplied;
+  }
+
   private List<ReceivedCall> move(ApiRequest request) {
     CallReceiver receiver = receiver();
     int before = receiver.calls().size();

@@ -140,6 +140,7 @@ final class JobValidator {
       }
       return;
     }
+    forbid(List.of("hold_key"), "requires handler");
     if (!has("webhook_url")) {
       forbid(List.of("queue"), "requires webhook_url or handler");
       forbid(NEED_A_URL, "requires webhook_url");

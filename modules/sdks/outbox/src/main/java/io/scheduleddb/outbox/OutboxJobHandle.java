@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> {
   private static final long LONGEST_PAUSE_MS = 500;
 
+  /** How long an event waits for its job to leave the table. */
+  private static final Duration RELAY_TIMEOUT = Duration.ofSeconds(10);
+
   private final JobHandle<R> sent;
 
   /** The key of the row that creates the job, or null if the handle was made from an ID. */
@@ -62,18 +65,7 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   @Override
   public R result(Duration timeout) {
     long start = System.nanoTime();
-    thread.wake();
-    for (long pauseMs = 5; isPending(); pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
-      Duration left = timeout.minusNanos(System.nanoTime() - start);
-      if (left.isNegative()) {
-        String problem = thread.failure().map(e -> ": " + e.getMessage()).orElse("");
-        throw new ResultTimeoutException(id(), timeout, "still in the outbox" + problem);
-      }
-      pause(Math.min(pauseMs - 1, TimeUnit.MILLISECONDS.convert(left)) + 1);
-    }
-    if (rowKey != null) {
-      requireNotRejected();
-    }
+    awaitRelay(start, timeout);
     try {
       R result = sent.result(timeout.minusNanos(System.nanoTime() - start));
       hasSeenOutcome = true;
@@ -87,6 +79,31 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
       if (e.isNotFound()) {
         requireNotRejected();
       }
+      throw explained(e);
+    }
+  }
+
+  private void awaitRelay(long start, Duration timeout) {
+    thread.wake();
+    for (long pauseMs = 5; isPending(); pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+      Duration left = timeout.minusNanos(System.nanoTime() - start);
+      if (left.isNegative()) {
+        String problem = thread.failure().map(e -> ": " + e.getMessage()).orElse("");
+        throw new ResultTimeoutException(id(), timeout, "still in the outbox" + problem);
+      }
+      pause(Math.min(pauseMs - 1, TimeUnit.MILLISECONDS.convert(left)) + 1);
+    }
+    if (rowKey != null) {
+      requireNotRejected();
+    }
+  }
+
+  @Override
+  public boolean sendEvent(String name, @Nullable Object value) {
+    awaitRelay(System.nanoTime(), RELAY_TIMEOUT);
+    try {
+      return sent.sendEvent(name, value);
+    } catch (ApiException e) {
       throw explained(e);
     }
   }

@@ -45,4 +45,10 @@ public @interface JobHandler {
 
   /** The longest time that one attempt may take, such as {@code 30s}, up to 30 days. */
   String workTimeout() default "";
+
+  /**
+   * Whether a job keeps its concurrency key while it sleeps or waits: {@code true} or {@code
+   * false}. It is a default for children and for the jobs of {@link ScheduledDbJobs}.
+   */
+  String holdKey() default "";
 }

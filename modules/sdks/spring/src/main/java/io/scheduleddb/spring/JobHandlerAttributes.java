@@ -28,6 +28,11 @@ record JobHandlerAttributes(JobHandler annotation, UnaryOperator<String> placeho
         number("maxAttempts", annotation.maxAttempts())
             .map(options::withMaxAttempts)
             .orElse(options);
+    options =
+        text(annotation.holdKey())
+            .map(each -> ScheduledJobAttributes.flag("holdKey", each))
+            .map(options::withHoldKey)
+            .orElse(options);
     return text(annotation.workTimeout())
         .map(each -> ScheduledJobAttributes.duration("workTimeout", each))
         .map(options::withWorkTimeout)

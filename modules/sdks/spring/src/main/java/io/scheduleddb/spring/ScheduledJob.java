@@ -52,4 +52,13 @@ public @interface ScheduledJob {
    * more attempts, it always does. A 1.1 server rejects a job that sets this.
    */
   boolean retryAfterShutdown() default false;
+
+  /** The concurrency key. By default, the application's jobs with one key run one at a time. */
+  String concurrencyKey() default "";
+
+  /**
+   * Whether the job keeps its {@link #concurrencyKey} while it sleeps or waits: {@code true} or
+   * {@code false}. A 1.2 server rejects a job that sets this.
+   */
+  String holdKey() default "";
 }

@@ -105,6 +105,14 @@ final class ScheduledJobAttributes {
       }
       job.workTimeout(timeout);
     }
+    String key = placeholders.apply(annotation.concurrencyKey());
+    if (!key.isEmpty()) {
+      job.concurrencyKey(key);
+    }
+    String holdKey = placeholders.apply(annotation.holdKey());
+    if (!holdKey.isEmpty()) {
+      job.holdKey(flag("holdKey", holdKey));
+    }
     Map<String, Object> retry = retry();
     return retry.isEmpty() ? job : job.set("retry", retry);
   }
@@ -131,6 +139,14 @@ final class ScheduledJobAttributes {
   private boolean hasSchedulerLock() {
     return MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY).stream()
         .anyMatch(each -> each.getType().getSimpleName().equals("SchedulerLock"));
+  }
+
+  static boolean flag(String attribute, String text) {
+    if (!text.matches("true|false")) {
+      throw new IllegalArgumentException(
+          attribute + " is \"" + text + "\"; expected true or false");
+    }
+    return text.equals("true");
   }
 
   static Duration duration(String attribute, String text) {

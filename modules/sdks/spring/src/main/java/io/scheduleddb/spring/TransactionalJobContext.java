@@ -1,6 +1,7 @@
 package io.scheduleddb.spring;
 
 import io.scheduleddb.client.ChildGroup;
+import io.scheduleddb.client.EventResult;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
@@ -8,6 +9,7 @@ import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.client.Predecessor;
 import io.scheduleddb.client.StepScope;
 import io.scheduleddb.client.StopReason;
+import io.scheduleddb.client.Task;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,6 +112,19 @@ final class TransactionalJobContext implements JobContext {
   }
 
   @Override
+  public <P extends @Nullable Object, R extends @Nullable Object> R call(
+      String name, Task<P, R> task, P payload) {
+    StepTransaction.requireNone("call(\"" + name + "\")");
+    return job.call(name, task, payload);
+  }
+
+  @Override
+  public <T> EventResult<T> waitForEvent(String name, Type type, Duration timeout) {
+    StepTransaction.requireNone("waitForEvent(\"" + name + "\")");
+    return job.waitForEvent(name, type, timeout);
+  }
+
+  @Override
   public String idempotencyKey(String step) {
     return job.idempotencyKey(step);
   }
@@ -147,6 +162,16 @@ final class TransactionalJobContext implements JobContext {
   @Override
   public boolean isLastAttempt() {
     return job.isLastAttempt();
+  }
+
+  @Override
+  public int priority() {
+    return job.priority();
+  }
+
+  @Override
+  public Optional<String> concurrencyKey() {
+    return job.concurrencyKey();
   }
 
   @Override

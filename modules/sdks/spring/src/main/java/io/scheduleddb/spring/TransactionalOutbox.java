@@ -126,6 +126,11 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
       }
 
       @Override
+      public boolean sendEvent(String name, @Nullable Object value) {
+        return handle.sendEvent(name, value);
+      }
+
+      @Override
       public void cancel() {
         TransactionalOutbox.this.cancel(id);
       }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.client.Task;
 import java.lang.annotation.Retention;
@@ -112,6 +113,19 @@ class JobMethodsTest {
     void run() {}
   }
 
+  static class Keyed {
+    @ScheduledJob(id = "close", fixedRate = "1h", concurrencyKey = "ledger", holdKey = "true")
+    void close() {}
+
+    @JobHandler(value = "post", holdKey = "false")
+    void post() {}
+  }
+
+  static class UnclearKeyPolicy {
+    @JobHandler(value = "a", holdKey = "yes")
+    void run() {}
+  }
+
   static class NeverDue {
     @ScheduledJob(id = "never", cron = "0 0 5 31 2 ?")
     void run() {}
@@ -166,6 +180,17 @@ class JobMethodsTest {
     assertEquals(
         Map.of("max_attempts", 1L, "after_shutdown", true),
         find(Restartable.class).jobs().get("once").toJson(PayloadCodec.plain()).value("retry"));
+  }
+
+  @Test
+  void aKeyPolicyReachesDeclaredJobsAndThoseOfAHandler() {
+    JobMethods methods = find(Keyed.class);
+    JsonObject declared = methods.jobs().get("close").toJson(PayloadCodec.plain());
+    assertEquals("ledger", declared.value("concurrency_key"));
+    assertEquals(true, declared.value("hold_key"));
+    NewJob job = NewJob.now();
+    methods.options().get("post").applyTo(job);
+    assertEquals(false, job.toJson(PayloadCodec.plain()).value("hold_key"));
   }
 
   @Test
@@ -240,7 +265,13 @@ class JobMethodsTest {
 
   @Test
   void anInvalidAttributeOfAHandlerFailsTheStartup() {
-    Map.of(Misnamed.class, "the name is \"mial\"", WithoutSlots.class, "concurrency is 0")
+    Map.of(
+            Misnamed.class,
+            "the name is \"mial\"",
+            WithoutSlots.class,
+            "concurrency is 0",
+            UnclearKeyPolicy.class,
+            "holdKey is \"yes\"")
         .forEach((type, expected) -> {
           String message =
               assertThrows(BeanInitializationException.class, () -> find(type)).getMessage();

@@ -51,11 +51,12 @@ public class ContractHandlers {
             .handle("health", handlers::health)
             .handle("saturate", handlers::saturate)
             .handle("create", _ -> handlers.create())
+            .handle("script", handlers::script)
             .start());
     Runtime.getRuntime().addShutdownHook(new Thread(worker.join()::close));
   }
 
-  private static void record(JobContext job, String event) throws IOException {
+  static void record(JobContext job, String event) throws IOException {
     Files.writeString(
         Path.of("events"),
         job.jobId() + " " + job.attempt() + " " + event + "\n",
@@ -104,6 +105,11 @@ public class ContractHandlers {
   public void await() {
     String id = queue + "-awaited";
     client.executions().await(id, client.jobs().trigger(id).webhookId(), Duration.ofMinutes(5));
+  }
+
+  @JobHandler("script")
+  public void script(JobContext job) throws Exception {
+    ScriptInterpreter.handle(job);
   }
 
   @JobHandler("health")

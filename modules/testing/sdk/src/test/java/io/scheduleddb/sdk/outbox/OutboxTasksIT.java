@@ -30,6 +30,8 @@ class OutboxTasksIT extends OutboxTestBase {
     assertThrows(IllegalStateException.class, handle::cancel);
     commitAndFlush();
     assertEquals(1, jobs().size());
+    NODE.advance(Duration.ofSeconds(1));
+    assertTrue(handle.sendEvent("approval", true));
     String message =
         assertThrows(ResultTimeoutException.class, () -> handle.result(Duration.ofMillis(100)))
             .getMessage();

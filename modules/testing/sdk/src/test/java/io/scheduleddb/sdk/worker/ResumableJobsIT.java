@@ -1,20 +1,28 @@
 package io.scheduleddb.sdk.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.ChildGroup;
+import io.scheduleddb.client.EventResult;
 import io.scheduleddb.client.Execution;
+import io.scheduleddb.client.HandlerOptions;
 import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JobFilter;
+import io.scheduleddb.client.JobHandle;
+import io.scheduleddb.client.JobOutcomeException;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.JobSuspension;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.QueueLimits;
 import io.scheduleddb.client.RequestOption;
 import io.scheduleddb.client.ScheduledDbClient;
+import io.scheduleddb.client.Task;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.client.Worker;
 import io.scheduleddb.junit.ScheduledDbExtension;
@@ -26,12 +34,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -120,8 +131,8 @@ class ResumableJobsIT {
                       () -> {
                         started.countDown();
                         Await.LONG.until(
-                            "the handler has unwound",
-                            () -> job.isSuspended() && handler.getState() == Thread.State.WAITING);
+                            "the handler waits",
+                            () -> handler.getState() == Thread.State.TIMED_WAITING);
                         return events.add("slow");
                       })));
           started.await();
@@ -160,7 +171,170 @@ class ResumableJobsIT {
     first.close();
     NODE.startWorker(worker(handler));
     NODE.advance(Duration.ofMinutes(1));
-    assertEquals(List.of("first", "second in 2"), events);
+    assertEquals(List.of("first", "second in 1"), events);
+  }
+
+  @Test
+  void aStoppingWorkerHandsBackOnlyWhereNoAttemptIsLostOrFailureForgotten() throws Exception {
+    CountDownLatch started = new CountDownLatch(3);
+    CountDownLatch closing = new CountDownLatch(1);
+    WorkHandler handler =
+        job -> {
+          try {
+            job.step(
+                "first",
+                () -> {
+                  started.countDown();
+                  closing.await();
+                  if (job.jobId().equals("failing")) {
+                    throw new IOException("down");
+                  }
+                });
+          } finally {
+            job.step("second", () -> events.add(job.jobId() + " " + job.attempt()));
+          }
+        };
+    Worker first = worker(handler).start();
+    create("free");
+    create("failing");
+    NODE.client()
+        .jobs()
+        .create(
+            NewJob.now()
+                .id("once")
+                .queue("q")
+                .handler("h")
+                .set("retry", Map.of("max_attempts", 1)));
+    started.await();
+    Thread closer = Thread.ofPlatform().start(first::close);
+    Await.LONG.until("the worker drains", () -> closer.getState() == Thread.State.TIMED_WAITING);
+    closing.countDown();
+    closer.join();
+    assertEquals(Set.of("once 1", "failing 1"), Set.copyOf(events));
+
+    NODE.startWorker(worker(handler));
+    NODE.advance(Duration.ofSeconds(1));
+    assertEquals("free 1", events.get(2));
+  }
+
+  @Test
+  void eachRoundOfALoopHasItsOwnKeyWhichARetryKeeps() {
+    List<String> keys = new CopyOnWriteArrayList<>();
+    NODE.startWorker(
+        worker(job -> {
+          String first = job.idempotencyKey("mail");
+          for (String user : List.of("ada", "bob", "bob", "eve")) {
+            try {
+              job.step(
+                  "mail",
+                  () -> {
+                    keys.add(job.idempotencyKey("mail"));
+                    events.add(user);
+                    if (events.size() == 2) {
+                      throw new IOException("down");
+                    }
+                  });
+            } catch (IOException e) {
+              job.log("skipped " + user);
+            }
+          }
+          job.sleep("pause", Duration.ofDays(-1));
+          job.sleep("pause", DAY);
+          job.result(first.equals(keys.getFirst()));
+        }));
+    create("a");
+    NODE.advance(DAY);
+    assertEquals(List.of("ada", "bob", "bob", "eve"), events);
+    assertEquals(List.of(0, 1, 1, 3), keys.stream().map(keys::indexOf).toList());
+    assertEquals(true, execution("a").result());
+  }
+
+  @Test
+  void anEventIsTheFirstValueThatWasSentInTime() {
+    Task<String, String> approval = Task.of("h", String.class, String.class).withQueue("q");
+    NODE.startWorker(
+        NODE.client()
+            .worker("q")
+            .handle(
+                approval,
+                (_, job) -> {
+                  job.sleep("first", Duration.ofHours(1));
+                  EventResult<String> answer = job.waitForEvent("answer", String.class, DAY);
+                  job.sleep("last", DAY);
+                  return answer.isTimedOut() ? "none" : answer.value();
+                }));
+    JobHandle<String> early = NODE.client().enqueue(approval, "");
+    JobHandle<String> awaited = NODE.client().enqueue(approval, "");
+    JobHandle<String> late = NODE.client().enqueue(approval, "");
+    assertTrue(NODE.sendEvent(early.id(), "answer", "yes"));
+    assertFalse(early.sendEvent("answer", "no"));
+    NODE.advance(Duration.ofHours(2));
+    String webhookId = execution(awaited.id()).webhookId();
+    assertTrue(NODE.client().executions().sendEvent(awaited.id(), webhookId, "answer", "no"));
+    NODE.advance(DAY);
+    assertEquals(
+        409, assertThrows(ApiException.class, () -> late.sendEvent("answer", "")).status());
+    NODE.advance(DAY);
+    assertEquals(
+        List.of("yes", "no", "none"), List.of(early.result(), awaited.result(), late.result()));
+  }
+
+  @Test
+  void progressGivesAHandlerItsAttemptsBack() {
+    NODE.startWorker(
+        NODE.client()
+            .worker("q")
+            .handle(
+                "h",
+                HandlerOptions.none().withMaxAttempts(2),
+                job -> {
+                  for (int i = 1; i <= 4; i++) {
+                    boolean fails = job.attempt() == i || i == 4;
+                    job.step(
+                        "work",
+                        () -> {
+                          if (fails) {
+                            events.add(job.attempt() + " " + job.isLastAttempt());
+                            throw new IOException("down");
+                          }
+                        });
+                  }
+                }));
+    create("a");
+    NODE.advance(DAY);
+    assertEquals(List.of("1 false", "2 false", "3 false", "4 false", "5 true"), events);
+  }
+
+  @Test
+  void aCallReturnsTheResultOfItsChildOrThrowsItsError() {
+    Task<Integer, Integer> half = Task.of("half", Integer.class, Integer.class);
+    NODE.startWorker(
+        worker(
+                job -> {
+                  int number = job.call("half", half, 6);
+                  try {
+                    job.call("half", half, number);
+                  } catch (JobOutcomeException e) {
+                    job.step(
+                        "note", () -> events.add(e.child().orElseThrow().result() + " is odd"));
+                    throw e;
+                  }
+                })
+            .handle(
+                half,
+                (number, job) -> {
+                  if (number % 2 == 1) {
+                    job.result(number);
+                    throw JobFailedException.permanent("no half");
+                  }
+                  return number / 2;
+                }));
+    create("a");
+    NODE.advance(DAY);
+    assertEquals(List.of("3 is odd"), events);
+    List<Execution.Attempt> attempts = execution("a").attempts();
+    assertEquals(1, attempts.size());
+    assertTrue(attempts.getFirst().errorMessage().orElse("").endsWith("failed: no half"));
   }
 
   @Test
@@ -168,11 +342,20 @@ class ResumableJobsIT {
     Map<String, WorkHandler> byError =
         Map.of(
             "twice",
+            job -> job.step("a", () -> job.step("a", () -> {})),
+            "another",
             job -> {
-              job.step("a", () -> {});
-              job.step("a", () -> {});
+              job.step("a", () -> job.step("b", () -> {}));
+              job.step("b", () -> {});
             },
-            "262144",
+            "idempotencyKey",
+            job -> {
+              for (int i = 0; i < 2; i++) {
+                String key = job.idempotencyKey("a");
+                job.step("a", () -> events.add(key));
+              }
+            },
+            "elsewhere",
             job -> job.step("a", String.class, () -> "x".repeat(300_000)),
             "PayloadCodec",
             job -> job.step("a", Object.class, Object::new),
@@ -186,20 +369,11 @@ class ResumableJobsIT {
             job -> job.sleep("a", DAY.multipliedBy(400)),
             "inside",
             job -> job.step("a", () -> job.sleep("b", DAY)),
-            "concurrent",
+            "reply-2",
             job -> {
-              concurrently(name -> job.sleep(name, DAY));
-              job.step("after", () -> {});
+              job.waitForEvent("a", String.class, Duration.ZERO);
+              job.waitForEvent("a", String.class, Duration.ZERO);
             },
-            "loop",
-            job -> {
-              for (int i = 0; i < 2; i++) {
-                assertThrows(Exception.class, () -> job.step("a", () -> decline("a")));
-                job.sleep("backoff" + i, Duration.ZERO);
-              }
-            },
-            "snooze",
-            job -> job.snooze(Duration.ZERO),
             "group",
             job -> job.children("a", Map.of("k", NewJob.every(DAY).handler("h"))));
     NODE.startWorker(
@@ -374,6 +548,48 @@ class ResumableJobsIT {
     create("a");
     NODE.advance(DAY);
     assertEquals(4, events.size());
+  }
+
+  @Test
+  void aHandlerThatWaitsWithoutAKeyPolicyGetsOneWarning() throws Exception {
+    Logger logger = Logger.getLogger("io.scheduleddb.client");
+    BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
+    logger.setFilter(
+        record -> !record.getMessage().contains("holdKey") || !warnings.add(record.getMessage()));
+    try {
+      WorkHandler handler =
+          job -> {
+            job.sleep("rest", DAY);
+            events.add(job.concurrencyKey().orElse("") + job.priority());
+          };
+      NODE.startWorker(worker(handler).handle("chosen", handler).handle("last", handler));
+      for (String name : List.of("chosen", "h", "h", "last")) {
+        NewJob job = NewJob.now().queue("q").handler(name).concurrencyKey("k").priority(7);
+        NODE.client().jobs().create(name.equals("chosen") ? job.holdKey(false) : job);
+      }
+      NODE.advance(DAY);
+      assertTrue(warnings.take().startsWith("The handler \"h\""));
+      assertTrue(warnings.take().startsWith("The handler \"last\""));
+      assertEquals(List.of("k7", "k7", "k7", "k7"), events);
+    } finally {
+      logger.setFilter(null);
+    }
+  }
+
+  @Test
+  void aRateLimitInAFairQueueHoldsOtherKeysOnlyOnRequest() {
+    NODE.client().queues().set("q", new QueueLimits().fair());
+    NODE.startWorker(
+        worker(job -> {
+          events.add(job.jobId());
+          JobFailedException limit = JobFailedException.rateLimited(DAY, "slow down");
+          throw job.jobId().equals("b") ? limit.wholeQueue() : limit;
+        }));
+    for (String id : List.of("a", "b", "c")) {
+      NODE.client().jobs().create(NewJob.now().id(id).queue("q").handler("h").concurrencyKey(id));
+      NODE.advance(Duration.ofMinutes(1));
+    }
+    assertEquals(List.of("a", "b"), events);
   }
 
   @Test

@@ -1,0 +1,75 @@
+package io.scheduleddb.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.client.json.JsonReader;
+import io.scheduleddb.client.json.JsonWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.time.DayOfWeek;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Test;
+
+class StoredFailuresTest {
+  private static final class Closed extends Exception {
+    private static final long serialVersionUID = 1L;
+    private final int status;
+    private final DayOfWeek day;
+
+    Closed(int status, DayOfWeek day) {
+      super("closed on " + day.name());
+      this.status = status;
+      this.day = day;
+    }
+  }
+
+  private static Throwable copy(Throwable error) {
+    return StoredFailures.recreate(
+        JsonReader.read(JsonWriter.write(StoredFailures.describe(error))));
+  }
+
+  @Test
+  void aCopyHasTheSameClassWhateverItsConstructors() {
+    for (Throwable error :
+        List.of(
+            new IOException("down"),
+            new UncheckedIOException(new IOException("down")),
+            new URISyntaxException("a b", "space"),
+            new DateTimeParseException("no date", "x", 0),
+            new AssertionError("an Error"),
+            new IllegalStateException() {})) {
+      assertTrue(StoredFailures.canRecreate(error), error::toString);
+      assertEquals(error.getClass(), copy(error).getClass());
+    }
+  }
+
+  @Test
+  void aCopyHasTheMessageTheSimpleFieldsAndTheCause() {
+    Closed cause =
+        (Closed) copy(new ExecutionException(new Closed(503, DayOfWeek.SUNDAY))).getCause();
+    assertEquals(
+        List.of("closed on SUNDAY", 503, DayOfWeek.SUNDAY),
+        List.of(cause.getMessage(), cause.status, cause.day));
+  }
+
+  @Test
+  void triesWithDifferentFieldsAreStoredSeparately() {
+    Closed first = new Closed(503, DayOfWeek.SUNDAY);
+    assertTrue(StoredFailures.areAlike(first, new Closed(503, DayOfWeek.SUNDAY)));
+    assertFalse(StoredFailures.areAlike(first, new Closed(402, DayOfWeek.SUNDAY)));
+  }
+
+  @Test
+  void aStoredNameThatIsNoExceptionCreatesNothing() {
+    for (String name : List.of("java.lang.Thread", "com.example.Removed")) {
+      assertEquals(
+          RuntimeException.class, StoredFailures.recreate(Map.of("name", name)).getClass());
+    }
+  }
+}
