@@ -326,6 +326,8 @@ spec:
             max by (namespace, job, queue) (scheduled_db_queue_workers + scheduled_db_queue_leased) > 0
             unless on (namespace, job)
             max by (namespace, job) (scheduled_db_deliveries_paused) > 0
+            unless on (namespace, job)
+            max by (namespace, job) (scheduled_db_storage_hold) > 0
           for: 2m
           labels:
             severity: warning
@@ -541,6 +543,17 @@ spec:
               Node {{ $labels.node }} has reached its storage limit. Deliveries, cancellations and deletions still work.
             runbook: docs/alerts.md#scheduleddbstoragefull
 
+        # A hold can end and begin again many times, so this covers the gaps.
+        - alert: ScheduledDbStorageHold
+          expr: max by (namespace, job) (max_over_time(scheduled_db_storage_hold[1m])) > 0
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.job }} is holding executions because a disk is nearly full"
+            description: Only resumed executions and children start. The others continue when space is freed.
+            runbook: docs/alerts.md#scheduleddbstoragehold
+
         - alert: ScheduledDbDiskNearLimit
           expr: |
             scheduled_db_disk_used_ratio > 0.9 * scheduled_db_disk_limit_ratio
@@ -582,8 +595,8 @@ spec:
           annotations:
             summary: The disk of node {{ $labels.node }} will be full within six hours
             description: >-
-              At the rate of the last hour, it will be full in {{ $value | humanizeDuration }}, and the node will then
-              stop.
+              At the rate of the last hour, it will be full in {{ $value | humanizeDuration }}. Executions are held before
+              then.
             runbook: docs/alerts.md#scheduleddbdiskfullsoon
 
         - alert: ScheduledDbCapacityRefusals

@@ -174,6 +174,8 @@ groups:
           max by (namespace, job, queue) (scheduled_db_queue_workers + scheduled_db_queue_leased) > 0
           unless on (namespace, job)
           max by (namespace, job) (scheduled_db_deliveries_paused) > 0
+          unless on (namespace, job)
+          max by (namespace, job) (scheduled_db_storage_hold) > 0
         for: 2m
         labels:
           severity: warning

@@ -33,6 +33,7 @@ tests:
       - {series: 'scheduled_db_queue_workers{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_queue_worker_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_deliveries_paused{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_storage_hold{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0.4x39 stale _x3 0.4x196'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0.8x39 stale _x3 0.8x196'}
       - {series: 'scheduled_db_disk_limit_usage_ratio{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0.5x39 stale _x3 0.5x196'}
@@ -93,6 +94,7 @@ tests:
       - {series: 'scheduled_db_queue_workers{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_queue_worker_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_deliveries_paused{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_storage_hold{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0.4x47 stale _x3 0.4x188'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0.8x47 stale _x3 0.8x188'}
       - {series: 'scheduled_db_disk_limit_usage_ratio{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0.5x47 stale _x3 0.5x188'}
@@ -153,6 +155,7 @@ tests:
       - {series: 'scheduled_db_queue_workers{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_queue_worker_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_deliveries_paused{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_storage_hold{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0.4x55 stale _x3 0.4x180'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0.8x55 stale _x3 0.8x180'}
       - {series: 'scheduled_db_disk_limit_usage_ratio{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0.5x55 stale _x3 0.5x180'}

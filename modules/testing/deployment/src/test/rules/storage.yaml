@@ -14,6 +14,19 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="ScheduledDbStorageFull"}', value: 1}
+  - name: executions are held, first briefly
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_storage_hold{namespace="p",job="scheduled-db",node="n1"}', values: '0 1 0x4 1x10'}
+      - {series: 'scheduled_db_storage_hold{namespace="p",job="scheduled-db",node="n2"}', values: '0 1 0x4 1x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (max_over_time(ALERTS{alertstate="firing"}[10m]))
+        eval_time: 8m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbStorageHold"}', value: 1}
   - name: a disk is nearly full
     interval: 1m
     input_series:

@@ -4072,6 +4072,7 @@ components:
         paused: {type: boolean}
         paused_at: {type: string, format: date-time}
         reason: {type: string}
+        storage_hold_since: {type: string, format: date-time, description: Present while executions are held because a disk is nearly full}
     ReasonRequest:
       type: object
       additionalProperties: false
@@ -4330,7 +4331,7 @@ components:
       additionalProperties: true
       required: [code, text]
       properties:
-        code: {type: string, description: '`no_worker`, `paused`, `deliveries_paused`, `held`, `concurrency`, `rate`, `keys`, `quota` or `workers_busy`'}
+        code: {type: string, description: '`no_worker`, `paused`, `deliveries_paused`, `storage_hold`, `held`, `concurrency`, `rate`, `keys`, `quota` or `workers_busy`'}
         text: {type: string}
         handler: {type: string}
         waiting: {type: integer, format: int64, description: 'The number of executions, unless the obstacle concerns the whole queue'}
@@ -5133,14 +5134,14 @@ components:
           x-extensible-enum: [schedule, field, interval, rule, timestamp, clock_forward, clock_back, start, end, excluded, max_occurrences,
                               zone_unknown, jitter, requested, earlier_schedule, attempt, outcome, queue,
                               concurrency_key, unique_key, dependency, overlap, misfire, cancelled, paused, deliveries_paused, over, uncertain, retry,
-                              grant, under_way, worker, lease, sleep, children, event, scheduled, ahead, reckoned_otherwise, creation, no_record]
+                              storage_hold, grant, under_way, worker, lease, sleep, children, event, scheduled, ahead, reckoned_otherwise, creation, no_record]
           description: |
             One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
             `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
             `queue`, `concurrency_key`, `unique_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
             `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`, `worker`,
             `sleep`, `children`, `event`,
-            `lease`, `dependency`
+            `lease`, `dependency`, `storage_hold`
         text: {type: string}
         parameters: {type: object, description: 'The values in `text` in machine-readable form: strings, numbers and times'}
     SimulationRequest:

@@ -41,3 +41,15 @@ CREATE TABLE wait_deadline (
   PRIMARY KEY (job, due)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX wait_deadline_by_time ON wait_deadline (at, job, due);
+
+-- What accepted work may still write, and the latest storage hold. Empty until a voter first reaches its limit.
+CREATE TABLE write_budget (
+  one          INTEGER PRIMARY KEY CHECK (one = 1),
+  stage        INTEGER NOT NULL,
+  start_bytes  INTEGER NOT NULL,
+  step_bytes   INTEGER NOT NULL,
+  resume_bytes INTEGER NOT NULL,
+  held_since   INTEGER,
+  held_until   INTEGER,
+  checksum     INTEGER
+) STRICT;

@@ -421,6 +421,16 @@ CREATE TABLE wait_deadline (
   checksum INTEGER,
   PRIMARY KEY (job, due)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE write_budget (
+  one          INTEGER PRIMARY KEY CHECK (one = 1),
+  stage        INTEGER NOT NULL,
+  start_bytes  INTEGER NOT NULL,
+  step_bytes   INTEGER NOT NULL,
+  resume_bytes INTEGER NOT NULL,
+  held_since   INTEGER,
+  held_until   INTEGER,
+  checksum     INTEGER
+) STRICT;
 CREATE TABLE zone_data (
   one     INTEGER PRIMARY KEY CHECK (one = 1),
   version TEXT

@@ -12,6 +12,7 @@ import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.consensus.address.PeerNames;
 import io.scheduleddb.consensus.codec.EntryCodec;
 import io.scheduleddb.consensus.config.ConsensusOptions;
@@ -343,6 +344,11 @@ public final class RatisReplicator implements Replicator {
   @Override
   public boolean isUnderDiskPressure() {
     return capacity.isUnderPressure();
+  }
+
+  @Override
+  public Headroom headroom() {
+    return capacity.headroom();
   }
 
   @Override

@@ -50,6 +50,7 @@ import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.store.WriteBudget;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -209,7 +210,12 @@ public final class Commands {
           new ManualRunCommand.CancelExecution(
               new JobId("j" + random.nextInt(1_000)), time(), text(), List.of(time()));
       case 50 -> new PauseCommand.PauseDeliveries(maybe(this::text), maybe(this::time));
-      case 51 -> new PauseCommand.ResumeDeliveries();
+      case 51 ->
+          random.nextBoolean()
+              ? new PauseCommand.ResumeDeliveries()
+              : new PauseCommand.SetWriteBudget(
+                  new WriteBudget(
+                      WriteBudget.Stage.values()[random.nextInt(4)], number(), number(), number()));
       case 52 ->
           new HistoryCommand.PurgeSuccesses(
               list(() -> new HistoryCommand.Recorded(number(), time(), time()), 9));

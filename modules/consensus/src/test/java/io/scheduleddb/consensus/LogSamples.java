@@ -57,6 +57,7 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.secret.Secret;
+import io.scheduleddb.api.store.WriteBudget;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -378,6 +379,9 @@ public final class LogSamples {
     all.put("pause-deliveries", new PauseCommand.PauseDeliveries("maintenance", TIME));
     LeaseSamples.addTo(all, ENTRY, TIME);
     all.put("resume-deliveries", new PauseCommand.ResumeDeliveries());
+    all.put(
+        "set-write-budget",
+        new PauseCommand.SetWriteBudget(new WriteBudget(WriteBudget.Stage.HELD, 1, 2, 3)));
     all.put("put-secret", new CredentialCommand.PutSecret("billing", "00ff.c0ffee", TIME));
     List<Secret.Sealed> previous = List.of(new Secret.Sealed("00ff.decade", TIME));
     all.put(

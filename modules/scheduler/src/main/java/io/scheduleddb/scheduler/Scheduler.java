@@ -31,6 +31,7 @@ import io.scheduleddb.scheduler.dispatch.FailureReporter;
 import io.scheduleddb.scheduler.dispatch.SecretCallSender;
 import io.scheduleddb.scheduler.explain.ExecutionExplainer;
 import io.scheduleddb.scheduler.explain.Explainer;
+import io.scheduleddb.scheduler.leader.BudgetPlanner;
 import io.scheduleddb.scheduler.leader.CalendarRescheduler;
 import io.scheduleddb.scheduler.leader.CommandSender;
 import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
@@ -260,14 +261,17 @@ public final class Scheduler {
     DeliveryPauseWatch deliveryPause = new DeliveryPauseWatch(reader);
     FailureReporter failures = new FailureReporter(telemetry);
     RetryRules retries = retryRules(dueTimes);
+    BudgetPlanner planner = new BudgetPlanner(context, replicator::headroom);
     DueEntryProcessor processor =
         new DueEntryProcessor(
             context,
             slotReader,
             new CallStarter(context, callSender, tracing, tokens, clock),
-            new AttemptEvaluator(context, retries, telemetry, deliveryPause, failures));
+            new AttemptEvaluator(context, retries, telemetry, deliveryPause, failures, planner),
+            planner);
     List<LeaderTask> tasks =
         List.of(
+            planner,
             new QueueAdmitter(context, processor::isCrowded, processor::inFlight),
             new DependentUnblocker(context, processor::isCrowded),
             new PauseTimer(context),

@@ -20,6 +20,7 @@ import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.Services;
+import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.config.AuditSummaries;
@@ -59,6 +60,9 @@ final class Simulation implements AutoCloseable {
 
   /// Whether the disk is under pressure.
   boolean diskPressure;
+
+  /// The smallest headroom of the voters.
+  Headroom headroom = Headroom.UNUSED;
 
   private final SqliteJobStore store;
   private SchedulerOptions options;
@@ -209,7 +213,8 @@ final class Simulation implements AutoCloseable {
     scheduler =
         parts.connect(
             new SimulatedLog(this::submit, this::readable, () -> confirmed.getAsBoolean())
-                .withDiskPressure(() -> diskPressure),
+                .withDiskPressure(() -> diskPressure)
+                .withHeadroom(() -> headroom),
             callSender,
             () -> shortage,
             Tracing.NONE,

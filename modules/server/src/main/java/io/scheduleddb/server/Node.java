@@ -28,6 +28,7 @@ import io.scheduleddb.delivery.HttpCallSender;
 import io.scheduleddb.link.HttpPeerLink;
 import io.scheduleddb.link.LinkOptions;
 import io.scheduleddb.scheduler.Scheduler;
+import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.simulation.JobSimulator;
 import io.scheduleddb.server.config.Configuration;
@@ -157,7 +158,9 @@ final class Node implements AutoCloseable {
             configuration.limits().storage(),
             clock,
             diskWatch::footprint,
-            diskWatch::contents);
+            diskWatch::contents,
+            () ->
+                configuration.limits().earlyPurge().scope(store.reader()) == EarlyPurge.Scope.ALL);
     web.introduce(clusterService);
     watch = new ReadinessWatch(this::readiness, this::shortage);
     zoneWatch =

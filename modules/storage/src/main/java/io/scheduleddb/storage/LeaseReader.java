@@ -61,6 +61,11 @@ record LeaseReader(SqliteJobStore store) implements LeaseStore.Reader {
   }
 
   @Override
+  public long countAll() {
+    return read(table -> table.countAll());
+  }
+
+  @Override
   public List<StoredLease> expiring(int limit) {
     return read(table -> table.expiring(limit));
   }

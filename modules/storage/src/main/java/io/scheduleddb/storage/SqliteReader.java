@@ -31,7 +31,9 @@ import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
+import io.scheduleddb.api.store.StorageHold;
 import io.scheduleddb.api.store.UniqueKeyStore;
+import io.scheduleddb.api.store.WriteBudget;
 import io.scheduleddb.storage.search.HistorySearch;
 import io.scheduleddb.storage.search.JobSearch;
 import io.scheduleddb.storage.table.DeliveryStateTable;
@@ -43,6 +45,7 @@ import io.scheduleddb.storage.table.RecordUsageTable;
 import io.scheduleddb.storage.table.RedeliveryTable;
 import io.scheduleddb.storage.table.SlotTable;
 import io.scheduleddb.storage.table.UniqueKeyTable;
+import io.scheduleddb.storage.table.WriteBudgetTable;
 import io.scheduleddb.storage.table.ZoneDataTable;
 import java.time.Instant;
 import java.util.List;
@@ -208,6 +211,16 @@ record SqliteReader(SqliteJobStore store) implements JobStore.Reader {
   @Override
   public DeliveryState deliveryState() {
     return store.ask(session -> new DeliveryStateTable(session).load());
+  }
+
+  @Override
+  public WriteBudget writeBudget() {
+    return store.ask(session -> new WriteBudgetTable(session).load()).budget();
+  }
+
+  @Override
+  public StorageHold storageHold() {
+    return store.ask(session -> new WriteBudgetTable(session).load()).hold();
   }
 
   @Override

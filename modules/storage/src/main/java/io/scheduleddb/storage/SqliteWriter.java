@@ -28,8 +28,10 @@ import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.store.StepOperationStore;
+import io.scheduleddb.api.store.StorageHold;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.api.store.UniqueKeyStore;
+import io.scheduleddb.api.store.WriteBudget;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.Stopwatch;
 import io.scheduleddb.storage.table.ApiKeyTable;
@@ -62,6 +64,7 @@ import io.scheduleddb.storage.table.StatusCountTable;
 import io.scheduleddb.storage.table.StepOperationTable;
 import io.scheduleddb.storage.table.UniqueKeyTable;
 import io.scheduleddb.storage.table.UsageTable;
+import io.scheduleddb.storage.table.WriteBudgetTable;
 import io.scheduleddb.storage.table.ZoneDataTable;
 import java.time.Instant;
 import java.util.List;
@@ -106,6 +109,7 @@ final class SqliteWriter implements JobStore.Writer {
   private final Purge purge;
   private final EarlyPurgeWriter earlyPurge;
   private @Nullable DeliveryState deliveryState;
+  private WriteBudgetTable.@Nullable State budgetState;
 
   /// Loads the store's current state. The session must be entered.
   ///
@@ -167,6 +171,7 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   void rollback() {
+    budgetState = null;
     namespaces.forget();
     counts.forget();
     usage.forget();
@@ -252,6 +257,29 @@ final class SqliteWriter implements JobStore.Writer {
   public void put(DeliveryState state) {
     deliveryState = null;
     new DeliveryStateTable(session).store(state);
+  }
+
+  @Override
+  public WriteBudget writeBudget() {
+    return budgetState().budget();
+  }
+
+  @Override
+  public StorageHold storageHold() {
+    return budgetState().hold();
+  }
+
+  private WriteBudgetTable.State budgetState() {
+    if (budgetState == null) {
+      budgetState = new WriteBudgetTable(session).load();
+    }
+    return budgetState;
+  }
+
+  @Override
+  public void put(WriteBudget budget, StorageHold hold) {
+    budgetState = new WriteBudgetTable.State(budget, hold);
+    new WriteBudgetTable(session).store(budget, hold);
   }
 
   @Override

@@ -49,7 +49,9 @@ import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.MigrationProgress;
+import io.scheduleddb.api.store.StorageHold;
 import io.scheduleddb.api.store.TurnStore;
+import io.scheduleddb.api.store.WriteBudget;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.Schema;
@@ -124,6 +126,7 @@ class CopyTest {
       writer.calendars().saveReschedulingProgress(new CalendarStore.Change("closed", 7, 1));
       writer.calendars().setNeedsRescheduling(number, true);
       writer.put(new DeliveryState.Paused(at(1), "why", 3, at(2)));
+      writer.put(new WriteBudget(WriteBudget.Stage.HELD, 1, 2, 3), new StorageHold(at(1), null));
       Notification.Place place = new Notification.Place("http://a", true, 7, number, at(1));
       writer
           .notifications()

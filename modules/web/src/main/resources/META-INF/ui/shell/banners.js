@@ -1,4 +1,4 @@
-// The banners above every page: connection loss and the cluster-wide delivery pause.
+// The banners above every page: connection loss, the cluster-wide delivery pause and a storage hold.
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { confirmAction, toast } from '../components/dialogs.js';
@@ -34,6 +34,16 @@ export function DeliveryPauseBanner({ deliveries, can }) {
         ${reason && html` Reason: <bdi>${reason}</bdi>`}
       </span>
       ${can.manage && html`<${ActionButton} run=${() => resumeDeliveries(deliveries)}>Resume deliveries<//>`}
+    </div>` : null;
+}
+
+/** @param {{deliveries: Deliveries}} props */
+export function StorageHoldBanner({ deliveries }) {
+  const since = deliveries.data?.storage_hold_since;
+  return since ? html`
+    <div class="notice bad" role="alert">
+      <b>Executions have been held since ${timeOfDay(since)}, because a disk is nearly full.</b> They continue
+      when space is freed, and none is missed. Delete jobs, or enlarge the volume.
     </div>` : null;
 }
 

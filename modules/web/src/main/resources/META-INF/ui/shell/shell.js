@@ -5,7 +5,7 @@ import { get } from '../lib/api.js';
 import { HEARTBEAT_SECONDS, HEARTBEAT_TIMEOUT_MS } from '../lib/connection.js';
 import { isAll } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
-import { ConnectionBanner, DeliveryPauseBanner } from './banners.js';
+import { ConnectionBanner, DeliveryPauseBanner, StorageHoldBanner } from './banners.js';
 import { LazyPage } from './lazy-page.js';
 import { NamespaceMenu } from './namespace-menu.js';
 import { loaderOf, SECTIONS, useRoute } from './routes.js';
@@ -87,6 +87,7 @@ export function Shell({ user, onSignOut, onNamespacesChange }) {
       <main>
         <${ConnectionBanner} heartbeatError=${deliveries.error} />
         <${DeliveryPauseBanner} deliveries=${deliveries} can=${can} />
+        <${StorageHoldBanner} deliveries=${deliveries} />
         <${LazyPage} key=${pageKey} load=${loaderOf(route)} route=${route} user=${user} can=${can}
           deliveries=${deliveries} onNamespacesChange=${onNamespacesChange} />
       </main>

@@ -232,8 +232,7 @@ final class ResumableExecutionsTest {
             "/errors/0/pointer"));
     worker.report(400, lease, "children", children(2, "").replace("k1", "k0"));
     worker.send(201, "PUT", "/namespaces/default", "{'max_jobs':2,'max_bytes':1048576}");
-    worker.report(429, lease, "children", children(2, ""));
-    worker.report(429, lease, "step", step.formatted("b", "x".repeat(24_000)));
+    worker.report(429, lease, "children", children(3, ""));
     assertEquals(4, steps(lease).getJsonArray("steps").size());
     worker.report(200, lease, "suspend", GROUP);
     assertEquals("0 true", at(take(), "/steps/4/total", "/steps/4/done"));

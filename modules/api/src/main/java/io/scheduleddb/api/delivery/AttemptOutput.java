@@ -41,12 +41,6 @@ public record AttemptOutput(
         log == null ? null : Utf8Text.lastLines(log, bytes - Utf8Text.size(trace)), trace, result);
   }
 
-  /// Returns the output to keep while storage is short.
-  public AttemptOutput shortened() {
-    return new AttemptOutput(log, stackTrace, result == null ? null : TRUNCATED)
-        .limitedTo(SHORT_TEXT_BYTES);
-  }
-
   /// Returns the size of all parts, in bytes.
   public int size() {
     return Utf8Text.size(log) + Utf8Text.size(stackTrace) + Utf8Text.size(result);

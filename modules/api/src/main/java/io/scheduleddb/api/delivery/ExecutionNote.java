@@ -57,7 +57,8 @@ public record ExecutionNote(String key) {
   /// It is a child that was cancelled because of its parent, and so can be redelivered with it.
   public static final ExecutionNote ABANDONED = new ExecutionNote("!abandoned");
 
-  /// The fence of the last lease during which a quota refused its children.
+  /// The fence of the last lease during which its children or a step were refused for lack of
+  /// space.
   public static final ExecutionNote CHILDREN_REFUSED = new ExecutionNote("!refused");
 
   /// An explicit pause holds its waits and its children. The text is the time of the pause.

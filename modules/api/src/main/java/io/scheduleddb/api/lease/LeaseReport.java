@@ -1,5 +1,6 @@
 package io.scheduleddb.api.lease;
 
+import io.scheduleddb.api.Utf8Text;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,6 +79,19 @@ public record LeaseReport(
         @Nullable String result,
         @Nullable String checkpoint) {
       this(error, isFinal, retryAfter, result, checkpoint, false);
+    }
+
+    /// Returns a copy without a result, and with at most `errorBytes` of the error.
+    public Fail brief(int errorBytes) {
+      return new Fail(
+          error == null ? null : Utf8Text.head(error, errorBytes),
+          isFinal,
+          retryAfter,
+          null,
+          checkpoint,
+          isShutdown,
+          isRateLimited,
+          holdsWholeQueue);
     }
   }
 

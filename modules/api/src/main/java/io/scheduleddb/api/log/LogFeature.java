@@ -117,7 +117,10 @@ public enum LogFeature {
 
   /// Pauses, cancellations, replacements, restarts, rate limits and the default group timeout have
   /// rules for resumable executions and their children.
-  RESUMABLE_RULES(VERSION_1_3);
+  RESUMABLE_RULES(VERSION_1_3),
+
+  /// Executions that have begun may exceed the quotas of their namespace in order to finish.
+  QUOTA_OVERDRAFT(VERSION_1_3);
 
   private final int since;
 

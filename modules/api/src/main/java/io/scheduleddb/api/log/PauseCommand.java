@@ -10,6 +10,7 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.store.WriteBudget;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,9 @@ public sealed interface PauseCommand extends Command {
 
   /// Ends the pause of [PauseDeliveries].
   record ResumeDeliveries() implements PauseCommand, ClientCommand<Reply> {}
+
+  /// Replaces the budget for accepted work, which can begin or end a storage hold.
+  record SetWriteBudget(WriteBudget budget) implements PauseCommand {}
 
   /// The wire format and the properties of each command.
   final class Types {
@@ -139,6 +143,27 @@ public sealed interface PauseCommand extends Command {
                 .read(_ -> new ResumeDeliveries())
                 .since(VERSION_1_1)
                 .auditSubject(_ -> null)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(150, SetWriteBudget.class)
+                .write((out, it) -> {
+                  out.number(1, ProtoEnums.BUDGET_STAGE.number(it.budget().stage()));
+                  out.number(2, it.budget().startBytes());
+                  out.number(3, it.budget().stepBytes());
+                  out.number(4, it.budget().resumeBytes());
+                })
+                .read(in ->
+                    new SetWriteBudget(
+                        new WriteBudget(
+                            in.has(1)
+                                ? in.constant(1, ProtoEnums.BUDGET_STAGE)
+                                : WriteBudget.Stage.UNLIMITED,
+                            in.number(2),
+                            in.number(3),
+                            in.number(4))))
+                .since(LogFormat.VERSION_1_3)
+                .notAudited()
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob());

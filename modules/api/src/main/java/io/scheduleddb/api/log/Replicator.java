@@ -1,5 +1,6 @@
 package io.scheduleddb.api.log;
 
+import io.scheduleddb.api.store.Headroom;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,6 +42,12 @@ public interface Replicator extends AutoCloseable {
   /// Cheap and thread-safe.
   default boolean isUnderDiskPressure() {
     return false;
+  }
+
+  /// Returns the smallest headroom of any voter. Only the leader knows about other nodes. Cheap and
+  /// thread-safe.
+  default Headroom headroom() {
+    return Headroom.UNUSED;
   }
 
   /// Returns this node's current view of the cluster. Never blocks.

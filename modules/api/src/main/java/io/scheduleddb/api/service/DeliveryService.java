@@ -33,6 +33,10 @@ public interface DeliveryService {
   /// Returns the locally stored state, without waiting for the log.
   DeliveryState storedState();
 
+  /// Returns since when executions are held because a disk is nearly full, or null if they aren't.
+  /// Reads the local store, without waiting for the log.
+  @Nullable Instant heldSince();
+
   /// Pauses all deliveries of the cluster. The leader starts no attempt after this has returned;
   /// see also [#deposedLeaderMayCall].
   DeliveryState pause(@Nullable String reason);

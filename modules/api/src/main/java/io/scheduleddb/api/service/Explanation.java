@@ -129,6 +129,8 @@ public record Explanation(
     PAUSED,
     /// All deliveries of the cluster are paused.
     DELIVERIES_PAUSED,
+    /// Executions are held because a disk is nearly full.
+    STORAGE_HOLD,
 
     /// The job has ended.
     OVER,

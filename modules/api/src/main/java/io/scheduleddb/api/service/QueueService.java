@@ -52,7 +52,11 @@ public interface QueueService {
   /// @param quotaReached whether the quota of the namespace allows no further lease
   /// @param rateReached whether the rate limit of the queue delays the next start
   record Constraints(
-      QueueDemand demand, boolean deliveriesPaused, boolean quotaReached, boolean rateReached) {}
+      QueueDemand demand,
+      boolean deliveriesPaused,
+      boolean storageHeld,
+      boolean quotaReached,
+      boolean rateReached) {}
 
   /// A queue with its current load.
   record Details(Queue queue, QueueStore.Load load) {}

@@ -15,6 +15,11 @@ public interface Capacity {
     return false;
   }
 
+  /// Returns how much space is left beyond the limit. Cheap and thread-safe.
+  default Headroom headroom() {
+    return Headroom.UNUSED;
+  }
+
   /// Returns the disk usage at which new jobs are refused, in bytes.
   default long limitBytes() {
     return Long.MAX_VALUE;

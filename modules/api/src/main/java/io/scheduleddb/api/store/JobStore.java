@@ -92,6 +92,12 @@ public interface JobStore extends AutoCloseable {
 
     void put(DeliveryState state);
 
+    WriteBudget writeBudget();
+
+    StorageHold storageHold();
+
+    void put(WriteBudget budget, StorageHold hold);
+
     void applied(LogPosition position);
 
     /// Sets the version of the time zone data to record with every next scheduled time from now on.
@@ -351,6 +357,10 @@ public interface JobStore extends AutoCloseable {
 
     /// Returns whether deliveries are paused.
     DeliveryState deliveryState();
+
+    WriteBudget writeBudget();
+
+    StorageHold storageHold();
 
     /// Returns the job's pending retry that starts first, or null if it has none.
     @Nullable SlotEntry nextRetry(long job);

@@ -83,6 +83,9 @@ public interface LeaseStore {
     /// Returns the first `limit` open leases, ordered by the time at which they expire.
     List<StoredLease> expiring(int limit);
 
+    /// Counts the open leases of all queues.
+    long countAll();
+
     /// Returns the open leases after `after` in key order, up to and including job `lastJob`.
     ///
     /// @param namespace null for all namespaces

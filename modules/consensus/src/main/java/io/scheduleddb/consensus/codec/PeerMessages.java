@@ -7,6 +7,7 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CommandCodec;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.store.Headroom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,8 @@ public final class PeerMessages {
       @Nullable String shortage,
       Content content,
       int reads,
-      boolean diskPressure) {}
+      boolean diskPressure,
+      Headroom headroom) {}
 
   /// A digest of the store's content at a log index. Only digests with the same index and schema
   /// can be compared.
@@ -247,6 +249,8 @@ public final class PeerMessages {
     write(out, 8, response.content);
     out.number(9, response.reads);
     out.flag(10, response.diskPressure);
+    out.number(11, response.headroom.sizeBytes());
+    out.number(12, response.headroom.freeBytes());
     return out.toBytes();
   }
 
@@ -259,7 +263,8 @@ public final class PeerMessages {
         in.maybeText(4),
         content(in, 8),
         format(in, 9),
-        in.flag(10));
+        in.flag(10),
+        new Headroom(in.number(11), in.number(12)));
   }
 
   private static int format(ProtoFields in, int field) {

@@ -55,7 +55,8 @@ public final class PollResponder {
         capacity.shortage(),
         replicaCheck.latest(),
         LogFormat.NEWEST,
-        capacity.isUnderPressure());
+        capacity.isUnderPressure(),
+        capacity.headroom());
   }
 
   private void learn(Pulse question) {

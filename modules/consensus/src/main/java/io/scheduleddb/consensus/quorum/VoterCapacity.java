@@ -1,6 +1,7 @@
 package io.scheduleddb.consensus.quorum;
 
 import io.scheduleddb.api.store.Capacity;
+import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import io.scheduleddb.consensus.quorum.MemberResponses.Response;
 import java.util.Collection;
@@ -12,6 +13,7 @@ public final class VoterCapacity implements Capacity {
   private final Capacity own;
   private volatile @Nullable String others;
   private volatile boolean othersUnderPressure;
+  private volatile Headroom othersHeadroom = Headroom.UNUSED;
 
   /// @param own the capacity of this node
   public VoterCapacity(Capacity own) {
@@ -28,6 +30,10 @@ public final class VoterCapacity implements Capacity {
             .max(Comparator.comparing(VoterCapacity::isFull))
             .orElse(null);
     othersUnderPressure = responses.stream().anyMatch(each -> each.pulse().diskPressure());
+    othersHeadroom =
+        responses.stream()
+            .map(each -> each.pulse().headroom())
+            .reduce(Headroom.UNUSED, Headroom::tighter);
   }
 
   private static boolean isFull(@Nullable String shortage) {
@@ -42,6 +48,7 @@ public final class VoterCapacity implements Capacity {
   void forget() {
     others = null;
     othersUnderPressure = false;
+    othersHeadroom = Headroom.UNUSED;
   }
 
   @Override
@@ -54,5 +61,10 @@ public final class VoterCapacity implements Capacity {
   @Override
   public boolean isUnderPressure() {
     return own.isUnderPressure() || othersUnderPressure;
+  }
+
+  @Override
+  public Headroom headroom() {
+    return own.headroom().tighter(othersHeadroom);
   }
 }

@@ -16,6 +16,10 @@ public final class Checkpoints {
   /// Under disk pressure, the log is compacted after this many bytes, and one segment is kept.
   private static final long PRESSURE_BYTES = 8 << 20;
 
+  /// Beyond the limit, a segment is dropped soon after the next one is full, because the log's
+  /// variation in size takes headroom.
+  private static final long SHORTAGE_BYTES = 1 << 20;
+
   private final ConsensusOptions.Limits limits;
   private final StateMachine stateMachine;
   private final Capacity capacity;
@@ -50,8 +54,10 @@ public final class Checkpoints {
   void applied(int moreEntries, long moreBytes) {
     entries += moreEntries;
     bytes += moreBytes;
-    boolean pressure = capacity.isUnderPressure() || capacity.shortage() != null;
-    boolean early = pressure && (!hadPressure || bytes >= PRESSURE_BYTES);
+    boolean isShort = capacity.shortage() != null;
+    boolean pressure = capacity.isUnderPressure() || isShort;
+    boolean early =
+        pressure && (!hadPressure || bytes >= (isShort ? SHORTAGE_BYTES : PRESSURE_BYTES));
     hadPressure = pressure;
     if (early || entries >= limits.checkpointEntries() || bytes >= limits.checkpointBytes()) {
       entries = 0;

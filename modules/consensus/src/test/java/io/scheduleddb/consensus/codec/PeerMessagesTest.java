@@ -10,6 +10,7 @@ import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.consensus.LogSamples;
 import io.scheduleddb.consensus.LogSchema;
 import io.scheduleddb.consensus.address.PeerAddresses;
@@ -97,7 +98,15 @@ class PeerMessagesTest {
     for (String shortage : new String[] {null, "", "limit: 80 %"}) {
       Content content = new Content(9, 1, "00ff", false);
       PulseResponse response =
-          new PulseResponse("n2~b", 3, LogSamples.TIME, shortage, content, 4, shortage != null);
+          new PulseResponse(
+              "n2~b",
+              3,
+              LogSamples.TIME,
+              shortage,
+              content,
+              4,
+              shortage != null,
+              shortage == null ? Headroom.UNUSED : new Headroom(9, 5));
       assertFits("PulseResponse", PeerMessages.write(response));
       assertEquals(response, PeerMessages.readPulseResponse(PeerMessages.write(response)));
     }
@@ -108,7 +117,8 @@ class PeerMessagesTest {
   void nodesOfTheFirstVersionExchangeNoDigest() {
     Content content = new Content(9, 2, "00ff", false);
     Pulse pulse = new Pulse(CLUSTER, 3, "n1~a", "n1:8080", content, MINUTE, MINUTE, 4711, FORMATS);
-    PulseResponse response = new PulseResponse("n2~b", 3, MINUTE, null, content, 4, false);
+    PulseResponse response =
+        new PulseResponse("n2~b", 3, MINUTE, null, content, 4, false, Headroom.UNUSED);
     assertEquals(Set.of(1, 2, 3, 4, 7, 8, 9, 11, 12, 13), fields(PeerMessages.write(pulse)));
     assertEquals(Set.of(1, 2, 3, 8, 9), fields(PeerMessages.write(response)));
     ProtoWriter old = new ProtoWriter();

@@ -102,6 +102,9 @@ public final class Inbox {
     /// Workers can lease from a queue, as of the log time `at`. Every node wakes its pollers.
     record WorkReady(String queue, Instant at) implements ForTasks {}
 
+    /// The write budget was replaced. Every node wakes the pollers that it held back.
+    record WriteBudgetSet() implements ForTasks {}
+
     /// A worker has polled, or has reported on a lease.
     ///
     /// @param handlers the handlers that it offers; null if it hasn't just polled

@@ -2,10 +2,16 @@ package io.scheduleddb.scheduler.coordination;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// Wakes this node's pollers when the log has made work available. Thread-safe.
 public final class WorkSignal {
+  /// The pollers of further queues notice a new write budget when their wait ends.
+  private static final int MAX_HELD_QUEUES = 10_000;
+
+  private final Set<String> heldQueues = ConcurrentHashMap.newKeySet();
   private volatile Consumer<String> listener = _ -> {};
   private volatile Instant latest = Instant.MIN;
 
@@ -20,7 +26,19 @@ public final class WorkSignal {
       if (effect instanceof Inbox.Message.WorkReady(String queue, Instant at)) {
         latest = at;
         listener.accept(queue);
+      } else if (effect instanceof Inbox.Message.WriteBudgetSet) {
+        for (String queue : List.copyOf(heldQueues)) {
+          heldQueues.remove(queue);
+          listener.accept(queue);
+        }
       }
+    }
+  }
+
+  /// Has the next write budget wake the pollers of a queue. Call this before reading the budget.
+  public void awaitBudget(String queue) {
+    if (heldQueues.size() < MAX_HELD_QUEUES) {
+      heldQueues.add(queue);
     }
   }
 

@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.leader.BudgetPlanner;
 import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.policy.RetryRules;
@@ -24,7 +25,8 @@ public record AttemptEvaluator(
     RetryRules retries,
     Telemetry.Deliveries telemetry,
     DeliveryPauseWatch deliveryPause,
-    FailureReporter failures) {
+    FailureReporter failures,
+    BudgetPlanner planner) {
 
   private static final int ACCEPTED = 202;
   private static final int UNAVAILABLE = 503;
@@ -68,7 +70,12 @@ public record AttemptEvaluator(
     failures.ended(flight.job(), flight.entry(), attempt, verdict, now);
     throttleQueue(flight.job().spec(), result);
     return new ExecutionCommand.RecordAttempt(
-        flight.entry(), attempt, verdict, RetryRules.isGone(result, verdict));
+        flight.entry(),
+        verdict instanceof Verdict.Retry && planner.left().isLow()
+            ? attempt.withoutExcerpt()
+            : attempt,
+        verdict,
+        RetryRules.isGone(result, verdict));
   }
 
   /// Throttles the job's queue or key if the receiver responded with `Retry-After`, because the

@@ -13,11 +13,13 @@ import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.dispatch.CallLimit.Admission;
+import io.scheduleddb.scheduler.leader.BudgetPlanner;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.leader.LeaderTask;
 import io.scheduleddb.scheduler.leader.QueueAdmitter;
 import io.scheduleddb.scheduler.leader.SlotReader;
 import io.scheduleddb.scheduler.policy.DispatchRules;
+import io.scheduleddb.scheduler.policy.Reservations;
 import io.scheduleddb.scheduler.search.SearchDeferredException;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,6 +60,7 @@ public final class DueEntryProcessor implements LeaderTask {
   private final CallLimiter callLimiter;
   private final DispatchEntries entries;
   private final SpilledEntries spilled;
+  private final StorageGate storage;
   private final EntryDecider decider;
   private final CallClaims claims;
   private final CallStarter starter;
@@ -75,7 +78,8 @@ public final class DueEntryProcessor implements LeaderTask {
       LeaderContext context,
       SlotReader slotReader,
       CallStarter starter,
-      AttemptEvaluator evaluator) {
+      AttemptEvaluator evaluator,
+      BudgetPlanner planner) {
     SchedulerOptions options = context.options();
     this.context = context;
     this.slotReader = slotReader;
@@ -88,7 +92,10 @@ public final class DueEntryProcessor implements LeaderTask {
     this.entries = new DispatchEntries(options, slotReader, callLimiter, context.searches());
     this.spilled =
         new SpilledEntries(options, slotReader, entries, callLimiter, context.searches());
-    this.decider = new EntryDecider(context, rules, entries, spilled, evaluator.failures());
+    this.storage =
+        new StorageGate(planner, Reservations.in(context.reader()), callLimiter, entries, spilled);
+    this.decider =
+        new EntryDecider(context, rules, entries, spilled, storage, evaluator.failures());
     this.claims = new CallClaims(context);
     this.starter = starter;
     this.evaluator = evaluator;
@@ -136,8 +143,9 @@ public final class DueEntryProcessor implements LeaderTask {
       awaitingLeaseKey = null;
       entries.unlock();
     }
+    boolean isReleasing = storage.release();
     Instant next = startDue(now);
-    return awaitingLeaseKey == null
+    return awaitingLeaseKey == null && !isReleasing
         ? next
         : DispatchEntries.earliest(next, now.plus(BUSY_LOG_POLL));
   }
@@ -195,7 +203,7 @@ public final class DueEntryProcessor implements LeaderTask {
     try {
       if (job == null || grant == null) {
         settled(entry);
-      } else {
+      } else if (!storage.holds(entry, job)) {
         EntryDecider.Cleared cleared = decider.decide(entry, job, grant, now);
         admitted = cleared == null ? null : admit(cleared, now);
       }
@@ -205,7 +213,7 @@ public final class DueEntryProcessor implements LeaderTask {
       }
     }
     // The host differs if the job was replaced while the entry waited for the permit.
-    if (admitted == null || !admitted.host().equals(offered)) {
+    if ((admitted == null || !admitted.host().equals(offered)) && !StorageGate.isHold(offered)) {
       entries.offerPermit(offered);
     }
     return admitted != null;
@@ -279,6 +287,7 @@ public final class DueEntryProcessor implements LeaderTask {
     recorder.started(flight, advance);
     starter.start(flight, grant, slotReader.trace(entry.slot()));
     entries.start(entry);
+    storage.charge(job);
     callLimiter.started(flight, now);
     fastHosts.started(entry, flight.host());
     entries.offerPermit(namespaces.scopeOf(job));

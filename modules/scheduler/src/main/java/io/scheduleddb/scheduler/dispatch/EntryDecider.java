@@ -42,6 +42,7 @@ final class EntryDecider {
   private final DispatchRules rules;
   private final DispatchEntries entries;
   private final SpilledEntries spilled;
+  private final StorageGate storage;
   private final FailureReporter failures;
 
   /// The entries for which a command, rather than a call, is in flight. They aren't evaluated again
@@ -60,6 +61,7 @@ final class EntryDecider {
       DispatchRules rules,
       DispatchEntries entries,
       SpilledEntries spilled,
+      StorageGate storage,
       FailureReporter failures) {
     this.reader = context.reader();
     this.dueTimes = context.dueTimes();
@@ -68,6 +70,7 @@ final class EntryDecider {
     this.rules = rules;
     this.entries = entries;
     this.spilled = spilled;
+    this.storage = storage;
     this.failures = failures;
   }
 
@@ -193,6 +196,7 @@ final class EntryDecider {
   private void send(SlotEntry entry, Job job, long index, Command command, @Nullable Instant next) {
     entries.settle(entry);
     deciding.add(entry);
+    storage.charge(job);
     commandSender.send(dueTimes.withCalendarCheck(index, job.spec(), command));
     if (UnknownZones.stays(entry.due(), next)) {
       commandSender.send(UnknownZones.pause(job));

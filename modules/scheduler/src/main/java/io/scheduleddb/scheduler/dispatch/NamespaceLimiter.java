@@ -27,7 +27,7 @@ final class NamespaceLimiter implements CallLimit {
 
   /// Distinguishes the scope of a namespace from that of a host. A host name never contains a
   /// space.
-  private static final String PREFIX = "namespace ";
+  static final String PREFIX = "namespace ";
 
   private static final int PAGE = 1_000;
 

@@ -185,6 +185,11 @@ final class SpilledEntries {
   /// ignores the current quotas, because the one that held the entries back may have been removed.
   private String scopeOf(Job job) {
     NamespaceName namespace = job.id().namespace();
+    for (String hold : List.of(StorageGate.PREFERRED, StorageGate.OTHERS)) {
+      if (wanted.containsKey(hold)) {
+        return hold;
+      }
+    }
     String search = SEARCHES + namespace;
     if (wanted.containsKey(search)) {
       return search;

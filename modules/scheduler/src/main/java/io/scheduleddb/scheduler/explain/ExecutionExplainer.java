@@ -25,6 +25,7 @@ import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.OverlapRules;
+import io.scheduleddb.scheduler.policy.Reservations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -176,6 +177,10 @@ public final class ExecutionExplainer {
               : Reason.of(Code.OVERLAP, "it is waiting for an earlier execution to end"));
       return Verdict.OPEN;
     }
+    boolean isHeld =
+        (entry.state() == QUEUED || !entry.at().isAfter(now))
+            && !calls.isInFlight(job.id(), entry.due())
+            && addStorageHold(job, entry, reasons);
     if (entry.state() == QUEUED) {
       queueExplainer.inLine(job, entry, now, reasons);
       return Verdict.OPEN;
@@ -192,7 +197,7 @@ public final class ExecutionExplainer {
     }
     if (!calls.isInFlight(job.id(), entry.due()) && OverlapRules.isBehindAnother(entry, reader)) {
       reasons.add(Reason.of(Code.OVERLAP, "it is waiting for an earlier execution to end"));
-    } else if (!deliveriesPaused) {
+    } else if (!deliveriesPaused && !isHeld) {
       delivering(job, entry, reasons);
     }
     return Verdict.OPEN;
@@ -210,6 +215,21 @@ public final class ExecutionExplainer {
                 pause.reason() == null ? text : text + ": " + pause.reason())
             .with("since", pause.since())
             .with("reason", pause.reason()));
+    return true;
+  }
+
+  /// Adds a storage hold to `reasons`; returns false if none applies to the entry.
+  private boolean addStorageHold(Job job, SlotEntry entry, List<Reason> reasons) {
+    Instant since = reader.storageHold().activeSince();
+    if (since == null
+        || (reader.writeBudget().allowsStart(true)
+            && Reservations.in(reader).isPreferred(job, entry))) {
+      return false;
+    }
+    String text =
+        "executions have been held since %s, because a disk is nearly full; it will start once space is freed, and won't be missed"
+            .formatted(since);
+    reasons.add(Reason.of(Code.STORAGE_HOLD, text).with("since", since));
     return true;
   }
 

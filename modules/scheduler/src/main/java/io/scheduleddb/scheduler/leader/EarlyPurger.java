@@ -262,7 +262,9 @@ public final class EarlyPurger implements LeaderTask {
   }
 
   private boolean isUrgent(Round current) {
-    return current.isComplete && pressureSince != null && capacity.shortage() != null;
+    return current.isComplete
+        && pressureSince != null
+        && (capacity.shortage() != null || replicator.headroom().isInUse());
   }
 
   private static boolean isValuable(PurgeStage stage) {

@@ -292,6 +292,9 @@ public final class DispatchRules {
     }
     // Subtract the job's offset, so that jitter doesn't count as lateness.
     Instant nominal = now.minus(job.spec().offset());
+    if (MisfireRules.isBacklog(Duration.between(entry.due(), nominal))) {
+      nominal = MisfireRules.judgedAt(reader.storageHold(), job, entry.due(), now);
+    }
     Duration late = Duration.between(entry.due(), nominal);
     boolean scheduled = entry.cause().origin() == Origin.SCHEDULED;
     // The job advanced when a withheld call started, so the misfire policy no longer applies.

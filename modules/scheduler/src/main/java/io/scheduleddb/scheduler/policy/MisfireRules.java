@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.store.StorageHold;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,6 +34,14 @@ public record MisfireRules(DueTimes dueTimes) {
   public static boolean isTooOld(Policies policies, Duration late) {
     Duration max = policies.misfireMaxAge();
     return max != null && isBacklog(late) && late.compareTo(max) > 0;
+  }
+
+  /// Returns the time, minus the job's offset, at which the lateness of an execution is judged. A
+  /// storage hold causes no misfire.
+  public static Instant judgedAt(StorageHold hold, Job job, Instant due, Instant now) {
+    Instant start = job.spec().startOf(due);
+    return hold.judgedAt(start.isAfter(job.createdAt()) ? start : job.createdAt(), now)
+        .minus(job.spec().offset());
   }
 
   /// Decides on the first attempt of a misfired execution.
@@ -121,7 +130,7 @@ public record MisfireRules(DueTimes dueTimes) {
   /// Returns the executions that a recurring job must catch up on before its schedule is replaced,
   /// by the rules of [#afterPause] and [#evaluate]. Returns null if they don't fit into one log
   /// entry.
-  public @Nullable Overdue overdue(Job job, Instant now) {
+  public @Nullable Overdue overdue(Job job, Instant now, StorageHold hold) {
     Instant newest = job.nextDue();
     boolean running = !job.status().isFinal() && job.status() != JobStatus.PAUSED;
     if (!running || newest == null || newest.isAfter(now) || !job.spec().schedule().recurring()) {
@@ -136,7 +145,7 @@ public record MisfireRules(DueTimes dueTimes) {
     int inPause = (int) all.stream().filter(due -> job.missedAt(due) != null).count();
     List<Instant> later = all.subList(inPause, all.size());
     int droppedInPause = paused == null ? 0 : dropped(paused, inPause);
-    int droppedLater = dropped(job.spec().policies(), later, now.minus(job.spec().offset()));
+    int droppedLater = dropped(job.spec().policies(), later, judgedAt(hold, job, newest, now));
 
     List<Instant> due = new ArrayList<>(all.subList(droppedInPause, inPause));
     List<Instant> missed = new ArrayList<>(all.subList(0, droppedInPause));
@@ -158,7 +167,7 @@ public record MisfireRules(DueTimes dueTimes) {
   /// If deliveries are behind, returns the due instants up to `now` that the job hasn't advanced to
   /// yet. Returns only as many as fit into one log entry.
   public List<Instant> passed(Job job, Instant now) {
-    Overdue overdue = overdue(job, now);
+    Overdue overdue = overdue(job, now, StorageHold.NONE);
     Instant newest = Objects.requireNonNullElse(job.nextDue(), now);
     return overdue == null
         ? dueTimes.passed(job, now)

@@ -75,7 +75,7 @@ public final class OverlapRules {
     Overlap overlap = entry.cause().overlapOr(policies.overlap());
     boolean once = !job.spec().schedule().recurring() && wanted == null;
     if (once || overlap == Overlap.ALLOW) {
-      return withinLimit(entry, job);
+      return withinLimit(entry, job, now);
     }
     if (entry.cause().origin().isRedeliveryOrBackfill()) {
       return reader.hasPrecedence(job.number(), entry.due(), now)
@@ -98,7 +98,7 @@ public final class OverlapRules {
   /// Decides on an execution that may overlap others. Only a schedule is limited here; the state
   /// machine limits triggers, replacements and dependent jobs. An execution that must be delivered
   /// however late it is waits, which keeps its job from advancing.
-  private DispatchDecision withinLimit(SlotEntry entry, Job job) {
+  private DispatchDecision withinLimit(SlotEntry entry, Job job, Instant now) {
     Schedule schedule = job.spec().schedule();
     if (!schedule.recurring()
         || !schedule.hasInstants()
@@ -106,10 +106,20 @@ public final class OverlapRules {
         || !reader.hasOpenExecutionsBefore(job.number(), entry.due(), MAX_OPEN)) {
       return new DispatchDecision.Deliver();
     }
-    return job.spec().policies().misfire() == Misfire.FIRE_ALL || job.missedAt(entry.due()) != null
+    return job.spec().policies().misfire() == Misfire.FIRE_ALL
+            || job.missedAt(entry.due()) != null
+            || isLateAfterHold(entry, job, now)
         ? new DispatchDecision.Wait()
         : DispatchDecision.Skip.one(
             Outcome.SKIPPED, TOO_MANY_OPEN, dueTimes.after(job, entry.due(), 0));
+  }
+
+  /// Returns whether an execution overlaps another only because a storage hold has delayed them.
+  private boolean isLateAfterHold(SlotEntry entry, Job job, Instant now) {
+    Instant start = job.spec().startOf(entry.due());
+    return entry.cause().origin() == Origin.SCHEDULED
+        && start.plusSeconds(1).isBefore(now)
+        && reader.storageHold().lastsThrough(start);
   }
 
   /// Makes an execution wait while one with a later scheduled time is running. That happens if
@@ -165,6 +175,7 @@ public final class OverlapRules {
         entry.cause().origin() == Origin.SCHEDULED && job.missedAt(entry.due()) != null;
     if (waits
         || paused
+        || isLateAfterHold(entry, job, now)
         || (all && (isBacklog(entry, job, overlap, now) || awaitsWorker(entry, job)))) {
       return new DispatchDecision.Wait();
     }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.Overdraft;
 import java.util.Map;
 
 /// Refuses new jobs at the limits of the cluster, and tells the client what frees them.
@@ -20,12 +21,25 @@ public record JobCapacity(
     if (shortage != null) {
       throw new ProblemException(Problem.Kind.CAPACITY, shortage);
     }
+    checkJobLimit(more, Overdraft.NONE);
+  }
+
+  /// Like [#check], for children, which may use the headroom.
+  void checkChildren(int more) {
+    String shortage = capacity.shortage();
+    if (shortage != null && more > 0 && capacity.headroom().isSpent()) {
+      throw new ProblemException(Problem.Kind.CAPACITY, shortage);
+    }
+    checkJobLimit(more, Overdraft.CHILDREN);
+  }
+
+  private void checkJobLimit(int more, Overdraft overdraft) {
     Map<JobStatus, Long> counts = reader.counts();
     long jobs = 0;
     for (long count : counts.values()) {
       jobs += count;
     }
-    if (jobs + more > options.jobLimit()) {
+    if (jobs + more > overdraft.jobs(options.jobLimit())) {
       inbox.put(new Inbox.Message.RoomWanted(null, more));
       throw new ProblemException(
           Problem.Kind.CAPACITY,

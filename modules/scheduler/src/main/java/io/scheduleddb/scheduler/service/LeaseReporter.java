@@ -94,7 +94,7 @@ public record LeaseReporter(
       } else if (problem != null) {
         results[i] = new ReportResult.Rejected(problem);
       } else {
-        valid.add(prepared(id, action, limiter.fit(id.job(), reports.get(i).output())));
+        valid.add(limiter.fit(prepared(id, action, reports.get(i).output())));
       }
     }
     List<ReportResult> applied =

@@ -11,6 +11,7 @@ import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
@@ -21,7 +22,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the commands that replace a job's spec.
-record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
+record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes, JobStore.Reader reader) {
 
   /// Returns the command that replaces `stored`, or creates the job if `stored` is null.
   ///
@@ -35,7 +36,7 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
     MisfireRules.@Nullable Overdue overdue =
         stored == null || dueAsBefore
             ? MisfireRules.Overdue.NOTHING
-            : new MisfireRules(dueTimes).overdue(stored, from);
+            : new MisfireRules(dueTimes).overdue(stored, from, reader.storageHold());
     if (overdue == null) {
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE,

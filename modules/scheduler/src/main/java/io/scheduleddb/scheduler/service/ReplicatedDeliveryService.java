@@ -51,6 +51,11 @@ public record ReplicatedDeliveryService(CommandClient commandClient, Supplier<Lo
   }
 
   @Override
+  public @Nullable Instant heldSince() {
+    return commandClient.reader().storageHold().activeSince();
+  }
+
+  @Override
   public DeliveryState pause(@Nullable String reason) {
     commandClient.submit(new PauseCommand.PauseDeliveries(reason, null));
     return commandClient.reader().deliveryState();

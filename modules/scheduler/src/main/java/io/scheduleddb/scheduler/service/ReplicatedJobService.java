@@ -96,7 +96,7 @@ public final class ReplicatedJobService implements JobService {
     this.calls = calls;
     this.clock = clock;
     this.admission = admission;
-    this.replaceCommands = new ReplaceCommandFactory(admission, dueTimes);
+    this.replaceCommands = new ReplaceCommandFactory(admission, dueTimes, commandClient.reader());
     this.vitals = vitals;
     this.refusals = new RecentRefusals(clock);
     this.backlog = new BacklogCounter(reader, options.slots(), clock);
@@ -185,6 +185,10 @@ public final class ReplicatedJobService implements JobService {
 
   void checkCapacity(int more) {
     capacity.check(more);
+  }
+
+  void checkCapacityForChildren(int more) {
+    capacity.checkChildren(more);
   }
 
   @Override

@@ -28,11 +28,13 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.WriteBudget;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.WorkSignal;
+import io.scheduleddb.scheduler.policy.Reservations;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import io.scheduleddb.scheduler.statemachine.WorkerTransitions;
@@ -99,8 +101,23 @@ public final class ReplicatedLeaseService implements LeaseService {
 
   private boolean isWorthLogging(LeaseRequest request) {
     return (!reader.leases().ready(request.queue(), request.handlers(), 1).isEmpty()
-            && leasesOrJoinsLine(request.queue()))
+            && leasesOrJoinsLine(request.queue())
+            && fitsBudget(request))
         || !WorkerTransitions.repeated(request, reader.leases()).isEmpty();
+  }
+
+  private boolean fitsBudget(LeaseRequest request) {
+    if (reader.writeBudget().allowsStart(false)) {
+      return true;
+    }
+    signal.awaitBudget(request.queue());
+    WriteBudget budget = reader.writeBudget();
+    return budget.allowsStart(false)
+        || (budget.allowsStart(true)
+            && Reservations.in(reader)
+                .preferred(request, LeaseRequest.MAX_LEASES, reader.leases(), reader::job)
+                .findAny()
+                .isPresent());
   }
 
   private boolean allowsLease(String queue) {

@@ -127,6 +127,7 @@ public final class ReplicatedQueueService implements QueueService {
     return new Constraints(
         reader.queues().demand(name),
         reader.deliveryState() instanceof DeliveryState.Paused,
+        reader.writeBudget().isHeld(),
         limits.namespace().free(now) <= 0,
         limits.queueRate() != null
             && limits.queueRate().nextMicros() / 1_000 >= now.toEpochMilli());

@@ -98,7 +98,7 @@ public record ReplicatedStepService(
                         ? inheriting(each.getValue(), spec.placement())
                         : unused)
                 .toList());
-    jobs.checkCapacity(added.size());
+    jobs.checkCapacityForChildren(added.size());
     return commandClient.submit(
         new JobCommand.CreateChildren(lease, parent, group, List.copyOf(drafts.keySet()), creates));
   }

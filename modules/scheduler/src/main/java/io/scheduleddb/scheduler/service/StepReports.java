@@ -49,10 +49,9 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
           "the result of step %s has %d bytes, and the limit is %d; store large data elsewhere, and return its location"
               .formatted(StepNames.quoted(step.name()), bytes, StepLimits.MAX_VALUE_BYTES));
     }
-    // A small value may use the space that is reserved for existing work.
+    // The write budget limits steps, but there is none until a rolling upgrade has ended.
     String shortage = capacity.shortage();
-    return shortage != null
-            && (bytes > LeaseReport.MAX_EXCERPT_BYTES || shortage.contains(Capacity.FULL))
+    return shortage != null && capacity.headroom().isSpent()
         ? Problem.of(Problem.Kind.CAPACITY, shortage)
         : null;
   }

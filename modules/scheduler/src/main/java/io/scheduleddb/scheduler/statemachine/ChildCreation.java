@@ -20,6 +20,7 @@ import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
+import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
@@ -57,7 +58,9 @@ final class ChildCreation {
       return create(command, LeasedSteps.of(lease, context), context);
     } catch (ProblemException refusal) {
       Problem.Code code = refusal.problem().code();
-      if ((code == Problem.Code.MAX_JOBS_REACHED || code == Problem.Code.MAX_BYTES_REACHED)
+      if ((code == Problem.Code.MAX_JOBS_REACHED
+              || code == Problem.Code.MAX_BYTES_REACHED
+              || refusal.problem().kind() == Problem.Kind.CAPACITY)
           && context.has(LogFeature.SNOOZE_RELEASES_KEY)) {
         context.putNote(
             lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED, Long.toString(lease.fence()));
@@ -166,13 +169,16 @@ final class ChildCreation {
     state.openChildren += children.size();
     LeasedSteps.checkLimit(depth, StepLimits.MAX_DEPTH, "levels of children");
     LeasedSteps.checkLimit(state.children, StepLimits.MAX_CHILDREN, "children");
-    steps.checkQuota(
+    long bytes =
         children.stream()
             .mapToLong(spec -> StoredSize.of(spec) + (1L + ancestors) * LeasedSteps.RECORD_BYTES)
-            .sum());
+            .sum();
+    Overdraft overdraft = state.openChildren == 1 ? Overdraft.ONLY_CHILD : Overdraft.CHILDREN;
+    steps.checkQuota(bytes, overdraft);
+    WriteBudgetTransitions.chargeSteps(bytes, steps.context());
     LeasedSteps.check(
         NamespaceLimits.rejectionReason(
-            steps.job().id().namespace(), children.size(), steps.context()));
+            steps.job().id().namespace(), children.size(), overdraft, steps.context()));
   }
 
   /// Derives an ID that is the same if the child is created again after a restore.

@@ -8,6 +8,7 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.ChildList;
 import io.scheduleddb.scheduler.step.ChildRecord;
@@ -153,6 +154,6 @@ final class ChildOutcomes {
     int bytes = Utf8Text.size(result);
     return usedBytes + bytes <= StepLimits.MAX_TOTAL_CHILD_RESULT_BYTES
         && (bytes <= LeaseReport.MAX_EXCERPT_BYTES
-            || context.hasRoom(link.id().namespace(), bytes));
+            || context.hasRoom(link.id().namespace(), bytes, Overdraft.RESULTS));
   }
 }

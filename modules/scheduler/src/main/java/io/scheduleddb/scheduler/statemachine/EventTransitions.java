@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.ManualRunCommand.SendEvent;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -65,11 +66,13 @@ final class EventTransitions {
     }
     int bytes = Utf8Text.size(event.value());
     LeasedSteps.countValue(state, bytes);
-    if (!context.hasRoom(job.id().namespace(), LeasedSteps.RECORD_BYTES + (long) bytes)) {
+    if (!context.hasRoom(
+        job.id().namespace(), LeasedSteps.RECORD_BYTES + (long) bytes, Overdraft.STEPS)) {
       LeasedSteps.check(
           StorageQuotas.moreBytes(
               job.id().namespace(), LeasedSteps.RECORD_BYTES + (long) bytes, context));
     }
+    WriteBudgetTransitions.chargeSteps(LeasedSteps.RECORD_BYTES + (long) bytes, context);
     records.putValue(context.notes(), event.name(), event.value());
     if (records.isOpenWait(step)) {
       Waits.end(step, records, context);

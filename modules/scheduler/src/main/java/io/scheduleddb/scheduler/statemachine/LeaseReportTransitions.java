@@ -78,24 +78,29 @@ final class LeaseReportTransitions {
       case LeaseReport.Heartbeat(var fraction, var message, var checkpoint) ->
           extend(lease, lease.progress().updated(fraction, message, checkpoint), context);
       case LeaseReport.SaveStep(var name, var value, var isFailure) ->
-          withSteps(
+          RefusedSteps.resolve(
               lease,
-              context,
-              steps -> {
-                LeasedSteps.Saved saved = steps.saveValue(name, value, isFailure);
-                return new ReportResult.StepSaved(
-                    saved.applied(),
-                    null,
-                    extend(lease, lease.progress(), context),
-                    saved.order(),
-                    null);
-              });
+              withSteps(
+                  lease,
+                  context,
+                  steps -> {
+                    LeasedSteps.Saved saved = steps.saveValue(name, value, isFailure);
+                    return new ReportResult.StepSaved(
+                        saved.applied(),
+                        null,
+                        extend(lease, lease.progress(), context),
+                        saved.order(),
+                        null);
+                  }),
+              context);
       case LeaseReport.BeginWaits(var waits) ->
           withSteps(
               lease,
               context,
               steps -> {
                 Duration checkAfter = Waits.beginAndContinue(steps, waits, context);
+                WriteBudgetTransitions.charge(
+                    (long) waits.size() * LeasedSteps.RECORD_BYTES, context);
                 return new ReportResult.WaitsBegun(
                     extend(lease, lease.progress(), context), checkAfter, null);
               });

@@ -14,6 +14,7 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
@@ -65,7 +66,8 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
     }
     int bytes = Utf8Text.size(value);
     countValue(records.state(), bytes);
-    checkQuota(RECORD_BYTES + (long) bytes);
+    checkQuota(RECORD_BYTES + (long) bytes, Overdraft.STEPS);
+    WriteBudgetTransitions.chargeSteps(RECORD_BYTES + (long) bytes, context);
     records.putValue(context.notes(), name, value);
     int order = records.finish(context.notes(), step, context.now()).order();
     if (!isFailure) {
@@ -159,8 +161,8 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
     records.save(context.notes());
   }
 
-  void checkQuota(long bytes) {
-    if (!context.hasRoom(job.id().namespace(), bytes)) {
+  void checkQuota(long bytes, Overdraft overdraft) {
+    if (!context.hasRoom(job.id().namespace(), bytes, overdraft)) {
       check(StorageQuotas.moreBytes(job.id().namespace(), bytes, context));
     }
   }

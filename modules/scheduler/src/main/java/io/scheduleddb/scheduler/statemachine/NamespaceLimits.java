@@ -9,6 +9,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +34,11 @@ public final class NamespaceLimits {
   /// Returns a refusal if a namespace can't accept `more` new jobs, or null.
   static Reply.@Nullable Refused rejectionReason(
       NamespaceName name, int more, ApplyContext context) {
+    return rejectionReason(name, more, Overdraft.NONE, context);
+  }
+
+  static Reply.@Nullable Refused rejectionReason(
+      NamespaceName name, int more, Overdraft overdraft, ApplyContext context) {
     Namespace namespace = context.writer().namespaces().namespace(name);
     if (!exists(name, context)) {
       return refused(Problem.namespaceNotFound(name));
@@ -45,7 +51,7 @@ public final class NamespaceLimits {
     if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs() && hasOverflowJob(name, context)) {
       jobs--; // The overflow job is in addition to the quota.
     }
-    if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs()) {
+    if (quota.maxJobs() > 0 && jobs + more > context.granted(overdraft).jobs(quota.maxJobs())) {
       context.effects().add(new Inbox.Message.RoomWanted(name, more));
       return refused(
           Problem.limited(

@@ -14,6 +14,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
+import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.policy.UnblockRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
@@ -90,7 +91,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
                 .sum();
     context.events().workUnits -= total / COPIED_BYTES_PER_UNIT;
     if (total > ExecutionInputs.MAX_LARGE_RESULT_BYTES
-        || !context.hasRoom(job.id().namespace(), bytes)) {
+        || !context.hasRoom(job.id().namespace(), bytes, Overdraft.RESULTS)) {
       return new PredecessorResult(result.name(), result.outcome(), AttemptOutput.OMITTED);
     }
     context.putNote(job.number(), due, ExecutionNote.LARGE_INPUTS, Integer.toString(total));

@@ -128,7 +128,7 @@ public final class SchedulerStateMachine implements StateMachine {
 
   @Override
   public StorageDemand demand(Command command) {
-    return StorageGrowth.in(store.reader()).demand(command);
+    return StorageGrowth.in(store.reader()).diskDemand(command);
   }
 
   @Override
@@ -253,6 +253,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case ManualRunCommand.RetryJob retry -> RetryTransitions.retryNow(retry, context);
       case ManualRunCommand.SendEvent send -> EventTransitions.send(send, context);
       case PauseCommand.PauseDeliveries pause -> DeliveryPauseTransitions.pause(pause, context);
+      case PauseCommand.SetWriteBudget set -> WriteBudgetTransitions.set(set, context);
       case PauseCommand.ResumeDeliveries _ -> DeliveryPauseTransitions.resume(context);
       case ManualRunCommand.RedeliverExecution redeliver ->
           RedeliveryTransitions.redeliver(redeliver, context);

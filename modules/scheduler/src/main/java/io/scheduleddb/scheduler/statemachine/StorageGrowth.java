@@ -110,6 +110,28 @@ record StorageGrowth(
     return demand != StorageDemand.RECORD || leavesRecord(sent) ? demand : StorageDemand.NONE;
   }
 
+  /// Returns how a command uses a disk that is beyond its limit. A pause always works, and can't be
+  /// repeated at will, because resuming doesn't. The write budget limits children and events.
+  StorageDemand diskDemand(Command sent) {
+    return switch (sent.unwrapped()) {
+      case JobCommand.CreateChildren _ -> StorageDemand.NONE;
+      case PauseCommand.PauseJob pause when isActive(jobs.apply(pause.id())) -> StorageDemand.NONE;
+      case QueueCommand.PauseQueue pause
+          when pause.paused() && !isPaused(queues.apply(pause.name())) ->
+          StorageDemand.NONE;
+      case PauseCommand.EndPause _, ManualRunCommand.SendEvent _ -> recordIf(leavesRecord(sent));
+      default -> demand(sent);
+    };
+  }
+
+  private static boolean isActive(@Nullable Job job) {
+    return job != null && job.status() != JobStatus.PAUSED && !job.status().isFinal();
+  }
+
+  private static boolean isPaused(@Nullable Queue queue) {
+    return queue != null && queue.paused();
+  }
+
   private static boolean leavesRecord(Command sent) {
     return switch (sent.unwrapped()) {
       case JobCommand.ReplaceJob replace when replace.key() != null -> true;

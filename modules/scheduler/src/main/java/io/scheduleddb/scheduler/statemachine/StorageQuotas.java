@@ -186,14 +186,23 @@ final class StorageQuotas {
 
   static Reply.@Nullable Refused moreBytes(NamespaceName name, long bytes, ApplyContext context) {
     long limit = maxBytes(name, context);
-    long used = context.writer().namespaces().usage(name).total();
+    Usage usage = context.writer().namespaces().usage(name);
+    long used = usage.total();
     if (bytes <= 0 || used + bytes <= limit) {
       return null;
     }
     String detail =
-        "max_bytes of namespace \"%s\" is %d; it uses %d bytes, and this request needs %d more"
-            .formatted(name, limit, used, bytes);
+        "max_bytes of namespace \"%s\" is %d; it uses %d bytes, and this request needs %d more. %s"
+            .formatted(name, limit, used, bytes, advice(usage, bytes, limit));
     return new Reply.Refused(Problem.limited(Problem.Code.MAX_BYTES_REACHED, detail, RETRY_AFTER));
+  }
+
+  private static String advice(Usage usage, long bytes, long limit) {
+    if (bytes > limit) {
+      return "Send less at once, or raise max_bytes";
+    }
+    return "Jobs take %d bytes, and their history and steps %d; let unfinished jobs finish, delete jobs, or raise max_bytes"
+        .formatted(usage.bytes(Usage.Kind.JOBS), usage.bytes(Usage.Kind.HISTORY));
   }
 
   private static long maxBytes(NamespaceName name, ApplyContext context) {

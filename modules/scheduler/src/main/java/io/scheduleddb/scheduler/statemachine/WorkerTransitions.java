@@ -16,9 +16,12 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.step.ResumableHandlers;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
+import io.scheduleddb.api.store.WriteBudget;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.Reservations;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
 import io.scheduleddb.scheduler.statemachine.queue.KeyPromoter;
@@ -29,6 +32,7 @@ import io.scheduleddb.scheduler.step.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,11 +92,19 @@ public final class WorkerTransitions {
     KeyPromoter promoter = new KeyPromoter(request.queue(), context);
     PriorityQueue<QueueTicket> ready = new PriorityQueue<>(QueueTicket.ORDER);
     if (allowed > 0) {
-      ready.addAll(leases.ready(request.queue(), request.handlers(), allowed));
+      ready.addAll(candidates(request, allowed, context));
     }
+    Reservations reservations = Reservations.in(context.writer());
+    WriteBudget budget = context.writer().writeBudget();
+    long reserved = 0;
     for (int left = allowed; left > 0 && !ready.isEmpty(); left--) {
       QueueTicket ticket = ready.remove();
       Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
+      if (budget.isLimited()
+          && !budget.minus(reserved).allowsStart(reservations.isPreferred(job, ticket))) {
+        left++;
+        continue;
+      }
       SlotEntry entry = context.entry(job, ticket.due());
       // Missing an earlier execution of this batch may have ended or moved this one.
       if (entry == null
@@ -119,6 +131,7 @@ public final class WorkerTransitions {
       }
       StoredLease lease = lease(job, entry, ticket, command, context);
       if (lease != null) {
+        reserved += budget.isLimited() ? reservations.of(job) : 0;
         characters += size + Objects.toString(lease.progress().checkpoint(), "").length();
         taken.add(new Reply.LeasesTaken.Taken(lease, answers ? job : null, mayHaveInputs));
         for (QueueTicket next : promoter.started(ticket, context.now())) {
@@ -130,10 +143,25 @@ public final class WorkerTransitions {
         }
       }
     }
+    WriteBudgetTransitions.charge(reserved, context);
     charge(request.queue(), limits, taken.size(), context);
     QuotaLine.polled(limits, taken.size(), context);
     context.offer(request.queue());
     return new Reply.LeasesTaken(taken);
+  }
+
+  /// Returns the front of the queue and, if the budget may not last for it, the preferred tickets.
+  private static Collection<QueueTicket> candidates(
+      LeaseRequest request, int limit, ApplyContext context) {
+    JobStore.Writer writer = context.writer();
+    List<QueueTicket> front = writer.leases().ready(request.queue(), request.handlers(), limit);
+    if (writer.writeBudget().minus((long) limit * Reservations.ATTEMPT_BYTES).allowsStart(false)) {
+      return front;
+    }
+    Stream<QueueTicket> preferred =
+        Reservations.in(writer)
+            .preferred(request, LeaseRequest.MAX_LEASES, writer.leases(), writer::job);
+    return Stream.concat(front.stream(), preferred).distinct().toList();
   }
 
   private static int stepBytes(SlotEntry entry, ApplyContext context) {

@@ -1,6 +1,7 @@
 package io.scheduleddb.server.data;
 
 import io.scheduleddb.api.store.Capacity;
+import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.server.config.StorageLimit;
 import io.scheduleddb.storage.StoreContents;
 import java.io.IOException;
@@ -11,13 +12,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Determines whether the disk of the data directory has room for more jobs. Measures on demand, at
 /// most once a second. New jobs are refused once usage reaches the [StorageLimit]. The remaining
-/// space is reserved for writes that must still succeed: outcomes, cancellations and the log. Space
-/// that the node holds but can reuse counts as free. Thread-safe.
+/// space is the [Headroom]. Space that the node holds but can reuse counts as free. Thread-safe.
 public final class DiskCapacity implements Capacity {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
@@ -38,14 +39,15 @@ public final class DiskCapacity implements Capacity {
   /// system itself must have this much free space.
   private static final long MIN_FREE_BYTES = 4 << 20;
 
-  /// Beyond the limit, the disk counts as full once only a quarter of the headroom is free, but
-  /// within these bounds.
-  private static final long MIN_KEPT_BYTES = 16 << 20;
+  /// The bounds of [Headroom#sizeBytes]. On a large disk, nothing is given up until less than the
+  /// maximum is free. With less than the minimum, jobs are refused even below the limit.
+  private static final long MIN_HEADROOM_BYTES = 16 << 20;
 
-  private static final long MAX_KEPT_BYTES = 256 << 20;
+  private static final long MAX_HEADROOM_BYTES = 1L << 30;
 
   private final Supplier<Footprint> footprint;
   private final Supplier<StoreContents> contents;
+  private final BooleanSupplier purgesAll;
   private final Disk disk;
   private final StorageLimit limit;
   private final InstantSource clock;
@@ -72,22 +74,24 @@ public final class DiskCapacity implements Capacity {
       double limitUsage,
       @Nullable String shortage,
       boolean pressure,
-      long limitBytes) {
+      long limitBytes,
+      Headroom headroom) {
     private static Look unknown(Instant at, @Nullable String shortage, long limitBytes) {
-      return new Look(at, 0, 0, 0, shortage, false, limitBytes);
+      return new Look(at, 0, 0, 0, shortage, false, limitBytes, Headroom.UNUSED);
     }
   }
 
   /// How the data directory uses the disk.
   ///
   /// @param storeBytes the data in the store
-  /// @param reusableBytes space that is allocated but can be reused: the store's free pages and the
-  ///   [DiskReserve]
+  /// @param freePageBytes space that the store has allocated but can reuse
   /// @param temporaryBytes space that is used only until a download or a content check ends, or
   ///   until the operator deletes quarantined data. It counts toward the limit, but not toward disk
   ///   pressure
-  public record Footprint(long storeBytes, long reusableBytes, long temporaryBytes) {
-    public static final Footprint NONE = new Footprint(0, 0, 0);
+  /// @param reserveBytes the size of the [DiskReserve]
+  public record Footprint(
+      long storeBytes, long freePageBytes, long temporaryBytes, long reserveBytes) {
+    public static final Footprint NONE = new Footprint(0, 0, 0, 0);
   }
 
   public DiskCapacity(
@@ -95,8 +99,9 @@ public final class DiskCapacity implements Capacity {
       StorageLimit limit,
       InstantSource clock,
       Supplier<Footprint> footprint,
-      Supplier<StoreContents> contents) {
-    this(diskOf(directory), limit, clock, footprint, contents);
+      Supplier<StoreContents> contents,
+      BooleanSupplier purgesAll) {
+    this(diskOf(directory), limit, clock, footprint, contents, purgesAll);
   }
 
   DiskCapacity(
@@ -104,12 +109,14 @@ public final class DiskCapacity implements Capacity {
       StorageLimit limit,
       InstantSource clock,
       Supplier<Footprint> footprint,
-      Supplier<StoreContents> contents) {
+      Supplier<StoreContents> contents,
+      BooleanSupplier purgesAll) {
     this.disk = disk;
     this.limit = limit;
     this.clock = clock;
     this.footprint = footprint;
     this.contents = contents;
+    this.purgesAll = purgesAll;
   }
 
   private static Disk diskOf(Path directory) {
@@ -129,6 +136,11 @@ public final class DiskCapacity implements Capacity {
   @Override
   public boolean isUnderPressure() {
     return look().pressure;
+  }
+
+  @Override
+  public Headroom headroom() {
+    return look().headroom;
   }
 
   @Override
@@ -162,24 +174,34 @@ public final class DiskCapacity implements Capacity {
 
   private Look assess(Instant now, long total, long free) {
     Footprint own = footprint.get();
-    long used = Math.max(0, total - free - own.reusableBytes);
+    long used = Math.max(0, total - free - own.freePageBytes - own.reserveBytes);
     // A copy in progress already takes the space that is kept for it.
     StorageLimit.Usage usage =
         limit.usage(total, used, Math.max(0, own.storeBytes - own.temporaryBytes));
     String shortage = usage.excess();
-    long kept =
+    long lastingReserve = Math.min(own.reserveBytes, DiskReserve.lastingBytes(total));
+    long writable = free + own.reserveBytes - lastingReserve;
+    long left = writable < MIN_FREE_BYTES ? 0 : writable + own.freePageBytes;
+    if (shortage == null && left < MIN_HEADROOM_BYTES) {
+      shortage = "limit: at least %d MB free on the disk".formatted(MIN_HEADROOM_BYTES >> 20);
+    }
+    long size = (long) (total - usage.limitBytes()) - lastingReserve;
+    Headroom headroom =
         shortage == null
-            ? MIN_FREE_BYTES
-            : Math.clamp((long) (total - usage.limitBytes()) / 4, MIN_KEPT_BYTES, MAX_KEPT_BYTES);
-    if (free < kept) {
-      shortage =
-          (shortage == null ? "" : shortage + "; ") + FULL + ": " + (free >> 10) + " KB are free";
+            ? Headroom.UNUSED
+            : new Headroom(Math.clamp(size, MIN_HEADROOM_BYTES, MAX_HEADROOM_BYTES), left);
+    if (headroom.isInUse() && headroom.bytesForSteps() < 0) {
+      shortage = shortage + "; " + FULL + ": " + (free >> 10) + " KB are free";
     }
     // The contents are requested before the limit, so that the first refusal can name them.
     if (shortage != null || usage.fraction() >= PRESSURE_BEGINS) {
       StoreContents known = contents.get();
       shortage =
-          shortage == null ? null : shortage + ". " + SpaceAdvice.of(used, own.storeBytes, known);
+          shortage == null
+              ? null
+              : shortage
+                  + ". "
+                  + SpaceAdvice.of(used, own.storeBytes, known, purgesAll.getAsBoolean());
     }
     StorageLimit.Usage lasting =
         limit.usage(total, Math.max(0, used - own.temporaryBytes), own.storeBytes);
@@ -194,6 +216,7 @@ public final class DiskCapacity implements Capacity {
         usage.fraction(),
         shortage,
         pressure,
-        (long) usage.limitBytes());
+        (long) usage.limitBytes(),
+        headroom);
   }
 }

@@ -57,13 +57,29 @@ public final class DiskReserve {
   /// @param walBytes the size of the write-ahead log; the database can grow by that much during
   ///   startup
   void freeIfFull(long walBytes) {
-    long missing = START_BYTES + walBytes - directory.getUsableSpace();
+    shrink(START_BYTES + walBytes - directory.getUsableSpace(), 0);
+  }
+
+  /// Returns the part of the reserve that a running node never gives up.
+  static long lastingBytes(long diskBytes) {
+    return Math.min(diskBytes / DISK_PART, MAX_BYTES);
+  }
+
+  /// Shrinks the reserve while the node runs, if a very small disk is nearly full. The reserve
+  /// would otherwise take most of its headroom.
+  void lend() {
+    if (directory.getUsableSpace() < START_BYTES) {
+      shrink(MAX_BYTES, lastingBytes(directory.getTotalSpace()));
+    }
+  }
+
+  private void shrink(long missing, long leastBytes) {
     long held = bytes();
-    if (missing <= 0 || held == 0) {
+    if (missing <= 0 || held <= leastBytes) {
       return;
     }
     try (RandomAccessFile reserve = new RandomAccessFile(file, "rw")) {
-      reserve.setLength(Math.max(0, held - missing));
+      reserve.setLength(Math.max(leastBytes, held - missing));
     } catch (IOException e) {
       throw new UncheckedIOException("can't release " + file, e);
     }

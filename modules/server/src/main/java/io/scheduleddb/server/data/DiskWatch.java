@@ -77,6 +77,7 @@ public final class DiskWatch implements AutoCloseable {
     try {
       do {
         reclaimer.reclaim();
+        reserve.lend();
         reserve.refill();
         measure();
         measureContents();
@@ -97,7 +98,7 @@ public final class DiskWatch implements AutoCloseable {
     }
     footprint =
         new DiskCapacity.Footprint(
-            space.usedBytes(), space.freeBytes() + reserve.bytes(), temporary);
+            space.usedBytes(), space.freeBytes(), temporary, reserve.bytes());
   }
 
   /// Stops the thread and waits for it to finish, so that the store can be closed afterward.

@@ -13,19 +13,28 @@ final class SpaceAdvice {
 
   private SpaceAdvice() {}
 
-  static String of(long usedBytes, long storeBytes, StoreContents contents) {
+  /// @param purgesAll whether early purging already removes all that it can
+  static String of(long usedBytes, long storeBytes, StoreContents contents, boolean purgesAll) {
+    String forHistory =
+        purgesAll
+            ? "early purging keeps failures, so delete failed jobs or shorten EXECUTION_HISTORY_RETENTION"
+            : "set EARLY_HISTORY_PURGE=all, delete finished jobs, or shorten EXECUTION_HISTORY_RETENTION";
     String largest =
         Stream.of(
                 new Part(
-                    "jobs", contents.jobs(), "delete jobs, or set keep_completed on their queues"),
+                    "unfinished jobs", contents.unfinishedJobs(), "let them run, or delete them"),
                 new Part(
-                    "history",
-                    contents.history(),
-                    "shorten EXECUTION_HISTORY_RETENTION, or set EARLY_HISTORY_PURGE=on"),
+                    "steps of unfinished or failed executions",
+                    contents.steps(),
+                    "let those executions complete, or delete their jobs"),
+                new Part(
+                    "finished jobs and history",
+                    contents.finishedJobs() + contents.history(),
+                    forHistory),
                 new Part(
                     "audit records",
                     contents.audit(),
-                    "shorten AUDIT_RETENTION, and set AUDIT_SUMMARIES=on"),
+                    "shorten AUDIT_RETENTION, and set AUDIT_SUMMARIES=all if it isn't"),
                 new Part(
                     "idempotency keys",
                     contents.idempotencyKeys(),
@@ -37,7 +46,7 @@ final class SpaceAdvice {
                 new Part(
                     "files outside the store",
                     usedBytes - storeBytes,
-                    "delete some that aren't in DATA_DIR"))
+                    "delete some that aren't in DATA_DIR; the logs in it shrink automatically"))
             .filter(part -> part.bytes > 0)
             .sorted(Comparator.comparingLong(Part::bytes).reversed())
             .limit(MAX_PARTS)

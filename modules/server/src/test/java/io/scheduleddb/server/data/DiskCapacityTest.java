@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.store.Capacity;
+import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.server.config.StorageLimit;
 import io.scheduleddb.server.data.DiskCapacity.Footprint;
 import io.scheduleddb.server.data.DiskCapacity.Look;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +31,7 @@ class DiskCapacityTest {
   private static final StorageLimit EIGHTY_PERCENT = StorageLimit.parse("80%");
 
   private Instant now = Instant.parse("2027-01-01T00:00:00Z");
+  private boolean purgesAll;
   private Space space;
   private Footprint footprint;
   private StoreContents contents = StoreContents.UNKNOWN;
@@ -54,7 +58,8 @@ class DiskCapacityTest {
   })
   void theDefaultLimitNeedsBothAFullDiskAndLittleFreeSpace(
       long total, long free, long store, boolean pressure, boolean full) {
-    Look look = look(StorageLimit.DEFAULT, total * MB, free * MB, new Footprint(store * MB, 0, 0));
+    Look look =
+        look(StorageLimit.DEFAULT, total * MB, free * MB, new Footprint(store * MB, 0, 0, 0));
     assertEquals(pressure, look.pressure());
     assertEquals(full, look.shortage() != null, look.shortage());
   }
@@ -78,7 +83,7 @@ class DiskCapacityTest {
       long used = total - free;
       var own =
           new Footprint(
-              random.nextLong(used), random.nextLong(used) / 4, random.nextLong(used) / 4);
+              random.nextLong(used), random.nextLong(used) / 4, random.nextLong(used) / 4, 0);
       assertEquals(
           look(EIGHTY_PERCENT, total, free, own), look(StorageLimit.DEFAULT, total, free, own));
     }
@@ -89,9 +94,9 @@ class DiskCapacityTest {
     Random random = new Random(2);
     for (int i = 0; i < 1_000; i++) {
       long total = GB << random.nextInt(14);
-      long free = 8 * MB + (random.nextLong(total / 2) >> random.nextInt(12));
+      long free = 16 * MB + (random.nextLong(total / 2) >> random.nextInt(12));
       long store = random.nextLong(total - free) >> random.nextInt(20);
-      Look look = look(StorageLimit.DEFAULT, total, free, new Footprint(store, 0, 0));
+      Look look = look(StorageLimit.DEFAULT, total, free, new Footprint(store, 0, 0, 0));
       assertEquals(look.shortage() != null, look.used() >= look.limit(), look.toString());
       assertEquals(look.shortage() != null, look.limitUsage() >= 1, look.toString());
     }
@@ -100,14 +105,15 @@ class DiskCapacityTest {
   @Test
   void aRefusalOnALargeDiskStatesTheFreeSpaceThatIsRequired() {
     String shortage =
-        look(StorageLimit.DEFAULT, 100 * GB, 900 * MB, new Footprint(6 * MB, 0, 0)).shortage();
+        look(StorageLimit.DEFAULT, 100 * GB, 900 * MB, new Footprint(6 * MB, 0, 0, 0)).shortage();
     assertTrue(
         shortage.contains("at least 1030 MB free on the disk, current: 900 MB free"), shortage);
   }
 
   @Test
   void aBackupMayUseTheSpaceThatIsKeptForACopy() {
-    Look look = look(StorageLimit.DEFAULT, 1000 * GB, 7 * GB, new Footprint(10 * GB, 0, 10 * GB));
+    Look look =
+        look(StorageLimit.DEFAULT, 1000 * GB, 7 * GB, new Footprint(10 * GB, 0, 10 * GB, 0));
     assertNull(look.shortage());
     assertFalse(look.pressure());
   }
@@ -115,7 +121,7 @@ class DiskCapacityTest {
   @Test
   void pressureEndsOnlyWithSomeMoreFreeSpaceThanItBeganWith() {
     DiskCapacity capacity = capacity(StorageLimit.DEFAULT);
-    footprint = new Footprint(9 * GB, 0, 0);
+    footprint = new Footprint(9 * GB, 0, 0, 0);
     assertFalse(isUnderPressure(capacity, 15_500 * MB));
     assertTrue(isUnderPressure(capacity, 15_000 * MB));
     assertTrue(isUnderPressure(capacity, 16_000 * MB));
@@ -125,14 +131,44 @@ class DiskCapacityTest {
   @Test
   void freePagesOfTheStoreCountAsFreeSpace() {
     assertNotNull(look(StorageLimit.DEFAULT, GB, 150 * MB, Footprint.NONE).shortage());
-    assertNull(look(StorageLimit.DEFAULT, GB, 150 * MB, new Footprint(0, 100 * MB, 0)).shortage());
+    assertNull(
+        look(StorageLimit.DEFAULT, GB, 150 * MB, new Footprint(0, 100 * MB, 0, 0)).shortage());
   }
 
   @Test
   void onlyLastingDataOfASignificantStoreCausesPressure() {
-    assertTrue(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(4 * GB, 0, 0)).pressure());
-    assertFalse(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(4 * GB, 0, 4 * GB)).pressure());
-    assertFalse(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(1_000, 0, 0)).pressure());
+    assertTrue(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(4 * GB, 0, 0, 0)).pressure());
+    assertFalse(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(4 * GB, 0, 4 * GB, 0)).pressure());
+    assertFalse(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(1_000, 0, 0, 0)).pressure());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // The disk, its free space and the reserve in MB; what is given up.
+    "1024, 160, 51, nothing",
+    "1024, 150, 51, new jobs",
+    "1024, 120, 51, output",
+    "1024, 80, 51, starts",
+    "1024, 50, 51, steps",
+    "1024, 25, 51, everything",
+    "128, 4, 21, new jobs",
+    "102400, 2000, 64, new jobs",
+    "102400, 400, 64, starts",
+  })
+  void workIsGivenUpInStagesAsTheHeadroomShrinks(long total, long free, long reserve, String lost) {
+    Look look = look(EIGHTY_PERCENT, total * MB, free * MB, new Footprint(0, 0, 0, reserve * MB));
+    Headroom left = look.headroom();
+    List<Boolean> stages =
+        List.of(
+            left.isInUse(),
+            left.isLow(),
+            left.isInUse() && left.bytesForStarts() <= 0,
+            String.valueOf(look.shortage()).contains(Capacity.FULL),
+            left.isSpent());
+    assertEquals(
+        lost,
+        List.of("nothing", "new jobs", "output", "starts", "steps", "everything")
+            .get(stages.lastIndexOf(true) + 1));
   }
 
   @Test
@@ -142,12 +178,33 @@ class DiskCapacityTest {
 
   @Test
   void aShortageNamesWhatTakesTheSpaceAndHowToFreeIt() {
-    contents = new StoreContents(0, 1, 30 << 20, 40 << 20, 2);
+    contents = new StoreContents(0, 0, 0, 1, 30 << 20, 40 << 20, 2);
     String shortage = look(StorageLimit.DEFAULT, GB, 100 * MB, Footprint.NONE).shortage();
     assertTrue(
         shortage.matches(
             "limit: .*idempotency keys, 40 MB .*audit records, 30 MB .shorten AUDIT_RETENTION.*"),
         shortage);
+  }
+
+  @Test
+  void theAdviceForUnfinishedWorkIsNotToPurgeHistory() {
+    contents = new StoreContents(300 << 20, 0, 500 << 20, 0, 0, 0, 0);
+    String shortage =
+        look(StorageLimit.DEFAULT, GB, 200 * MB, new Footprint(800 * MB, 0, 0, 0)).shortage();
+    assertTrue(
+        shortage.matches(".*: steps of unfinished .*, 500 MB .*unfinished jobs, 300 MB .*"),
+        shortage);
+    assertFalse(shortage.contains("HISTORY"), shortage);
+  }
+
+  @Test
+  void earlyPurgingIsAdvisedOnlyIfItWouldRemoveMore() {
+    contents = new StoreContents(0, 1, 0, 1, 0, 0, 0);
+    assertTrue(
+        look(StorageLimit.DEFAULT, GB, 100 * MB, Footprint.NONE).shortage().contains("EARLY_"));
+    purgesAll = true;
+    assertFalse(
+        look(StorageLimit.DEFAULT, GB, 100 * MB, Footprint.NONE).shortage().contains("EARLY_"));
   }
 
   @Test
@@ -158,7 +215,8 @@ class DiskCapacityTest {
             EIGHTY_PERCENT,
             InstantSource.system(),
             () -> Footprint.NONE,
-            () -> contents);
+            () -> contents,
+            () -> purgesAll);
     assertEquals(
         Files.getFileStore(directory).getTotalSpace() * 0.8, (double) capacity.limitBytes(), GB);
   }
@@ -176,6 +234,7 @@ class DiskCapacityTest {
   }
 
   private DiskCapacity capacity(StorageLimit limit) {
-    return new DiskCapacity(() -> space, limit, () -> now, () -> footprint, () -> contents);
+    return new DiskCapacity(
+        () -> space, limit, () -> now, () -> footprint, () -> contents, () -> purgesAll);
   }
 }

@@ -122,6 +122,11 @@ public final class CheckedTables {
       CheckedTable.of("unique_key", "job", "job, key, window_end");
   public static final CheckedTable DELIVERY_STATE =
       CheckedTable.of("delivery_state", "one", "one, paused, since, reason, term, started_until");
+  public static final CheckedTable WRITE_BUDGET =
+      CheckedTable.of(
+          "write_budget",
+          "one",
+          "one, stage, start_bytes, step_bytes, resume_bytes, held_since, held_until");
 
   /// Existing rows of the history tables get no checksums during an upgrade. Computing them would
   /// take long, because these rows make up most of a large store, and the rows eventually expire
@@ -196,6 +201,7 @@ public final class CheckedTables {
           IDEMPOTENCY_KEY,
           UNIQUE_KEY,
           DELIVERY_STATE,
+          WRITE_BUDGET,
           ROLLUP,
           HANDLER_ROLLUP,
           PAST_SPEC,

@@ -15,6 +15,7 @@ import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.api.store.WriteBudget;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -78,6 +79,17 @@ public final class EnumCodes<E extends Enum<E>> {
                 case RECOVERED -> 3;
                 case PAUSED -> 4;
                 case MERGED -> 5;
+              });
+
+  static final EnumCodes<WriteBudget.Stage> BUDGET_STAGE =
+      new EnumCodes<>(
+          WriteBudget.Stage.class,
+          stage ->
+              switch (stage) {
+                case UNLIMITED -> 0;
+                case LIMITED -> 1;
+                case LOW -> 2;
+                case HELD -> 3;
               });
 
   static final EnumCodes<Usage.Kind> USAGE =

@@ -53,6 +53,8 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   private static final String EXPIRING =
       SELECT + "WHERE expires_at IS NOT NULL ORDER BY expires_at, job, due LIMIT ?";
 
+  private static final String COUNT_ALL = "SELECT count(*) FROM lease WHERE expires_at IS NOT NULL";
+
   private static final String KEY = CheckedTables.LEASE_KEY.select();
   private static final String PUT_KEY = "INSERT " + CheckedTables.LEASE_KEY.into();
   private static final String NEXT_START =
@@ -110,6 +112,11 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   @Override
   public List<StoredLease> requested(String queue, String requestId) {
     return all(session.sql(REQUESTED).text(queue).text(requestId));
+  }
+
+  @Override
+  public long countAll() {
+    return Objects.requireNonNull(session.sql(COUNT_ALL).first(Row::number));
   }
 
   @Override

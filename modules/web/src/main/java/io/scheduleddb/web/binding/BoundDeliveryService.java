@@ -35,6 +35,11 @@ record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements Deli
   }
 
   @Override
+  public @Nullable Instant heldSince() {
+    return all.heldSince();
+  }
+
+  @Override
   public DeliveryState pause(@Nullable String reason) {
     jobs.requireAll();
     return all.pause(reason);

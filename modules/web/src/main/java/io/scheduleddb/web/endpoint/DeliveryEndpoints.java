@@ -9,6 +9,7 @@ import io.scheduleddb.web.endpoint.job.JobWriteEndpoints;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.job.ControlForm;
+import java.time.Instant;
 
 /// The endpoints that retry a job now, and that pause and resume deliveries for the whole cluster.
 public final class DeliveryEndpoints {
@@ -22,31 +23,35 @@ public final class DeliveryEndpoints {
   }
 
   public static ApiResponse state(ApiRequest request) {
-    return response(service(request).state(request.awaitConsistency()));
+    return response(request, service(request).state(request.awaitConsistency()));
   }
 
   public static ApiResponse pause(ApiRequest request) {
     String reason = ControlForm.read(request.content().text(), "reason").reason;
     DeliveryState paused = service(request).pause(reason);
     PauseBarrier.await(request);
-    return response(paused);
+    return response(request, paused);
   }
 
   public static ApiResponse resume(ApiRequest request) {
     var _ = ControlForm.read(request.content().text());
-    return response(service(request).resume());
+    return response(request, service(request).resume());
   }
 
   private static DeliveryService service(ApiRequest request) {
     return request.parts().services().deliveries();
   }
 
-  private static ApiResponse response(DeliveryState state) {
+  private static ApiResponse response(ApiRequest request, DeliveryState state) {
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("paused").bool(state instanceof DeliveryState.Paused);
     if (state instanceof DeliveryState.Paused pause) {
       out.name("paused_at").instant(pause.since());
       out.maybeText("reason", pause.reason());
+    }
+    Instant heldSince = service(request).heldSince();
+    if (heldSince != null) {
+      out.name("storage_hold_since").instant(heldSince);
     }
     return ApiResponse.ok(out.close('}'));
   }

@@ -70,6 +70,12 @@ public record QueueDiagnosis(
     if (constraints.deliveriesPaused()) {
       all.add(new Obstacle("deliveries_paused", "Deliveries are paused in the whole cluster"));
     }
+    if (constraints.storageHeld()) {
+      all.add(
+          new Obstacle(
+              "storage_hold",
+              "Executions are held in the whole cluster, because a disk is nearly full"));
+    }
     if (details.load().waiting() == 0) {
       return all;
     }
@@ -108,8 +114,9 @@ public record QueueDiagnosis(
           new Obstacle("keys", jobsWait(demand.behindKeys()) + what, null, demand.behindKeys()));
     }
     all.sort(
-        Comparator.comparing(
-            each -> !List.of("deliveries_paused", "paused", "no_worker").contains(each.code)));
+        Comparator.comparing(each ->
+            !List.of("deliveries_paused", "storage_hold", "paused", "no_worker")
+                .contains(each.code)));
     return all;
   }
 

@@ -78,6 +78,10 @@ public final class Gauges {
         "scheduled_db_deliveries_paused",
         "1 if all deliveries are paused",
         n -> n.deliveries() instanceof DeliveryState.Paused ? 1 : 0);
+    add(
+        "scheduled_db_storage_hold",
+        "1 if executions are held because a disk is nearly full",
+        n -> n.isStorageHeld() ? 1 : 0);
     add("scheduled_db_calls_in_flight", "Calls in flight", n -> n.vitals().inFlight());
     add(
         "scheduled_db_calls_in_flight_limit",

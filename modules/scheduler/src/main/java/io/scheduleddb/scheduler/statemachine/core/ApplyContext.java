@@ -20,6 +20,7 @@ import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
+import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
@@ -73,9 +74,15 @@ public record ApplyContext(
   }
 
   /// Returns whether the `max_bytes` of a namespace allows `bytes` more.
-  public boolean hasRoom(NamespaceName name, long bytes) {
+  public boolean hasRoom(NamespaceName name, long bytes, Overdraft overdraft) {
     long limit = quota(name).maxBytes();
-    return limit == 0 || writer.namespaces().usage(name).total() + bytes <= limit;
+    return limit == 0
+        || writer.namespaces().usage(name).total() + bytes <= granted(overdraft).bytes(limit);
+  }
+
+  /// Returns the overdraft that applies in this entry's format.
+  public Overdraft granted(Overdraft wanted) {
+    return has(LogFeature.QUOTA_OVERDRAFT) ? wanted : Overdraft.NONE;
   }
 
   /// Returns the steps of an execution, or null if it has never stored one or suspended.

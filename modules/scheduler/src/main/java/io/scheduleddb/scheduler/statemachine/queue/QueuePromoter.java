@@ -248,7 +248,10 @@ public final class QueuePromoter {
   /// queued.
   private static boolean isTooOld(
       Job job, SlotEntry entry, QueueTicket ticket, ApplyContext context) {
-    Duration age = Duration.between(startOfAge(job, entry, ticket.asked()), context.now());
+    Instant start = startOfAge(job, entry, ticket.asked());
+    Instant ready = start.isAfter(job.createdAt()) ? start : job.createdAt();
+    Duration age =
+        Duration.between(start, context.writer().storageHold().judgedAt(ready, context.now()));
     return entry.isFirst()
         && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
         && job.missedAt(entry.due()) == null

@@ -182,6 +182,8 @@ public final class WaitingWork {
     boolean isAbsent =
         (ticket.stage().hasKey()
                 || context.queues().settings(ticket.placement().name()).keyConcurrency() == 0)
+            // Polls aren't logged during a storage hold, so every worker seems absent.
+            && !context.writer().storageHold().lastsThrough(now)
             && absent.contains(new QueueHandler(ticket.placement().name(), handler));
     Instant missedAt = isAbsent ? missedAt(job, entry, context) : null;
     if (missedAt != null && !missedAt.isAfter(now)) {

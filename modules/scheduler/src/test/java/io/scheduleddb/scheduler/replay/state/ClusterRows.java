@@ -22,6 +22,12 @@ final class ClusterRows {
               .add("fence", grant.fence()));
     }
     rows.put("deliveries", fields(rows.reader().deliveryState()));
+    if (rows.reader().writeBudget().isLimited()) {
+      rows.put("write budget", new Fields().add("state", rows.reader().writeBudget().toString()));
+    }
+    if (rows.reader().storageHold().since() != null) {
+      rows.put("storage hold", new Fields().add("state", rows.reader().storageHold().toString()));
+    }
     addCalendars(rows);
   }
 

@@ -27,7 +27,9 @@ final class Conditions {
     /// Queues and deliveries are paused at times.
     PAUSES,
     /// Disk pressure comes and goes.
-    STORAGE_PRESSURE
+    STORAGE_PRESSURE,
+    /// A voter's headroom shrinks and grows, so work is held at times.
+    HEADROOM
   }
 
   private static final String QUEUE = "shared";
@@ -42,7 +44,11 @@ final class Conditions {
     // The divisor is coprime to those of HistoryKind.
     boolean draws = seed % 7 == 0 || seed % 7 == 5;
     for (Condition condition : Condition.values()) {
-      if (draws && random.nextBoolean()) {
+      // The headroom has its own draw, which leaves the other conditions of a seed as they are.
+      if (draws
+          && (condition == Condition.HEADROOM
+              ? new SplittableRandom(~seed).nextBoolean()
+              : random.nextBoolean())) {
         drawn.add(condition);
       }
     }

@@ -12,8 +12,10 @@ import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.fuzzing.Conditions.Condition;
+import io.scheduleddb.testkit.promises.StorageHoldsAreSafe;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
@@ -39,9 +41,12 @@ final class RandomOperator {
   /// How long an execution is queued before it counts as stuck.
   private static final Duration STUCK = Duration.ofSeconds(20);
 
+  private static final long HEADROOM_BYTES = 32 << 20;
+
   private final SimulatedCluster cluster;
   private final Conditions conditions;
   private final Random random;
+  private final StorageHoldsAreSafe holds;
   private final Set<String> pausedQueues = new LinkedHashSet<>();
   private final Set<NamespaceName> limited = new LinkedHashSet<>();
   private Map<SlotEntry, Instant> queuedSince = Map.of();
@@ -52,6 +57,8 @@ final class RandomOperator {
     this.cluster = cluster;
     this.conditions = conditions;
     this.random = conditions.random;
+    this.holds = new StorageHoldsAreSafe(cluster);
+    cluster.checker = holds;
     if (!conditions.isEmpty()) {
       trace.note(cluster.now(), "conditions", conditions);
       scheduleStep();
@@ -62,6 +69,7 @@ final class RandomOperator {
   void endFaults() {
     faultsEndedAt = cluster.now();
     cluster.randomFaults().end();
+    holds.setHeadroom(Headroom.UNUSED);
     cluster.nodes().forEach(SimulatedNode::heal);
   }
 
@@ -100,6 +108,13 @@ final class RandomOperator {
   private void disturb(SimulatedNode leader) {
     if (conditions.has(Condition.STORAGE_PRESSURE)) {
       cluster.diskPressure = random.nextInt(4) > 0;
+    }
+    if (conditions.has(Condition.HEADROOM)
+        && random.nextInt(cluster.headroom.isInUse() ? 4 : 6) == 0) {
+      holds.setHeadroom(
+          cluster.headroom.isInUse() && random.nextBoolean()
+              ? Headroom.UNUSED
+              : new Headroom(HEADROOM_BYTES, random.nextLong(HEADROOM_BYTES)));
     }
     List<Job> jobs = jobs(leader.reader());
     if (jobs.isEmpty()) {

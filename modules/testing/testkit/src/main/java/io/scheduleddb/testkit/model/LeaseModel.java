@@ -15,6 +15,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,6 +54,11 @@ public final class LeaseModel {
 
   public Quota quota = Quota.NONE;
   public boolean deliveriesPaused;
+
+  /// When the first storage hold began, and when the latest ended.
+  private Instant heldSince = Instant.MAX;
+
+  private Instant heldUntil = Instant.MIN;
 
   /// The time of the entry that is being applied.
   public Instant now = Instant.MIN;
@@ -120,10 +126,29 @@ public final class LeaseModel {
     }
   }
 
+  /// Returns the time at which to judge whether an execution is a misfire. Lateness doesn't count
+  /// from the start of a storage hold, if the execution was due before catching up had to end.
+  public Instant judgedAt(Instant due) {
+    if (heldSince.isAfter(now)) {
+      return now;
+    }
+    boolean isExcused =
+        !due.isAfter(heldUntil)
+            || Duration.between(heldUntil, due).toMillis()
+                <= Math.max(60_000, Duration.between(heldSince, heldUntil).toMillis());
+    return isExcused ? heldSince : now;
+  }
+
   private void change(Command command) {
     switch (command) {
       case PauseCommand.PauseDeliveries _ -> deliveriesPaused = true;
       case PauseCommand.ResumeDeliveries _ -> deliveriesPaused = false;
+      case PauseCommand.SetWriteBudget set when set.budget().isHeld() -> {
+        heldSince = heldSince.isBefore(now) ? heldSince : now;
+        heldUntil = Instant.MAX;
+      }
+      case PauseCommand.SetWriteBudget _ ->
+          heldUntil = heldUntil.equals(Instant.MAX) ? now : heldUntil;
       case JobCommand.DeleteJob(JobId id) -> {
         leasesOf(id).forEach(lease -> lease.state = SeenLease.State.DROPPED);
         jobs.values().removeIf(job -> job.id().equals(id));

@@ -157,7 +157,7 @@ final class LeasesFollowPolicies extends LeasePromise {
 
     // Executions that were due during a pause are exempt.
     Duration maxAge = model.everPaused.contains(lease.id.job()) ? null : policies.misfireMaxAge();
-    Duration age = Duration.between(lease.id.due(), model.now);
+    Duration age = Duration.between(lease.id.due(), model.judgedAt(lease.id.due()));
     check(
         !first || maxAge == null || age.compareTo(MISFIRE_GRACE) <= 0 || age.compareTo(maxAge) <= 0,
         "a lease began after misfire_max_age",

@@ -47,7 +47,10 @@ final class MisfiresGetNoLease extends LeasePromise {
           // An earlier leader decided on time, but its command can be logged after the outage.
           && fence >= termStart.index()
           && isSubject(queued)) {
-        check(entry.time().isBefore(queued.due().plus(LATEST)), "a misfire was queued", queued);
+        check(
+            model.judgedAt(queued.due()).isBefore(queued.due().plus(LATEST)),
+            "a misfire was queued",
+            queued);
       }
     }
   }

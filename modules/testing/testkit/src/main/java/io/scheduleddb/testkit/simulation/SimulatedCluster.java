@@ -5,6 +5,7 @@ import io.scheduleddb.api.cluster.CallExchange;
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.store.Headroom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,11 +52,17 @@ public final class SimulatedCluster implements AutoCloseable {
   /// Receives all events.
   public SimulationObserver observer = SimulationObserver.NONE;
 
+  /// Also receives the applied entries and started calls, for checks that every history shares.
+  public SimulationObserver checker = SimulationObserver.NONE;
+
   /// Whether a voter's disk is under pressure.
   public boolean diskPressure;
 
   /// Whether early purging may remove more than successes, which most checkers need to read.
   public boolean purgesAllHistory;
+
+  /// The smallest headroom of the voters.
+  public Headroom headroom = Headroom.UNUSED;
 
   /// Like [SimulatedCallSender.Receiver], but also gets the node that makes the call.
   @FunctionalInterface

@@ -6,6 +6,7 @@ import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.store.Headroom;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -24,6 +25,7 @@ public final class SimulatedLog implements Replicator {
   private final Reading reading;
   private final BooleanSupplier confirmed;
   private BooleanSupplier diskPressure = () -> false;
+  private Supplier<Headroom> headroom = () -> Headroom.UNUSED;
   private boolean asking;
   private @Nullable Consumer<CompletableFuture<Reply>> waiter;
   private @Nullable CompletableFuture<Reply> sent;
@@ -62,6 +64,17 @@ public final class SimulatedLog implements Replicator {
   @Override
   public boolean isUnderDiskPressure() {
     return diskPressure.getAsBoolean();
+  }
+
+  /// Sets the function that reports the smallest headroom of the voters, and returns this log.
+  public SimulatedLog withHeadroom(Supplier<Headroom> source) {
+    headroom = source;
+    return this;
+  }
+
+  @Override
+  public Headroom headroom() {
+    return headroom.get();
   }
 
   /// Runs a user's request.

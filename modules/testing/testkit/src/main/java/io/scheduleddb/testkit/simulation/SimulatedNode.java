@@ -75,7 +75,8 @@ public final class SimulatedNode implements AutoCloseable {
     stateMachine = parts.stateMachine();
     log =
         new SimulatedLog(this::propose, replica::readable, replica::mayDeliver)
-            .withDiskPressure(() -> cluster.diskPressure);
+            .withDiskPressure(() -> cluster.diskPressure)
+            .withHeadroom(() -> cluster.headroom);
     scheduler =
         parts.connect(
             log,
@@ -83,7 +84,10 @@ public final class SimulatedNode implements AutoCloseable {
             cluster.exchange(this),
             cipher,
             new ObservedTracing(
-                delivery -> cluster.observer.started(this, delivery),
+                delivery -> {
+                  cluster.observer.started(this, delivery);
+                  cluster.checker.started(this, delivery);
+                },
                 delivery -> cluster.observer.lost(this, delivery)));
     scheduler.onWork(() -> wakeRequested = true);
     up = true;

@@ -224,6 +224,7 @@ final class SimulatedReplica {
     List<List<Reply>> replies = node.stateMachine().apply(entries);
     for (int i = 0; i < entries.size(); i++) {
       cluster.observer.applied(node, entries.get(i), replies.get(i));
+      cluster.checker.applied(node, entries.get(i), replies.get(i));
     }
     cluster.observer.caughtUp(node);
     for (int i = 0; i < entries.size(); i++) {

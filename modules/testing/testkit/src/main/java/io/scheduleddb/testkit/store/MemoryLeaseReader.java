@@ -60,6 +60,11 @@ record MemoryLeaseReader(MemoryJobStore store) implements LeaseStore.Reader {
   }
 
   @Override
+  public long countAll() {
+    return read(table -> table.countAll());
+  }
+
+  @Override
   public List<StoredLease> expiring(int limit) {
     return read(table -> table.expiring(limit));
   }

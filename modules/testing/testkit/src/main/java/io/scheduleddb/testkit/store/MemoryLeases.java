@@ -167,6 +167,11 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
   }
 
   @Override
+  public long countAll() {
+    return open().count();
+  }
+
+  @Override
   public List<StoredLease> expiring(int limit) {
     return open()
         .sorted(Comparator.comparing(lease -> lease.timing().expiresAt()))

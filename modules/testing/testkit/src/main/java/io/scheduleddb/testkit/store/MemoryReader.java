@@ -36,7 +36,9 @@ import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
+import io.scheduleddb.api.store.StorageHold;
 import io.scheduleddb.api.store.UniqueKeyStore;
+import io.scheduleddb.api.store.WriteBudget;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
@@ -255,6 +257,16 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public DeliveryState deliveryState() {
     return store.committed(Tables::deliveryState);
+  }
+
+  @Override
+  public WriteBudget writeBudget() {
+    return store.committed(Tables::writeBudget);
+  }
+
+  @Override
+  public StorageHold storageHold() {
+    return store.committed(Tables::storageHold);
   }
 
   @Override

@@ -26,7 +26,9 @@ import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StatisticsStore;
 import io.scheduleddb.api.store.StepOperationStore;
+import io.scheduleddb.api.store.StorageHold;
 import io.scheduleddb.api.store.UniqueKeyStore;
+import io.scheduleddb.api.store.WriteBudget;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import io.scheduleddb.testkit.store.Tables.Try;
@@ -136,6 +138,22 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public void put(DeliveryState state) {
     set(tables().deliveryState, Tables.ONLY, state);
+  }
+
+  @Override
+  public WriteBudget writeBudget() {
+    return tables().writeBudget();
+  }
+
+  @Override
+  public StorageHold storageHold() {
+    return tables().storageHold();
+  }
+
+  @Override
+  public void put(WriteBudget budget, StorageHold hold) {
+    set(tables().writeBudget, Tables.ONLY, budget);
+    set(tables().storageHold, Tables.ONLY, hold);
   }
 
   @Override

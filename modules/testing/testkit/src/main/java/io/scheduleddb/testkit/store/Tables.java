@@ -29,8 +29,10 @@ import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.store.HandlerRollupKey;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.api.store.StorageHold;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.api.store.TurnStore;
+import io.scheduleddb.api.store.WriteBudget;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -98,6 +100,8 @@ final class Tables {
   final NavigableMap<String, Long> pastSpecStart = new TreeMap<>();
   final NavigableMap<String, String> zoneData = new TreeMap<>();
   final NavigableMap<String, DeliveryState> deliveryState = new TreeMap<>();
+  final NavigableMap<String, WriteBudget> writeBudget = new TreeMap<>();
+  final NavigableMap<String, StorageHold> storageHold = new TreeMap<>();
   final NavigableMap<Long, String> jobZoneData = new TreeMap<>();
 
   final DependencyTables dependencies = new DependencyTables(jobs, ids);
@@ -208,11 +212,21 @@ final class Tables {
         pastSpecStart,
         zoneData,
         deliveryState,
+        writeBudget,
+        storageHold,
         jobZoneData);
   }
 
   long size(JobSpec spec) {
     return sizes.computeIfAbsent(spec, StoredSize::of);
+  }
+
+  WriteBudget writeBudget() {
+    return writeBudget.getOrDefault(ONLY, WriteBudget.UNLIMITED);
+  }
+
+  StorageHold storageHold() {
+    return storageHold.getOrDefault(ONLY, StorageHold.NONE);
   }
 
   DeliveryState deliveryState() {

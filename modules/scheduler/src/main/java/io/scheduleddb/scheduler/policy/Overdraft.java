@@ -1,0 +1,42 @@
+package io.scheduleddb.scheduler.policy;
+
+import io.scheduleddb.api.step.StepLimits;
+
+/// How far executions that have begun may exceed a quota of their namespace. Without this, a full
+/// namespace would refuse the work that makes room in it. Each use leaves room for the later ones,
+/// which it needs in order to finish. A change needs a new log format.
+public enum Overdraft {
+  NONE,
+  CHILDREN,
+  STEPS,
+  /// The only open child of its parent, which can thus proceed however much steps have taken.
+  ONLY_CHILD,
+  /// A result that a parent or a dependent needs.
+  RESULTS;
+
+  /// Room for the children of one execution to have results of the maximum total size.
+  private static final long MIN_RESULT_BYTES = 4L * StepLimits.MAX_TOTAL_CHILD_RESULT_BYTES;
+
+  /// Returns the usage that is allowed under `max_bytes`.
+  public long bytes(long maxBytes) {
+    long forSteps = Math.max(maxBytes / 5, StepLimits.MAX_VALUE_BYTES);
+    return saturated(
+        maxBytes,
+        switch (this) {
+          case NONE -> 0;
+          case CHILDREN -> maxBytes / 10;
+          case STEPS -> forSteps;
+          case ONLY_CHILD -> 2 * forSteps;
+          case RESULTS -> Math.max(maxBytes, MIN_RESULT_BYTES);
+        });
+  }
+
+  /// Returns the number of jobs that is allowed under `max_jobs`.
+  public long jobs(long maxJobs) {
+    return saturated(maxJobs, this == NONE ? 0 : Math.ceilDiv(maxJobs, 10));
+  }
+
+  private static long saturated(long quota, long more) {
+    return quota + Math.min(more, Long.MAX_VALUE - quota);
+  }
+}

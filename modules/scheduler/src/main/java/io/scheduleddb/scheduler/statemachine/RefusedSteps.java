@@ -1,0 +1,71 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.store.LeaseStore;
+import io.scheduleddb.scheduler.policy.Overdraft;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import java.time.Duration;
+import java.util.Objects;
+
+/// Ends a deadlock between a step that needs space and the executions that would free it. A worker
+/// keeps its lease while it repeats a refused step, and with it a concurrency key or a share of a
+/// concurrency limit. If other executions wait for those, the execution is snoozed instead. That
+/// uses no attempt, but the step runs again, so it happens in no other case.
+final class RefusedSteps {
+  private static final Duration SNOOZE = Duration.ofSeconds(30);
+
+  private RefusedSteps() {}
+
+  /// Returns the result to report for a step.
+  static ReportResult resolve(StoredLease lease, ReportResult result, ApplyContext context) {
+    if (!(result instanceof ReportResult.Rejected(Problem problem))
+        || !lacksSpace(problem, context)
+        || lease.phase().stop() != null
+        || !blocksOthers(lease, context)) {
+      return result;
+    }
+    context.putNote(
+        lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED, Long.toString(lease.fence()));
+    try {
+      Suspensions.suspend(
+          LeasedSteps.of(lease, context), new LeaseReport.Snooze(SNOOZE, null), context);
+    } catch (ProblemException _) {
+      return result; // Its lifetime is over.
+    }
+    return new ReportResult.Rejected(
+        Problem.of(
+            Problem.Kind.LEASE_ENDED,
+            "the step isn't stored, and the execution is snoozed for %d seconds so that others can make room: %s"
+                .formatted(SNOOZE.toSeconds(), problem.detail())));
+  }
+
+  private static boolean lacksSpace(Problem problem, ApplyContext context) {
+    return problem.code() == Problem.Code.MAX_BYTES_REACHED
+        ? context.granted(Overdraft.STEPS) != Overdraft.NONE
+        : problem.kind() == Problem.Kind.CAPACITY && context.writer().writeBudget().isHeld();
+  }
+
+  private static boolean blocksOthers(StoredLease lease, ApplyContext context) {
+    QueuePlacement placement =
+        Objects.requireNonNull(context.writer().job(lease.job())).spec().placement();
+    String queue = placement.name();
+    String key = placement.jobKey();
+    LeaseStore.Writer leases = context.writer().leases();
+    LeaseLimits limits = leases.limits(queue, context.quota(NamespaceName.of(queue)));
+    return (key != null
+            && context.queues().settings(queue).keyConcurrency() > 0
+            && !context.writer().queues().first(queue, key, QueueTicket.Stage.KEY, 1).isEmpty())
+        || (limits.room() <= 0 && leases.firstReady(queue) != null)
+        || (limits.namespace().room() <= 0
+            && !leases.readyQueues(NamespaceName.of(queue)).isEmpty());
+  }
+}

@@ -1,0 +1,143 @@
+package io.scheduleddb.scheduler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.AttemptOutput;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.schema.JobSchema;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Executions that have begun can finish in a namespace that is at its quota.
+class OverdraftTest {
+  private static final String KEY = "tenant";
+
+  @TempDir Path directory;
+  private Simulation simulation;
+  private ParentFixture parents;
+
+  @BeforeEach
+  void start() {
+    simulation = new Simulation(directory, 1);
+    parents = new ParentFixture(simulation);
+  }
+
+  @AfterEach
+  void stop() {
+    simulation.close();
+  }
+
+  @Test
+  void aStepMayExceedMaxBytesButNotWithoutBound() {
+    GrantedLease lease = lease("parent", null);
+    limitBytes(1);
+    assertInstanceOf(ReportResult.StepSaved.class, step(lease, "a", 200_000));
+    assertEquals(Problem.Code.MAX_BYTES_REACHED, refusal(step(lease, "b", 200_000)).code());
+    assertInstanceOf(
+        ReportResult.Extended.class, parents.workers().report(lease, LeaseFixture.HEARTBEAT));
+  }
+
+  @Test
+  void aParentWhoseStepIsRefusedGivesItsKeyToTheChildrenOfAnother() {
+    limitBytes(300_000);
+    GrantedLease first = lease("first", KEY);
+    parents.create("second", ParentFixture.job(KEY));
+    step(first, "list", 250_000);
+    JobId child =
+        parents.createChild(
+            first, "parts", "a", ParentFixture.job(KEY).set(JobSchema.PAYLOAD, text(70_000)));
+    parents.workers().report(first, new LeaseReport.AwaitChildren("parts", null));
+    GrantedLease second = parents.take();
+    assertEquals(Problem.Kind.LEASE_ENDED, refusal(step(second, "list", 250_000)).kind());
+    GrantedLease ofChild = parents.take();
+    assertEquals(child, ofChild.job());
+    parents.workers().report(ofChild, LeaseFixture.COMPLETE);
+    parents.workers().report(parents.take(), LeaseFixture.COMPLETE);
+    parents.workers().advance(30);
+    GrantedLease again = parents.take();
+    assertEquals(1, again.attempt());
+    assertInstanceOf(ReportResult.StepSaved.class, step(again, "list", 250_000));
+  }
+
+  @Test
+  void aParentCreatesOneChildAtATimeWhenStepsHaveFilledTheNamespace() {
+    GrantedLease parent = lease("parent", null);
+    limitBytes(100_000);
+    step(parent, "list", 250_000);
+    parents.createChild(parent, "parts", "a", ParentFixture.job(null));
+    assertThrows(
+        ProblemException.class,
+        () -> parents.createChild(parent, "parts", "b", ParentFixture.job(null)));
+  }
+
+  @Test
+  void aParentThatTakesTheLastOfMaxJobsCanHaveAChild() {
+    GrantedLease parent = lease("parent", null);
+    simulation.apply(
+        new NamespaceCommand.PutNamespace(NamespaceName.DEFAULT, new Quota(1, null, null, 0)));
+    parents.createChild(parent, "parts", "a", ParentFixture.job(null));
+    assertThrows(
+        ProblemException.class,
+        () -> parents.createChild(parent, "parts", "b", ParentFixture.job(null)));
+  }
+
+  @Test
+  void aParentGetsTheResultOfItsChildBeyondMaxBytes() {
+    GrantedLease parent = lease("parent", null);
+    parents.createChild(parent, "parts", "a", ParentFixture.job(null));
+    GrantedLease child = parents.take();
+    limitBytes(1);
+    String result = text(60_000);
+    LeaseReport report =
+        new LeaseReport(
+            child.token(),
+            new LeaseReport.Complete(result.substring(0, 1_024)),
+            new AttemptOutput(null, null, result));
+    simulation.askServices(it -> it.leases().report(List.of(report)));
+    assertEquals(
+        result,
+        simulation
+            .askServices(it -> it.steps().children(parent.token(), "parts", "", 1))
+            .items()
+            .getFirst()
+            .result());
+  }
+
+  private GrantedLease lease(String id, @Nullable String key) {
+    parents.create(id, ParentFixture.job(key));
+    return parents.take();
+  }
+
+  private void limitBytes(long maxBytes) {
+    simulation.apply(
+        new NamespaceCommand.PutNamespace(
+            NamespaceName.DEFAULT, new Quota(0, null, null, 0, maxBytes)));
+  }
+
+  private ReportResult step(GrantedLease lease, String name, int bytes) {
+    return parents.workers().report(lease, new LeaseReport.SaveStep(name, text(bytes), false));
+  }
+
+  private static String text(int bytes) {
+    return '"' + "x".repeat(bytes) + '"';
+  }
+
+  private static Problem refusal(ReportResult result) {
+    return assertInstanceOf(ReportResult.Rejected.class, result).problem();
+  }
+}

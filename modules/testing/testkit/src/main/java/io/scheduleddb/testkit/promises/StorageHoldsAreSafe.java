@@ -1,0 +1,117 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.ExecutionCommand;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.store.Headroom;
+import io.scheduleddb.api.store.WriteBudget;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import io.scheduleddb.testkit.simulation.SimulationObserver;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Leases stay within the write budget, no call starts once the headroom is spent, and no execution
+/// that was due during a storage hold is a misfire. This applies to all kinds of history, and
+/// [EveryExecutionFinishes] shows that held work continues.
+public final class StorageHoldsAreSafe extends Promise implements SimulationObserver {
+  /// The least that an attempt must reserve.
+  private static final int OUTCOME_BYTES = 4 << 10;
+
+  /// The time for a leader to notice a change of the headroom.
+  private static final Duration REACTION = Duration.ofSeconds(3);
+
+  private final SimulatedCluster cluster;
+  private final Set<LeaseId> leased = new HashSet<>();
+  private WriteBudget budget = WriteBudget.UNLIMITED;
+  private Instant spentSince = Instant.MAX;
+  private Instant heldSince = Instant.MAX;
+  private Instant heldUntil = Instant.MAX;
+  private long newest = -1;
+
+  public StorageHoldsAreSafe(SimulatedCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  public void setHeadroom(Headroom headroom) {
+    if (headroom.isSpent() != cluster.headroom.isSpent()) {
+      spentSince = headroom.isSpent() ? cluster.now() : Instant.MAX;
+    }
+    cluster.headroom = headroom;
+  }
+
+  @Override
+  public void started(SimulatedNode node, CallSender.Delivery delivery) {
+    check(
+        cluster.now().minus(REACTION).isBefore(spentSince),
+        "a call started without headroom",
+        delivery);
+  }
+
+  @Override
+  public void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
+    if (entry.position().index() <= newest) {
+      return;
+    }
+    newest = entry.position().index();
+    for (int i = 0; i < replies.size(); i++) {
+      Command command = entry.commands().get(i).unwrapped();
+      if (command instanceof PauseCommand.SetWriteBudget(WriteBudget next)) {
+        replace(next, entry.time());
+      } else if (replies.get(i) instanceof Reply.LeasesTaken taken && budget.isLimited()) {
+        taken.leases().forEach(each -> checkLease(each, node));
+      } else if (command instanceof ExecutionCommand.SkipExecutions skip
+          && replies.get(i) instanceof Reply.Done) {
+        checkNotMissed(skip, node);
+      }
+    }
+  }
+
+  @Override
+  public void onStateReset(SimulatedNode node) {}
+
+  private void replace(WriteBudget next, Instant now) {
+    if (next.isHeld() != budget.isHeld()) {
+      heldSince = next.isHeld() ? now : heldSince;
+      heldUntil = next.isHeld() ? Instant.MAX : now;
+    }
+    budget = next;
+  }
+
+  private void checkLease(Reply.LeasesTaken.Taken taken, SimulatedNode node) {
+    if (taken.lease().fence() == newest && leased.add(taken.lease().id())) {
+      Job job = node.reader().job(taken.lease().job());
+      boolean mayBePreferred =
+          job == null
+              || taken.mayBeTriggered()
+              || job.spec().labels().containsKey(ParentLink.LABEL);
+      long room = mayBePreferred ? budget.resumeBytes() : budget.startBytes();
+      check(room > 0, "a lease began without room for its outcome", taken.lease(), budget);
+      budget = budget.minus(OUTCOME_BYTES);
+    }
+  }
+
+  private void checkNotMissed(ExecutionCommand.SkipExecutions skip, SimulatedNode node) {
+    Job job = node.reader().job(skip.entry().job());
+    if (skip.outcome() == Outcome.MISSED && !Pause.REASON.equals(skip.reason()) && job != null) {
+      Instant start = job.spec().startOf(skip.entry().due());
+      check(
+          !start.isAfter(heldSince)
+              || !start.isBefore(heldUntil)
+              || start.isBefore(job.createdAt()),
+          "an execution that was due during a storage hold was missed",
+          skip);
+    }
+  }
+}
