@@ -26,11 +26,11 @@ import java.util.function.ToIntFunction;
 ///
 /// Stored jobs keep running at the quota, so their history would otherwise grow past it and block
 /// every new job until the retention ends. Executions are purged oldest first, while the namespace
-/// uses more than 90% of its quota and history alone takes more than 10%.
+/// uses more than 95% of its quota and history alone takes more than 10%. If a job's last execution
+/// has failed or is still needed, only its output goes.
 ///
-/// This is the last resort after `EarlyPurger`, which starts at the same usage and knows what is
-/// least valuable. Executions other than successes therefore go only above 95%. If a job's last
-/// execution has failed or is still needed, only its output goes.
+/// This is the last resort after `EarlyPurger`, which starts at 90% and can be disabled. Older log
+/// formats start at 90% too, spare nothing and leave no purge marks.
 ///
 /// No index orders one namespace's history by age, so each command takes a sample of jobs and
 /// purges the oldest executions among them. The sample depends on the log index alone, and is
@@ -53,7 +53,7 @@ final class QuotaPurge {
     }
     NamespaceStore.Writer store = context.writer().namespaces();
     List<Namespace> crowded =
-        store.withByteQuota().stream().filter(each -> needsPurge(each, store)).toList();
+        store.withByteQuota().stream().filter(each -> needsPurge(each, context)).toList();
     int rows = 0;
     for (int i = 0; i < Math.min(crowded.size(), NAMESPACES_PER_COMMAND) && rows < limit; i++) {
       int next = (int) ((pick(crowded.size(), context) + i) % crowded.size());
@@ -66,10 +66,15 @@ final class QuotaPurge {
     return ((context.position().index() * SCATTER) >>> 16) % bound;
   }
 
-  private static boolean needsPurge(Namespace namespace, NamespaceStore.Writer store) {
+  private static boolean needsPurge(Namespace namespace, ApplyContext context) {
     long tenth = namespace.quota().maxBytes() / 10;
-    Usage usage = store.usage(namespace.name());
-    return usage.total() > 9 * tenth && usage.bytes(Usage.Kind.HISTORY) > tenth;
+    long threshold = 9 * tenth + (isSelective(context) ? tenth / 2 : 0);
+    Usage usage = context.writer().namespaces().usage(namespace.name());
+    return usage.total() > threshold && usage.bytes(Usage.Kind.HISTORY) > tenth;
+  }
+
+  private static boolean isSelective(ApplyContext context) {
+    return context.has(LogFeature.HISTORY_BUDGET);
   }
 
   private static int purge(Namespace namespace, int limit, ApplyContext context) {
@@ -81,16 +86,11 @@ final class QuotaPurge {
     while (rows < limit
         && !oldest.isEmpty()
         && oldest.element().at().isBefore(before)
-        && needsPurge(namespace, store)) {
+        && needsPurge(namespace, context)) {
       HistoryCommand.Recorded execution = oldest.remove();
       Job job = context.writer().job(execution.job());
-      if (job != null && context.has(LogFeature.HISTORY_BUDGET)) {
-        boolean isSuccess =
-            context.writer().outcome(job.number(), execution.due()) == Outcome.COMPLETED;
-        if (!isSuccess && !isAlmostFull(namespace, store)) {
-          continue;
-        }
-        if (mustStay(job, execution.due(), isSuccess, context)) {
+      if (job != null && isSelective(context)) {
+        if (mustStay(job, execution.due(), context)) {
           kept.add(execution);
           continue;
         }
@@ -105,19 +105,15 @@ final class QuotaPurge {
     return rows + purgeOutput(namespace, kept, limit - rows, context);
   }
 
-  private static boolean isAlmostFull(Namespace namespace, NamespaceStore.Writer store) {
-    return store.usage(namespace.name()).total() > 19 * (namespace.quota().maxBytes() / 20);
-  }
-
-  private static boolean mustStay(Job job, Instant due, boolean isSuccess, ApplyContext context) {
+  private static boolean mustStay(Job job, Instant due, ApplyContext context) {
     if (context.writer().earlyPurge().hasLaterOutcome(job.number(), due)) {
       return !EarlyPurgeTransitions.hasPassed(job, due, context);
     }
-    if (isSuccess) {
+    Outcome outcome = Objects.requireNonNull(context.writer().outcome(job.number(), due));
+    if (outcome == Outcome.COMPLETED) {
       return !EarlyPurgeTransitions.hasPassed(job, due, context)
           || EarlyPurgeTransitions.hasDependents(job, context);
     }
-    Outcome outcome = Objects.requireNonNull(context.writer().outcome(job.number(), due));
     return !PurgeStage.CANCELLATIONS.appliesTo(outcome)
         || !EarlyPurgeTransitions.isUnneeded(job, due, context);
   }
@@ -133,7 +129,7 @@ final class QuotaPurge {
     int rows = 0;
     for (ToIntFunction<HistoryCommand.Recorded> stage : stages) {
       for (HistoryCommand.Recorded execution : kept) {
-        if (rows < limit && isAlmostFull(namespace, context.writer().namespaces())) {
+        if (rows < limit && needsPurge(namespace, context)) {
           rows += stage.applyAsInt(execution);
         }
       }
