@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tells the cluster which rows are gone. Until then, it must remember each job's ID for its whole
  * retention, because the row could be sent again. A lost confirmation costs only that space, so
- * this class never blocks, and drops what it can't send. Thread-safe.
+ * this class never delays the relay, and drops what it can't send. Thread-safe.
  */
 final class Confirmations {
   /**
@@ -25,11 +25,13 @@ final class Confirmations {
 
   private static final int KEYS_PER_REQUEST = 1_000;
   private static final int MAX_WAITING_KEYS = 10_000;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(2);
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
 
   private final ScheduledDbClient client;
   private final List<String> waiting = new ArrayList<>();
   private boolean isSending;
+  private boolean hasFailed;
 
   Confirmations(ScheduledDbClient client) {
     this.client = client;
@@ -63,6 +65,18 @@ final class Confirmations {
     sendNext();
   }
 
+  /** Waits briefly for the confirmations, which a program that exits would otherwise lose. */
+  synchronized void await() {
+    long deadline = System.nanoTime() + MAX_WAIT.toNanos();
+    try {
+      while (isSending && !hasFailed && deadline - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   private void sendNext() {
     List<String> keys;
     synchronized (this) {
@@ -70,6 +84,7 @@ final class Confirmations {
       keys = List.copyOf(first);
       first.clear();
       isSending = !keys.isEmpty();
+      notifyAll();
     }
     if (!keys.isEmpty()) {
       ApiRequest request =
@@ -82,6 +97,10 @@ final class Confirmations {
   }
 
   private void continueAfter(@Nullable Throwable failure) {
+    synchronized (this) {
+      hasFailed = failure != null;
+      notifyAll();
+    }
     if (failure == null) {
       sendNext();
     } else {

@@ -231,6 +231,7 @@ public final class Outbox implements AutoCloseable {
       boolean hasProgressed = sendUnlocked(last.get());
       last = lastPending(last.get());
       if (last.isEmpty()) {
+        confirmations.await();
         return;
       }
       if (Duration.ofNanos(waitedNanos).compareTo(flushTimeout) >= 0) {
