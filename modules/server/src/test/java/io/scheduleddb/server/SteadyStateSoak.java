@@ -1,170 +1,223 @@
 package io.scheduleddb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.client.ApiRequest;
-import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.JobFilter;
 import io.scheduleddb.client.NewJob;
-import io.scheduleddb.client.ScheduledDbClient;
-import io.scheduleddb.client.Worker;
-import io.scheduleddb.consensus.config.ClusterClock;
-import io.scheduleddb.server.config.Configuration;
-import io.scheduleddb.server.config.ModuleOptionsFactory;
-import io.scheduleddb.server.config.SettingSource;
 import io.scheduleddb.testkit.cluster.Await;
-import io.scheduleddb.testkit.cluster.FreePorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.BitSet;
-import java.util.List;
-import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs a queue on a small volume until it has stored five times the volume's size; see
-/// `scripts/soak storage`.
-///
-/// The node has API keys and otherwise default settings. It runs in this process, so that the test
-/// can move its clock: by a second for every 100 jobs, and past the retention after the first half.
+/// Measures what the manual says about sizing a volume; see `scripts/soak storage`. The client
+/// throws if any request is refused.
+@Timeout(3_600)
 class SteadyStateSoak {
-  private static final long VOLUME_BYTES = Long.getLong("soak.volume.mb", 128) << 20;
+  /// What 1Gi holds before disk pressure begins: 70% of it, less 120 MB of logs.
+  private static final long ROOM_ON_1GI = (1L << 30) * 7 / 10 - 120_000_000;
+
+  /// The audit log's share of 1Gi, and the summaries of one address for 30 days.
+  private static final long AUDIT_ON_1GI = (1L << 30) * 8 / 100 + (16 << 20);
+
   private static final int JOBS_PER_SECOND = 100;
   private static final int JOBS_PER_ROUND = 500;
+  private static final int SAMPLE = Integer.getInteger("soak.sample", 1_000);
 
-  /// The size of a finished job in the manual's sizing table, without its request records.
-  private static final int JOB_BYTES = 480;
-
-  private static final String KEY = "the-key-of-the-administrator-of-this-soak";
-
-  private final Instant start = Instant.now();
-  private final long startNanos = System.nanoTime();
-  private final AtomicLong skippedNanos = new AtomicLong();
-  private final BitSet handled = new BitSet();
-  private final AtomicInteger runs = new AtomicInteger();
   @TempDir private Path directory;
+  private SoakNode node;
+  private SoakJobs jobs;
 
+  @BeforeEach
+  void start() throws IOException {
+    node = new SoakNode(directory);
+    jobs = new SoakJobs(node);
+  }
+
+  @AfterEach
+  void stop() {
+    jobs.close();
+    node.close();
+  }
+
+  /// Runs until the jobs' output alone is several times the volume's size, with a jump past the
+  /// retention at the end. Two in five jobs are worker jobs, one a webhook, and the rest parents
+  /// and their children.
   @Test
-  @Timeout(3_600)
-  void aQueueRunsIndefinitelyOnASmallVolume() throws Exception {
-    Path volume = Files.createDirectory(directory.resolve("volume"));
-    run("mount", "-t", "tmpfs", "-o", "size=" + VOLUME_BYTES, "none", volume.toString());
-    int port = FreePorts.next();
-    try (Node _ = start(volume, port)) {
-      ScheduledDbClient client =
-          ScheduledDbClient.builder("http://127.0.0.1:" + port)
-              .apiKey(KEY)
-              .timeLimit(Duration.ofSeconds(30))
-              .build();
-      int jobs = (int) (5 * VOLUME_BYTES / JOB_BYTES / JOBS_PER_ROUND / 2 + 1) * JOBS_PER_ROUND;
-      for (int month = 1; month <= 2; month++) {
-        long leastFree = produce(client, jobs, volume);
-        skip(Duration.ofMinutes(2));
-        Await.LONG.untilEquals(
-            "the creates in the audit log", (long) jobs, () -> auditedCreates(client));
-        System.out.printf(
-            "%d jobs completed in month %d, none refused; at least %d of %d MB stayed free%n",
-            jobs, month, leastFree >> 20, VOLUME_BYTES >> 20);
-        // The newest audit record never expires, so it must not be a create.
-        client.send(ApiRequest.put("/queues/other").field("concurrency", month));
-        skip(Duration.ofDays(31));
-        Await.LONG.until("the audit log has expired", () -> auditedCreates(client) == 0);
-      }
-      assertEquals(2 * jobs, runs.get());
-      assertEquals(2 * jobs, handled.cardinality());
-    } finally {
-      run("umount", "--lazy", volume.toString());
+  void jobsWithGeneratedIdsRunIndefinitely() {
+    int rounds = Integer.getInteger("soak.jobs", 500_000) / JOBS_PER_ROUND;
+    jobs.isFlaky = true;
+    long leastFree = SoakNode.VOLUME_BYTES;
+    node.fillAuditLog();
+    long recordsBefore = node.rows("audit");
+    Instant began = node.now();
+    for (int round = 0; round < rounds; round++) {
+      Instant end = node.now().plusSeconds(JOBS_PER_ROUND / JOBS_PER_SECOND);
+      jobs.create(200, SoakJobs::job);
+      jobs.complete(200, SoakJobs.OUTPUT);
+      jobs.fanOut(10, 19);
+      jobs.callWebhooks(100);
+      node.skipTo(end);
+      leastFree = Math.min(leastFree, node.freeBytes());
     }
+    long minutes = Duration.between(began, node.now()).toMinutes();
+    assertTrue(
+        node.rows("audit") - recordsBefore <= minutes + 2, "the audit log grows with the jobs");
+    assertEquals(0, node.rows("purge_mark"));
+    assertTrue(node.rows("job") < (long) rounds * JOBS_PER_ROUND, "the volume never filled");
+    Await.LONG.untilEquals("the successes, without parents", rounds * 490L, jobs.successes::get);
+    node.skip(Duration.ofMinutes(2));
+    Await.LONG.untilEquals(
+        "the creates in the audit log", (long) rounds * JOBS_PER_ROUND, this::auditedCreates);
+    System.out.printf(
+        "%d jobs completed, none refused; %d are stored, and at least %d of %d MB stayed free%n",
+        rounds * JOBS_PER_ROUND, node.rows("job"), leastFree >> 20, SoakNode.VOLUME_BYTES >> 20);
+    // The newest audit record never expires, so it must not be a create.
+    node.client.send(ApiRequest.put("/queues/other").field("concurrency", 1));
+    node.skip(Duration.ofDays(31));
+    Await.LONG.until("the audit log has expired", () -> auditedCreates() == 0);
   }
 
-  private Node start(Path volume, int port) throws IOException {
-    Map<String, String> settings =
-        Map.of(
-            "DATA_DIR",
-            volume.resolve("data").toString(),
-            "HTTP_PORT",
-            String.valueOf(port),
-            "RAFT_PORT",
-            String.valueOf(FreePorts.next()),
-            "ADMIN_KEY_FILE",
-            Files.writeString(directory.resolve("admin.key"), KEY).toString());
-    return Node.start(
-        new ModuleOptionsFactory(Configuration.of(new SettingSource(List.of(), settings)), "soak"),
-        (what, cause) -> {
-          throw new AssertionError(what, cause);
-        },
-        new MigrationProgress(),
-        new ClusterClock(() -> start.plusNanos(nanos()), this::nanos));
-  }
-
-  /// Runs jobs, half from `enqueue` and half from `create`, and returns the least free space.
-  private long produce(ScheduledDbClient client, int jobs, Path volume) {
-    long leastFree = VOLUME_BYTES;
-    try (Worker _ =
-        client
-            .worker("mail")
-            .concurrency(200)
-            .handle("send", String.class, (payload, _) -> handle(payload))
-            .start()) {
-      for (int round = 0; round < jobs / JOBS_PER_ROUND; round++) {
-        long end = nanos() + Duration.ofSeconds(JOBS_PER_ROUND / JOBS_PER_SECOND).toNanos();
-        int first = runs.get();
-        IntStream.range(first, first + JOBS_PER_ROUND)
-            .mapToObj(number -> submit(client, number))
-            .toList()
-            .forEach(CompletableFuture::join);
-        Await.SHORT.untilEquals("the runs", first + JOBS_PER_ROUND, runs::get);
-        skip(Duration.ofNanos(Math.max(0, end - nanos())));
-        leastFree = Math.min(leastFree, volume.toFile().getUsableSpace());
-      }
+  /// Runs an outbox for 30 hours at a low rate. What remains per row and day gives the highest
+  /// rate.
+  @Test
+  void anOutboxLeavesOnlyTheKeysOfOneDay() {
+    int hours = 30;
+    int rows = SAMPLE / 2;
+    node.fillAuditLog();
+    long recordsBefore = node.rows("audit");
+    node.client.send(ApiRequest.put("/queues/" + SoakJobs.QUEUE).field("keep_completed", "1m"));
+    for (int hour = 0; hour < hours; hour++) {
+      Instant end = node.now().plus(Duration.ofHours(1));
+      jobs.relay(rows);
+      jobs.complete(rows, "");
+      node.skipTo(end.plusSeconds(1));
     }
-    return leastFree;
+    Await.LONG.untilEquals("the jobs", 0L, () -> node.rows("job"));
+    Await.LONG.until("the keys of one day", () -> node.rows("idempotency_key") <= 24L * rows);
+    assertEquals(0, node.rows("purge_mark"));
+    assertTrue(
+        node.rows("audit") - recordsBefore <= 2 * hours + 1, "the audit log grows with the rows");
+    long keyBytes = tableBytes("idempotency_key") / node.rows("idempotency_key");
+    long rate = (ROOM_ON_1GI - AUDIT_ON_1GI) / keyBytes / Duration.ofDays(1).toSeconds();
+    System.out.printf(
+        "%d jobs completed; an outbox keeps %d bytes per row for a day, so 1Gi sustains %d per second%n",
+        hours * rows, keyBytes, rate);
+    assertTrue(rate >= 20);
   }
 
-  private static CompletableFuture<?> submit(ScheduledDbClient client, int number) {
-    NewJob job = NewJob.now().queue("mail").handler("send").payload("%0100d".formatted(number));
-    return number % 2 == 0 ? client.jobs().async().enqueue(job) : client.jobs().async().create(job);
+  /// The traces of these jobs differ between attempts, and together exceed the volume.
+  @Test
+  void failedJobsKeepTheirLastTraceWhileEarlierOnesMakeRoom() {
+    int count = Integer.getInteger("soak.failures", 2_500);
+    for (int done = 0; done < count; done += 50) {
+      jobs.fail(50, true);
+      node.skip(Duration.ofSeconds(30));
+    }
+    assertEquals(count, node.rows("job"));
+    assertEquals(
+        count, node.rows("execution_input WHERE name = '!trace:" + SoakJobs.ATTEMPTS + "'"));
+    System.out.printf(
+        "%d jobs failed, none refused; %d stack traces are stored%n",
+        count, node.rows("execution_input"));
   }
 
-  private synchronized void handle(String payload) {
-    handled.set(Integer.parseInt(payload));
-    runs.incrementAndGet();
+  /// Prints the size of each kind of job without its request records, and the size of those.
+  @Test
+  void sizes() {
+    long empty = jobBytes();
+    measure("a worker job without a result", SAMPLE, () -> run(SoakJobs::job, ""));
+    measure("a worker job with a 1.5 KB result", SAMPLE, () -> run(SoakJobs::job, SoakJobs.OUTPUT));
+    AtomicInteger number = new AtomicInteger();
+    measure(
+        "a worker job with a caller's ID",
+        SAMPLE,
+        () ->
+            run(
+                () -> SoakJobs.job().id("invoice-" + UUID.randomUUID().toString().substring(24)),
+                ""));
+    measure(
+        "a worker job with a unique key",
+        SAMPLE,
+        () ->
+            run(
+                () -> SoakJobs.job().uniqueKey("invoice-%012d".formatted(number.incrementAndGet())),
+                ""));
+    measure("a webhook with a 1.5 KB response", SAMPLE, () -> jobs.callWebhooks(SAMPLE));
+    measure("a child with a 1.5 KB result", SAMPLE, () -> jobs.fanOut(SAMPLE / 20, 19));
+    measure(
+        "a cancelled job",
+        SAMPLE,
+        () -> {
+          jobs.create(SAMPLE, () -> SoakJobs.job().queue("idle"));
+          node.client.jobs().list(new JobFilter().queue("idle")).toList().stream()
+              .map(job -> node.client.jobs().async().cancel(job.id()))
+              .toList()
+              .forEach(CompletableFuture::join);
+        });
+    int failures = SAMPLE / 4;
+    long failed =
+        measure(
+            "a job that failed 14 times with an 8 KB trace",
+            failures,
+            () -> jobs.fail(failures, false));
+    System.out.printf(
+        "size of an audit record: %d bytes%n", tableBytes("audit") / node.rows("audit"));
+    assertTrue(ROOM_ON_1GI / failed >= 50_000);
+
+    // A quota that is exceeded makes early purging remove all that it can.
+    node.client.send(ApiRequest.put("/namespaces/default").field("max_bytes", 1));
+    node.skip(Duration.ofSeconds(90));
+    Await.LONG.until("the successes are gone", () -> node.rows("job") <= SAMPLE + failures);
+    node.skip(Duration.ofSeconds(90));
+    Await.LONG.untilEquals(
+        "the failed jobs and their output",
+        (long) failures,
+        () -> node.rows("job") + node.rows("execution_input"));
+    long marks = tableBytes("purge_mark");
+    System.out.printf("size of a purge marker: %d bytes%n", marks / node.rows("purge_mark"));
+    System.out.printf(
+        "size of a failed job without output: %d bytes%n",
+        (jobBytes() - marks - tableBytes("retry_mark") - empty) / failures);
   }
 
-  private static long auditedCreates(ScheduledDbClient client) {
-    long creates = 0;
-    String cursor = null;
-    do {
-      ApiRequest request = ApiRequest.get("/audit").parameter("limit", 1_000);
-      JsonObject page =
-          client.send(cursor == null ? request : request.parameter("cursor", cursor)).json();
-      creates +=
-          page.objects("records").stream()
-              .filter(each -> each.string("action").orElseThrow().startsWith("POST /jobs"))
-              .mapToLong(each -> each.integer("count").orElseThrow())
-              .sum();
-      cursor = page.string("next_cursor").orElse(null);
-    } while (cursor != null);
-    return creates;
+  private void run(Supplier<NewJob> job, String result) {
+    jobs.create(SAMPLE, job);
+    jobs.complete(SAMPLE, result);
   }
 
-  private long nanos() {
-    return System.nanoTime() - startNanos + skippedNanos.get();
+  private long measure(String kind, int count, Runnable work) {
+    long before = jobBytes();
+    work.run();
+    Await.LONG.untilEquals("the open executions", 0L, () -> node.rows("slot_entry"));
+    long bytes = (jobBytes() - before) / count;
+    System.out.printf("size of %s: %d bytes%n", kind, bytes);
+    return bytes;
   }
 
-  private void skip(Duration time) {
-    skippedNanos.addAndGet(time.toNanos());
+  private long jobBytes() {
+    return node.storeBytes() - tableBytes("audit") - tableBytes("idempotency_key");
   }
 
-  private static void run(String... command) throws IOException, InterruptedException {
-    assertEquals(0, new ProcessBuilder(command).start().waitFor(), command[0] + " needs root");
+  private long tableBytes(String table) {
+    return node.query(
+        "SELECT sum(pgsize) FROM dbstat JOIN sqlite_schema USING (name) WHERE tbl_name = '"
+            + table
+            + "'");
+  }
+
+  private long auditedCreates() {
+    return node.query("SELECT coalesce(sum(count), 0) FROM audit WHERE action LIKE 'POST /jobs%'");
   }
 }
