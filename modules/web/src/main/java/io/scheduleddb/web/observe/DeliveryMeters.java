@@ -106,8 +106,7 @@ final class DeliveryMeters implements Telemetry.Deliveries {
             "scheduled_db_overload_missed", "Executions missed because of overload");
     purgedEarly =
         meterFactory.counter(
-            "scheduled_db_history_purged_early",
-            "Successful executions purged before their retention ended");
+            "scheduled_db_history_purged_early", "Executions purged before their retention ended");
   }
 
   @Override
