@@ -161,7 +161,7 @@ class WorkerAvailabilityTest {
                   new LeaseRequest(
                       "work", ResumableHandlers.offered(List.of("run")), "w1", 1, null))
               .getFirst();
-      assertEquals(isUpgraded ? StepList.EMPTY : null, lease.steps());
+      assertEquals(isUpgraded ? StepList.EMPTY.withLastOrder(0) : null, lease.steps());
       assertEquals(isUpgraded, lease.acceptsOutput());
       LeaseReport report =
           new LeaseReport(

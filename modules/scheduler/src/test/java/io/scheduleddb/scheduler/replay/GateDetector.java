@@ -31,6 +31,7 @@ public final class GateDetector implements Predicate<String> {
           "QueueOrderTest#queuesTakeTurnsOnlyAfterARollingUpgrade",
           "QueueOrderTest#aRaisedKeyLimitReachesAllKeysAfterARollingUpgrade",
           "RepairRulesTest#repairedJobsAreLeftOutAndHandlersAreCountedAfterARollingUpgrade",
+          "UpgradedWaitsTest#aSleepOfRelease12ContinuesWithOrdersAndEvents",
           "SnoozedKeyTest#aSnoozeKeepsItsKeyDuringARollingUpgrade",
           "DescendantCancellationTest#descendantsAreNotListedDuringARollingUpgrade",
           "RevivedJobsTest#aRepeatedJobKeepsWaitingDuringARollingUpgrade",

@@ -1,0 +1,51 @@
+package io.scheduleddb.scheduler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.step.ResumableHandlers;
+import io.scheduleddb.api.step.StepList;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests an execution that is suspended during the upgrade from release 1.2.
+class UpgradedWaitsTest {
+  private static final LeaseRequest POLL =
+      new LeaseRequest("work", ResumableHandlers.offered(List.of("run")), "w1", 1, null);
+
+  @TempDir Path directory;
+
+  @Test
+  void aSleepOfRelease12ContinuesWithOrdersAndEvents() {
+    try (Simulation simulation = new Simulation(directory, 1)) {
+      simulation.format = LogFormat.VERSION_1_2;
+      LeaseFixture workers = new LeaseFixture(simulation);
+      workers.enqueue("a");
+      GrantedLease first = workers.poll(POLL).getFirst();
+      assertNull(Objects.requireNonNull(first.steps()).lastOrder());
+      workers.report(first, new LeaseReport.SaveStep("charge", "1"));
+      workers.report(first, new LeaseReport.Sleep("trial", Duration.ofSeconds(10), null));
+
+      simulation.format = LogFormat.NEWEST;
+      simulation.apply(new ManualRunCommand.SendEvent(first.job(), first.due(), "paid", "true"));
+      workers.advance(9);
+      assertEquals(List.of(), workers.poll(POLL));
+      workers.advance(2);
+
+      StepList list = Objects.requireNonNull(workers.poll(POLL).getFirst().steps());
+      assertEquals(
+          List.of("charge 1", "trial 4", "paid 3"),
+          list.steps().stream().map(step -> step.name() + " " + step.order()).toList());
+      assertEquals(4, list.lastOrder());
+    }
+  }
+}
