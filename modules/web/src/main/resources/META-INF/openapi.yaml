@@ -3992,7 +3992,7 @@ components:
         left: {type: integer, format: int64, description: The number of executions skipped because their state or their job's state has changed}
         dry_run: {type: boolean, description: Present and true if nothing was redelivered because the request was a dry run}
         next_cursor: {type: string, description: The `cursor` for the next request. Absent at the end of the list}
-        completed_since: {type: integer, format: int64, description: 'How many of the skipped executions belong to one-time jobs that have completed since, or are pending or running. Omitted if there are none'}
+        completed_since: {type: integer, format: int64, description: 'How many of the skipped executions belong to one-time jobs that have completed since, are pending or running, or are children that a restart has replaced. Omitted if there are none'}
         paused: {type: integer, format: int64, description: 'How many of the accepted executions wait until their job is resumed. Omitted if there are none'}
     RetriedExecutions:
       type: object
@@ -4509,7 +4509,7 @@ components:
         after: {type: integer, format: int32, minimum: 0, description: 'Asks for the waits that have ended with a higher `order`'}
         until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
         children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
-        timeout: {type: string, description: 'How long to wait for the group or event. By default, the wait for a group ends 24 hours after all children are due'}
+        timeout: {type: string, description: 'How long to wait for the group or event. By default, the wait for a group ends only if its children have been inactive for 24 hours'}
     LeaseReportResults:
       type: object
       additionalProperties: true
@@ -4613,7 +4613,7 @@ components:
         waits: {type: array, maxItems: 1000, x-nullable: true, items: {$ref: '#/components/schemas/Wait'}, description: 'Waits that begin together, unless they have begun before'}
         until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
         children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
-        timeout: {type: string, description: 'How long to wait for the group or event. By default, the wait for a group ends 24 hours after all children are due'}
+        timeout: {type: string, description: 'How long to wait for the group or event. By default, the wait for a group ends only if its children have been inactive for 24 hours'}
         delay: {type: string, description: 'The length of a sleep or, without `name`, of a snooze. Beside `waits`, it can be 0'}
         checkpoint: {description: The checkpoint of a snooze}
         log: {type: string, description: 'The last lines of the log of this lease'}

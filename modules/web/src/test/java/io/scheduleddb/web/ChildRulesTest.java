@@ -152,6 +152,16 @@ final class ChildRulesTest {
   }
 
   @Test
+  void aRedeliveryWarnsOfDependentsThatItNoLongerReaches() {
+    JsonObject first = worker.start("first", "");
+    http.send(201, "PUT", "/jobs/next", "{'after':['first']" + CHILD + "}");
+    worker.fail(first);
+    http.send(200, "PUT", "/jobs/first", "{'cron_expression':'0 0 1 1 *'" + CHILD + "}");
+
+    assertTrue(worker.warning(202, HttpWorker.path(first) + "/redeliver").contains("such as next"));
+  }
+
+  @Test
   void aRefusalInABulkActionHasACode() {
     worker.complete(worker.start("done", ""));
 

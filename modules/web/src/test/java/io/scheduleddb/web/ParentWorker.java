@@ -84,6 +84,15 @@ record ParentWorker(HttpWorker http) implements AutoCloseable {
     http.send(200, "POST", path, body);
   }
 
+  /// Sends a request, and returns its warning or an empty string.
+  String warning(int status, String path) {
+    return http.client()
+        .expect(status, "POST", path, "")
+        .headers()
+        .firstValue("Warning")
+        .orElse("");
+  }
+
   String status(String id) {
     return http.get("/jobs/" + id).getString("status");
   }

@@ -94,6 +94,7 @@ final class ResumableExecutionsTest {
     worker.advance(59);
     assertEquals(List.of(), poll());
     worker.advance(1);
+    worker.send(200, "POST", "/jobs/p.1/resume", "");
     worker.send(200, "PATCH", "/jobs/p.1", "{'concurrency_key':'moved'}");
     worker.advance(1);
     assertEquals(List.of(), worker.poll(""), "this worker would repeat the step");

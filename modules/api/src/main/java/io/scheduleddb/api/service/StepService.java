@@ -9,6 +9,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.step.ChildResult;
 import io.scheduleddb.api.step.StepList;
 import java.time.Instant;
+import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,15 @@ public interface StepService {
   ///
   /// @param job the number of a job that the caller may read
   @Nullable Instant startedAt(long job, Instant due);
+
+  /// An execution that is suspended, or has steps and a lease.
+  ///
+  /// @param isSuspended false while it has a lease
+  /// @param isHeld whether a pause holds its waits and children
+  record Resumable(Instant due, boolean isSuspended, boolean isHeld, int openChildren) {}
+
+  /// Returns such executions of a job that the caller may read, oldest first.
+  List<Resumable> resumableExecutions(Job job);
 
   /// Returns the key that a job has in its parent's group, or null if it isn't a child.
   @Nullable String childKey(Job job);

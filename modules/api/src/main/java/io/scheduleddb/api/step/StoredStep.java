@@ -64,6 +64,19 @@ public record StoredStep(
     return with(endedAt, until, group.with(counts));
   }
 
+  /// Returns a copy whose default timeout counts from `time`, unless it counts from a later one.
+  /// Any other step stays as it is.
+  public StoredStep activeAt(Instant time) {
+    return group.activeAt() == null || !time.isAfter(group.activeAt())
+        ? this
+        : with(endedAt, until, group.withActiveAt(time));
+  }
+
+  /// Returns a copy whose group has the default timeout, counted from `time`.
+  public StoredStep withDefaultTimeout(Instant time) {
+    return with(endedAt, until, group.withActiveAt(time));
+  }
+
   /// Returns a copy whose group has a child that starts at `start`.
   public StoredStep withChildAt(Instant start) {
     return with(
@@ -74,7 +87,8 @@ public record StoredStep(
             group.current(),
             group.resolved(),
             group.round(),
-            group.allDueAt(start)));
+            group.allDueAt(start),
+            group.activeAt()));
   }
 
   private StoredStep with(@Nullable Instant end, @Nullable Instant deadline, ChildGroup children) {
@@ -116,14 +130,21 @@ public record StoredStep(
     return with(
         null,
         deadline,
-        new ChildGroup(true, group.current(), null, group.round(), group.latestStart()));
+        new ChildGroup(
+            true, group.current(), null, group.round(), group.latestStart(), group.activeAt()));
   }
 
   public StoredStep ended(Instant now) {
     return with(
         now,
         until,
-        new ChildGroup(true, group.current(), group.current(), group.round(), group.latestStart()));
+        new ChildGroup(
+            true,
+            group.current(),
+            group.current(),
+            group.round(),
+            group.latestStart(),
+            group.activeAt()));
   }
 
   /// Returns a copy that must be awaited again, with a new deadline.
@@ -132,6 +153,6 @@ public record StoredStep(
         null,
         null,
         new ChildGroup(
-            group.sealed(), group.current(), null, group.round() + 1, group.latestStart()));
+            group.sealed(), group.current(), null, group.round() + 1, group.latestStart(), null));
   }
 }

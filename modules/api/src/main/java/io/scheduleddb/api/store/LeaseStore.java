@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public interface LeaseStore {
   /// The queries that both the state machine and the services use.
   interface View {
+    /// Returns up to `limit` open leases of a queue.
+    List<StoredLease> open(String queue, int limit);
+
     /// Returns the latest lease of an open execution, which may have ended, or null.
     @Nullable StoredLease lease(long job, Instant due);
 
@@ -91,9 +94,6 @@ public interface LeaseStore {
     /// @param namespace null for all namespaces
     List<StoredLease> open(
         @Nullable NamespaceName namespace, LeaseStatus.Position after, long lastJob, int limit);
-
-    /// Returns up to `limit` open leases of a queue.
-    List<StoredLease> open(String queue, int limit);
 
     /// Counts the open leases of a queue.
     default long count(String queue) {

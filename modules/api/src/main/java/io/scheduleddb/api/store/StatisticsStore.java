@@ -35,6 +35,12 @@ public interface StatisticsStore {
     /// Counts an outcome for its handler.
     void countForHandler(long job, HandlerKey handler, Instant at, Outcome outcome);
 
+    /// Returns the start of the last period from `since` in which an attempt of a handler ended, or
+    /// null if there is none.
+    ///
+    /// @param job any job of the namespace
+    @Nullable Instant lastAttemptPeriod(long job, HandlerKey handler, Instant since);
+
     /// Merges old rollups into longer ones, and removes those that have expired, oldest first.
     /// Returns the number of removed rollups, which is at most `limit`.
     int compact(Instant now, int limit);

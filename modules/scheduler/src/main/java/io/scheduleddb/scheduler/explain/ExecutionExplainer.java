@@ -9,6 +9,7 @@ import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -164,7 +165,13 @@ public final class ExecutionExplainer {
       return Verdict.OPEN;
     }
     if (lease != null && entry.state() == LEASED) {
-      reasons.addAll(LeaseExplainer.suspended(lease, reader));
+      if (reader.notes().note(entry.job(), entry.due(), ExecutionNote.HELD_SINCE) != null) {
+        String text =
+            "it is suspended, and neither wakes nor times out its children until the job is resumed";
+        reasons.add(withJobReason(Code.PAUSED, text, job));
+      } else {
+        reasons.addAll(LeaseExplainer.suspended(lease, reader));
+      }
       return Verdict.OPEN;
     }
     boolean deliveriesPaused =
@@ -174,7 +181,9 @@ public final class ExecutionExplainer {
       reasons.add(
           held
               ? withJobReason(Code.PAUSED, "it is waiting for the job to be resumed", job)
-              : Reason.of(Code.OVERLAP, "it is waiting for an earlier execution to end"));
+              : entry.state() == HELD
+                  ? Reason.of(Code.PAUSED, "it is waiting for its parent to be resumed")
+                  : Reason.of(Code.OVERLAP, "it is waiting for an earlier execution to end"));
       return Verdict.OPEN;
     }
     boolean isHeld =

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// marker, and the job is said to *stay*. The job is then paused with a reason, and a user resumes
 /// it once the leader knows the zone. Other jobs aren't affected.
 public final class UnknownZones {
+  private static final String PAUSE_REASON = "the leader's time zone data does not include ";
+
   private UnknownZones() {}
 
   /// Returns the result of `computation`, or `due` itself if the time zone is unknown.
@@ -54,8 +56,13 @@ public final class UnknownZones {
     return Envelope.conditional(job.id(), Precondition.none().pinnedTo(job), pause);
   }
 
+  /// Returns whether a command comes from [#pause] instead of a user.
+  public static boolean isAutomatic(PauseCommand.PauseJob pause) {
+    return pause.reason() != null && pause.reason().startsWith(PAUSE_REASON);
+  }
+
   private static String reason(JobSpec spec) {
-    return "the leader's time zone data does not include " + zone(spec);
+    return PAUSE_REASON + zone(spec);
   }
 
   /// Runs a computation for a user's request that needs the time zone of `spec`.

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionProgress;
 import io.scheduleddb.api.delivery.ExecutionProgress.Obstacle;
 import io.scheduleddb.api.delivery.ExecutionProgress.Waiting;
@@ -71,6 +72,9 @@ record ProgressRules(
     StoredLease lease = store.leases().lease(entry.job(), entry.due());
     if (lease == null || !lease.isSuspended()) {
       return new ExecutionProgress.Running();
+    }
+    if (store.notes().note(entry.job(), entry.due(), ExecutionNote.HELD_SINCE) != null) {
+      return new Waiting(Obstacle.JOB_PAUSED);
     }
     StepRecords records = StepRecords.of(store.notes(), entry.job(), entry.due());
     List<StoredStep.Kind> kinds =

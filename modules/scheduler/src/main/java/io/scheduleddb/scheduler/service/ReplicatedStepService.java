@@ -1,12 +1,16 @@
 package io.scheduleddb.scheduler.service;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
+
 import io.scheduleddb.api.DiagnosticText;
+import io.scheduleddb.api.Event;
 import io.scheduleddb.api.LeaseTokenMask;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.Utf8Text;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -33,6 +37,8 @@ import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
@@ -198,6 +204,26 @@ public record ReplicatedStepService(
   public @Nullable String childKey(Job job) {
     ParentLink link = StepRecords.parentOf(commandClient.reader().notes(), job);
     return link == null ? null : link.key();
+  }
+
+  @Override
+  public List<Resumable> resumableExecutions(Job job) {
+    JobStore.Reader reader = commandClient.reader();
+    List<Resumable> found = new ArrayList<>();
+    for (SlotEntry entry : OpenExecutions.of(reader, job.number()).in(LEASED).stream().toList()) {
+      StepRecords records = records(entry.job(), entry.due());
+      if (records != null && records.state().hasProgress()) {
+        boolean isHeld =
+            reader.notes().note(entry.job(), entry.due(), ExecutionNote.HELD_SINCE) != null;
+        found.add(
+            new Resumable(
+                entry.due(),
+                reader.leases().isSuspended(entry),
+                isHeld,
+                records.state().openChildren));
+      }
+    }
+    return found;
   }
 
   private LeaseId openLease(String token) {

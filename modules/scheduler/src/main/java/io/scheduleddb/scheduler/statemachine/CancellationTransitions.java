@@ -57,7 +57,7 @@ final class CancellationTransitions {
     return switch (phase) {
       case Leased _ -> {
         Leases.cancel(entry, cancel.reason(), context);
-        StepOperations.cancelChildrenOfLeased(job, entry, context);
+        StepOperations.cancelChildrenOf(job, entry, context);
         yield new Reply.Done();
       }
       case Calling _ -> {
@@ -109,7 +109,7 @@ final class CancellationTransitions {
         open = true;
         context.putNote(entry, ExecutionNote.CANCELLED, Objects.requireNonNullElse(reason, ""));
         Leases.cancel(entry, reason, context);
-        StepOperations.cancelChildrenOfLeased(job, entry, context);
+        StepOperations.cancelChildrenOf(job, entry, context);
         context.changed(entry);
       } else {
         context.executions().drop(entry, Outcome.CANCELLED, reason);

@@ -1,9 +1,16 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
+
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.step.PendingCancellation;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
@@ -19,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 final class ChildCancellation {
   private static final String PARENT_CANCELLED = "its parent was cancelled";
   private static final String GROUP_TIMED_OUT = "its group timed out";
+  private static final String GROUP_IS_STUCK =
+      "its group was stuck: no worker took any of its jobs for "
+          + StepLimits.DEFAULT_GROUP_TIMEOUT.toHours()
+          + " hours";
 
   private ChildCancellation() {}
 
@@ -35,11 +46,29 @@ final class ChildCancellation {
     StepRecords own = context.steps(child.number(), due);
     if (!child.status().isFinal()) {
       boolean timedOut = cancellation.group() != null && link.job() == cancellation.job();
+      SlotEntry entry = context.entry(child, due);
+      if (timedOut
+          && entry != null
+          && entry.state() == QUEUED
+          && hasDefaultTimeout(link, context)) {
+        // Nobody has asked for this loss, so it is a failure: it is listed, and sends
+        // notifications.
+        StepOperations.cancelChildrenOf(child, entry, context);
+        context.executions().remove(entry);
+        ExecutionTransitions.end(child, entry, Outcome.TIMEOUT, GROUP_IS_STUCK, context);
+        return;
+      }
       String reason = timedOut ? GROUP_TIMED_OUT : PARENT_CANCELLED;
       context.putNote(child.number(), due, ExecutionNote.ABANDONED, "");
       var _ = JobTransitions.cancel(child, reason, inFlight, List.of(), context);
     } else if (own != null && StepOperations.mayHaveDescendants(own, context)) {
       StepOperations.cancelChildren(child, own, null, context);
     }
+  }
+
+  private static boolean hasDefaultTimeout(ParentLink link, ApplyContext context) {
+    StepRecords parent = context.steps(link.job(), link.due());
+    StoredStep group = parent == null ? null : parent.step(link.group());
+    return group != null && group.group().activeAt() != null;
   }
 }

@@ -1,9 +1,12 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
+
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
@@ -96,6 +99,7 @@ final class ChildCreation {
           own != null && context.has(LogFeature.OPEN_DESCENDANTS) ? own.lineage() : List.of();
       admit(added.values(), depth, ancestors.size(), steps);
       list(added.keySet(), command.keys(), ids, records.children(group), context);
+      boolean isHeld = GroupTimeouts.heldSince(records, context) != null;
       added.forEach((index, spec) -> {
         String key = command.keys().get(index);
         Job child = NewJobs.store(command.jobs().get(index).with(spec), context).job();
@@ -112,6 +116,10 @@ final class ChildCreation {
                 ancestors);
         StepRecords.link(context.notes(), child.number(), link);
         OpenDescendants.add(context.notes(), child.number(), link);
+        SlotEntry entry = isHeld ? context.entry(child, child.nextDue()) : null;
+        if (entry != null && entry.state() == QUEUED) {
+          var _ = ChildUpdates.hold(child, link, entry, context);
+        }
       });
       Instant latestStart =
           added.entrySet().stream()

@@ -65,7 +65,8 @@ final class ChildOutcomes {
     // The parent may have used the result of a completed child, so that result stays.
     if (step != null && known != null && !(step.isDone() && known.outcome() == Outcome.COMPLETED)) {
       records.children(step).put(context.notes(), link.key(), known.changed(outcome, step.group()));
-      counted = step.with(step.group().current().moved(known.outcome(), outcome));
+      counted =
+          step.with(step.group().current().moved(known.outcome(), outcome)).activeAt(context.now());
       records.putStep(context.notes(), counted);
       String result =
           outcome == Outcome.COMPLETED

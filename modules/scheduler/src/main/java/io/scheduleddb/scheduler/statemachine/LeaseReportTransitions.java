@@ -98,7 +98,7 @@ final class LeaseReportTransitions {
               lease,
               context,
               steps -> {
-                Duration checkAfter = Waits.beginAndContinue(steps, waits, context);
+                Duration checkAfter = Suspensions.beginAndContinue(steps, waits, context);
                 WriteBudgetTransitions.charge(
                     (long) waits.size() * LeasedSteps.RECORD_BYTES, context);
                 return new ReportResult.WaitsBegun(

@@ -77,7 +77,7 @@ final class OverlapTransitions {
         ExecutionTransitions.end(job, open, Outcome.CANCELLED, replace.reason(), context);
       } else if (open.state() == LEASED && !context.isSuspended(open)) {
         Leases.replace(open, context);
-        StepOperations.cancelChildrenOfLeased(job, open, context);
+        StepOperations.cancelChildrenOf(job, open, context);
       } else if (!newest && !replace.inFlight().contains(open.due())) {
         boolean unknown = once && GrantTransitions.mayHaveStarted(open, context);
         QueueTickets.inherit(open, entry, context);

@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
@@ -49,6 +50,9 @@ final class PauseTransitions {
       LegacyPauses.suspend(job, pause.inFlight(), context);
     } else if (!isLegacy) {
       PausedExecutions.suspend(job, pause.inFlight(), null, context);
+      if (!UnknownZones.isAutomatic(pause)) {
+        PausedWaits.hold(job, context);
+      }
     }
     if (!wasRunning && Objects.equals(job.pause(), pause.pause())) {
       return new Reply.Changed(job);
@@ -94,6 +98,7 @@ final class PauseTransitions {
       context.executions().resume(after, next);
     }
     PausedExecutions.resume(after, context);
+    PausedWaits.release(after, context);
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryPacing.fill(after, context);
     // The job's calendars may have changed during the pause, which can move or remove its next
@@ -165,6 +170,7 @@ final class PauseTransitions {
       context.executions().resume(after, next);
     }
     PausedExecutions.resume(after, context);
+    PausedWaits.release(after, context);
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryPacing.fill(after, context);
     return new Reply.Changed(after);

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 /// What a pause and a resume do to the open executions of a job.
 ///
 /// Invariant: while a job is paused, each of its executions has started, was triggered during the
-/// pause, or can't start. No other transition therefore has to check for a pause.
+/// pause, or can't start. No other transition therefore has to check for a pause, except for the
+/// [PausedWaits] of executions that have started.
 final class PausedExecutions {
   private PausedExecutions() {}
 

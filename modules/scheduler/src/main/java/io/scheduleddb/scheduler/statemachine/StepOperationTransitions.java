@@ -11,6 +11,7 @@ import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.PendingCancellation;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,24 +27,32 @@ final class StepOperationTransitions {
     StepOperationStore store = context.writer().stepOperations();
     StepOperation.Key key = operation.key();
     long cursor = operation.cursor();
+    GroupCheck check =
+        key.kind() == StepOperation.Kind.CHECK_GROUP ? new GroupCheck(operation, context) : null;
     while (context.events().workUnits > 0) {
       context.events().workUnits--;
       Long next =
           key.kind() == StepOperation.Kind.DELETE_OBSOLETE_STEPS
               ? deleteObsoleteSteps(operation, context)
-              : visitChild(operation, cursor, context);
-      if (next == null) {
+              : visitChild(operation, cursor, check, context);
+      if (next == null || (check != null && check.isDecided())) {
         store.remove(key);
+        if (check != null) {
+          check.finish(true);
+        }
         if (key.kind() == StepOperation.Kind.CANCEL_CHILDREN) {
           PendingCancellation.of(operation).finish(context.notes());
         }
         StepRecords records = context.steps(key.job(), key.due());
         if (records != null) {
-          Waits.endCompleteGroups(records, records.openWaits(), context);
+          Suspensions.endCompleteGroups(records, records.openWaits(), context);
         }
         return true;
       }
       cursor = next;
+    }
+    if (check != null) {
+      check.finish(false);
     }
     // With the current index, it continues after the work of other jobs.
     store.put(new StepOperation(key, operation.scope(), context.position().index(), cursor));
@@ -68,7 +77,7 @@ final class StepOperationTransitions {
 
   /// Handles the job after `cursor`, and returns its number, or null if there is none.
   private static @Nullable Long visitChild(
-      StepOperation operation, long cursor, ApplyContext context) {
+      StepOperation operation, long cursor, @Nullable GroupCheck check, ApplyContext context) {
     Long next = next(operation, Math.max(cursor, operation.key().job()), context);
     // The retention can remove a cancelled job before its execution has ended.
     Job child = next == null ? null : context.writer().job(next);
@@ -81,7 +90,8 @@ final class StepOperationTransitions {
                 child, link, due, PendingCancellation.of(operation), null, context);
         case REDELIVER_CHILDREN -> ChildRedelivery.redeliver(child, due, context);
         case UPDATE_CHILDREN -> ChildUpdates.update(child, link, due, context);
-        case CHECK_GROUP, DELETE_OBSOLETE_STEPS ->
+        case CHECK_GROUP -> Objects.requireNonNull(check).visit(child, link, due);
+        case DELETE_OBSOLETE_STEPS ->
             throw new IllegalStateException("visits no child: " + operation);
       }
       context.events().publish(context);

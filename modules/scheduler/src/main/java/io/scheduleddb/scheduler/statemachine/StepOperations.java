@@ -32,8 +32,8 @@ final class StepOperations {
     }
   }
 
-  /// Cancels the children of an execution whose worker is asked to stop. It can't create any more.
-  static void cancelChildrenOfLeased(Job job, SlotEntry entry, ApplyContext context) {
+  /// Cancels the children of an execution that is still open, but can't create any more.
+  static void cancelChildrenOf(Job job, SlotEntry entry, ApplyContext context) {
     StepRecords records = context.steps(entry.job(), entry.due());
     if (records != null
         && mayHaveDescendants(records, context)
@@ -46,6 +46,14 @@ final class StepOperations {
   static boolean isCancellingChildren(
       StepRecords records, @Nullable StoredStep group, ApplyContext context) {
     return context.writer().stepOperations().isPending(key(Kind.CANCEL_CHILDREN, records, group));
+  }
+
+  /// Begins a [GroupCheck], unless one is in progress.
+  static void checkGroup(Job job, StepRecords records, StoredStep group, ApplyContext context) {
+    StepOperation.Key key = key(Kind.CHECK_GROUP, records, group);
+    if (!context.writer().stepOperations().isPending(key)) {
+      begin(key, job, records, group, context);
+    }
   }
 
   /// Begins a [ChildRedelivery].

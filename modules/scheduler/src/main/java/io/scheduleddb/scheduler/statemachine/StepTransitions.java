@@ -18,7 +18,6 @@ import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the end of an execution, and operations on its job, do to its parent, steps and children.
@@ -50,7 +49,7 @@ final class StepTransitions {
           records.state().awaitsLastStep
               ? records.openWaits()
               : parent.group() == null ? List.of() : List.of(parent.group());
-      Waits.endCompleteGroups(records, groups, context);
+      Suspensions.endCompleteGroups(records, groups, context);
     }
   }
 

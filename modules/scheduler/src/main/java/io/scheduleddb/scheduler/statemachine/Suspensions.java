@@ -17,10 +17,12 @@ import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
 import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Suspends and wakes executions.
 ///
@@ -96,6 +98,34 @@ final class Suspensions {
         || Long.toString(lease.fence()).equals(refusedUnder);
   }
 
+  /// Begins waits under a lease that continues, and returns when its holder should ask again.
+  static @Nullable Duration beginAndContinue(
+      LeasedSteps steps, List<LeaseReport.Wait> waits, ApplyContext context) {
+    StepRecords records = steps.records();
+    var _ = Waits.begin(steps, waits);
+    if (Waits.endDue(steps.job(), records, context) || !waits.isEmpty()) {
+      steps.save();
+      update(records, false, context);
+    }
+    return records.openWaits().stream()
+        .map(wait -> Waits.checkAfter(wait, context.now()))
+        .min(Duration::compareTo)
+        .orElse(null);
+  }
+
+  /// Ends those of `steps` that are open waits for groups without open children.
+  static void endCompleteGroups(StepRecords records, List<StoredStep> steps, ApplyContext context) {
+    List<StoredStep> complete =
+        steps.stream()
+            .filter(
+                step -> Waits.isCompleteGroup(step, records, context) && records.isOpenWait(step))
+            .toList();
+    if (!complete.isEmpty()) {
+      complete.forEach(group -> Waits.end(group, records, context));
+      update(records, true, context);
+    }
+  }
+
   /// Saves the state after a change to the waits of an execution, and sets its next deadline. A
   /// suspended execution wakes instead if `hasEnded`, or if it has nothing left to wait for.
   static void update(StepRecords records, boolean hasEnded, ApplyContext context) {
@@ -106,7 +136,10 @@ final class Suspensions {
       Instant snoozeEnd = state.snoozedUntil;
       Instant until =
           snoozeEnd != null && (next == null || snoozeEnd.isBefore(next)) ? snoozeEnd : next;
-      if (!hasEnded && until != null && until.isAfter(context.now())) {
+      if (!hasEnded
+          && until != null
+          && until.isAfter(context.now())
+          && !isHeldAwake(entry, context)) {
         records.save(context.notes());
         moveDeadline(entry, until, context);
         return;
@@ -170,10 +203,30 @@ final class Suspensions {
     return wait.kind() == StoredStep.Kind.SLEEP;
   }
 
-  /// Queues a suspended execution, unless it has already been woken.
+  /// Queues a suspended execution, unless it has already been woken. If a pause holds it, its
+  /// ticket only loses its deadline, and its key unless the job has `hold_key`.
   static void wake(Job job, SlotEntry entry, ApplyContext context) {
-    if (isWaiting(entry, context)) {
-      QueueTicketTransitions.enqueueResumed(job, entry, context);
+    if (!isWaiting(entry, context)) {
+      return;
     }
+    if (context.note(entry, ExecutionNote.HELD_SINCE) == null) {
+      QueueTicketTransitions.enqueueResumed(job, entry, context);
+      return;
+    }
+    StoredLease lease =
+        Objects.requireNonNull(context.writer().leases().lease(entry.job(), entry.due()));
+    QueueTicket ticket = Leases.ticket(lease, entry, context);
+    Stage stage =
+        ticket.stage() == Stage.LENT
+            ? Stage.LENT
+            : QueueTickets.holdsKey(job, ticket, context) ? Stage.LENDING : Stage.SUSPENDED;
+    String handler = Objects.requireNonNull(lease.holder().handler());
+    context.writer().queues().put(ticket.at(stage).with(new QueueTicket.Work(handler, null)));
+    context.free(ticket.placement());
+  }
+
+  /// Returns whether only a pause has kept a waiting execution from waking.
+  private static boolean isHeldAwake(SlotEntry entry, ApplyContext context) {
+    return Objects.requireNonNull(context.ticket(entry)).deadline() == null;
   }
 }

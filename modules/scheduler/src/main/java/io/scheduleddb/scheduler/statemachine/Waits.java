@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /// Begins and ends sleeps, waits for children and waits for events.
 ///
@@ -30,22 +29,8 @@ final class Waits {
 
   private Waits() {}
 
-  /// Begins waits under a lease that continues, and returns when its holder should ask again.
-  static @Nullable Duration beginAndContinue(
-      LeasedSteps steps, List<LeaseReport.Wait> waits, ApplyContext context) {
-    StepRecords records = steps.records();
-    var _ = begin(steps, waits);
-    if (endDue(steps.job(), records, context) || !waits.isEmpty()) {
-      steps.save();
-      Suspensions.update(records, false, context);
-    }
-    return records.openWaits().stream()
-        .map(wait -> checkAfter(wait, context.now()))
-        .min(Duration::compareTo)
-        .orElse(null);
-  }
-
-  private static Duration checkAfter(StoredStep wait, Instant now) {
+  /// Returns when the holder of a lease should ask again whether a wait has ended.
+  static Duration checkAfter(StoredStep wait, Instant now) {
     Duration interval =
         wait.kind() == StoredStep.Kind.SLEEP ? SLEEP_CHECK_INTERVAL : CHECK_INTERVAL;
     Duration left = Duration.between(now, Objects.requireNonNull(wait.until()));
@@ -58,6 +43,9 @@ final class Waits {
   /// @return the step of each wait
   static List<StoredStep> begin(LeasedSteps steps, List<LeaseReport.Wait> waits) {
     StepRecords records = steps.records();
+    if (!waits.isEmpty()) {
+      GroupTimeouts.skipPause(records, steps.context());
+    }
     List<StoredStep> checked = waits.stream().map(wait -> awaited(steps, wait)).toList();
     for (StoredStep step : checked) {
       if (!step.isDone() && !records.isOpenWait(step)) {
@@ -85,10 +73,15 @@ final class Waits {
       return step;
     }
     Instant until = step.until();
-    return step.awaited(
-        until != null
-            ? until
-            : withinLifetime(deadline(wait, step, steps.context().now()), steps.records().state()));
+    if (until != null) {
+      return step.awaited(until);
+    }
+    StoredStep awaited =
+        step.awaited(
+            withinLifetime(deadline(wait, step, steps.context().now()), steps.records().state()));
+    return wait instanceof LeaseReport.AwaitChildren group
+        ? GroupTimeouts.begin(awaited, group.timeout() == null, steps.records(), steps.context())
+        : awaited;
   }
 
   private static Instant deadline(LeaseReport.Wait wait, StoredStep step, Instant now) {
@@ -123,7 +116,8 @@ final class Waits {
     for (StoredStep wait : waits) {
       if (isCompleteGroup(wait, records, context)) {
         end(wait, records, context);
-      } else if (!Objects.requireNonNull(wait.until()).isAfter(context.now())) {
+      } else if (!Objects.requireNonNull(wait.until()).isAfter(context.now())
+          && !GroupTimeouts.postpone(job, records, wait, context)) {
         expire(job, records, wait, context);
       } else {
         open++;
@@ -133,27 +127,14 @@ final class Waits {
   }
 
   /// Ends a wait at its deadline.
-  private static void expire(Job job, StepRecords records, StoredStep wait, ApplyContext context) {
+  static void expire(Job job, StepRecords records, StoredStep wait, ApplyContext context) {
     end(wait.expired(), records, context);
     if (wait.group().current().open() > 0) {
       StepOperations.cancelChildren(job, records, wait, context);
     }
   }
 
-  /// Ends those of `steps` that are open waits for groups without open children.
-  static void endCompleteGroups(StepRecords records, List<StoredStep> steps, ApplyContext context) {
-    List<StoredStep> complete =
-        steps.stream()
-            .filter(step -> isCompleteGroup(step, records, context) && records.isOpenWait(step))
-            .toList();
-    if (!complete.isEmpty()) {
-      complete.forEach(group -> end(group, records, context));
-      Suspensions.update(records, true, context);
-    }
-  }
-
-  private static boolean isCompleteGroup(
-      StoredStep step, StepRecords records, ApplyContext context) {
+  static boolean isCompleteGroup(StoredStep step, StepRecords records, ApplyContext context) {
     return step.kind() == StoredStep.Kind.CHILDREN
         && step.group().current().open() == 0
         && !StepOperations.isRedeliveringChildren(records, context);

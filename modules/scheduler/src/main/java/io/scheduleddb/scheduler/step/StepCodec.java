@@ -52,6 +52,7 @@ final class StepCodec {
     out.maybeMessage(9, step.group().resolved(), StepCodec::writeCounts);
     out.number(10, step.group().round());
     out.maybeTime(11, step.group().latestStart());
+    out.maybeTime(17, step.group().activeAt());
     out.number(12, step.storedOrder());
     out.flag(13, step.isExpiredEvent());
   }
@@ -91,7 +92,8 @@ final class StepCodec {
             in.message(8, StepCodec::readCounts),
             in.maybeMessage(9, StepCodec::readCounts),
             in.small(10),
-            in.maybeTime(11)),
+            in.maybeTime(11),
+            in.maybeTime(17)),
         in.small(12),
         in.flag(13));
   }

@@ -12,6 +12,7 @@ import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ public final class HandlerRollupTable {
           + " ON CONFLICT DO UPDATE SET body = excluded.body, checksum = excluded.checksum";
   private static final String SINCE = TABLE.select() + " WHERE span_ms = ? AND start >= ?";
   private static final String OF_NAMESPACE = SINCE + " AND namespace = ?";
+  private static final String OF_HANDLER = OF_NAMESPACE + " AND queue = ? AND handler = ?";
   private static final String OLD =
       """
       SELECT namespace, start, queue, handler FROM handler_rollup INDEXED BY handler_rollup_by_age
@@ -97,6 +99,29 @@ public final class HandlerRollupTable {
     CachedRow row = new CachedRow(key, new ExecutionTotals());
     write(row);
     return row;
+  }
+
+  /// See [io.scheduleddb.api.store.StatisticsStore.Writer#lastAttemptPeriod].
+  @Nullable Instant lastAttemptPeriod(long job, HandlerKey handler, Instant since) {
+    store();
+    List<Instant> periods = new ArrayList<>();
+    for (StatisticsRange range : StatisticsRange.values()) {
+      session
+          .sql(OF_HANDLER)
+          .millis(range.step())
+          .instant(since)
+          .number(JobNumbers.namespace(job))
+          .text(handler.queue())
+          .text(handler.handler())
+          .each(row -> {
+            Instant start = row.verify(TABLE).skip(2).instant();
+            if (ExecutionTotals.read(row.skip(2).bytes()).calls() > 0) {
+              periods.add(start);
+            }
+            return true;
+          });
+    }
+    return periods.stream().max(Comparator.naturalOrder()).orElse(null);
   }
 
   /// Writes the rows that have changed.

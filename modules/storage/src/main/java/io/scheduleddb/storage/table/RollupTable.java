@@ -82,6 +82,11 @@ public final class RollupTable implements StatisticsStore.Writer {
     handlers.minute(job, handler, at).add(outcome);
   }
 
+  @Override
+  public @Nullable Instant lastAttemptPeriod(long job, HandlerKey handler, Instant since) {
+    return handlers.lastAttemptPeriod(job, handler, since);
+  }
+
   private ExecutionTotals minute(long job, Instant at) {
     Key key = Key.of(JobNumbers.namespace(job), MINUTE_MILLIS, at.toEpochMilli());
     return changes.computeIfAbsent(key, _ -> new ExecutionTotals());

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.binding;
 
+import io.scheduleddb.api.Event;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -51,5 +52,10 @@ record BoundStepService(BoundJobs jobs, StepService all) implements StepService 
   @Override
   public @Nullable String childKey(Job job) {
     return all.childKey(job);
+  }
+
+  @Override
+  public List<Resumable> resumableExecutions(Job job) {
+    return all.resumableExecutions(job);
   }
 }

@@ -9,6 +9,7 @@ import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Applies commands to the settings of queues. The dispatcher admits any executions that a change
@@ -54,6 +55,14 @@ public final class QueueTransitions {
     queues.put(after);
     if (before != null && !Objects.equals(before.rate(), after.rate())) {
       queues.nextStart(after.name(), 0);
+    }
+    if (before != null
+        && before.paused()
+        && !after.paused()
+        && context.has(LogFeature.RESUMABLE_RULES)) {
+      // The default group timeout reads from this until when the queue allowed no start.
+      long now = TimeUnit.MILLISECONDS.toMicros(context.now().toEpochMilli());
+      queues.nextStart(after.name(), Math.max(now, queues.nextStart(after.name())));
     }
     QueueReordering.changed(
         Objects.requireNonNullElse(before, Queue.unlimited(after.name())), context);

@@ -23,6 +23,7 @@ public enum HistoryKind {
   QUEUE_ORDER(20, 13, setup -> new QueueOrderHistory(setup).play()),
   REPAIRS(40, 17, setup -> new RepairsHistory(setup).play()),
   RESUMABLE(20, 14, setup -> new ResumableHistory(setup).play()),
+  PARENTS(40, 22, setup -> new ParentsHistory(setup).play()),
   STEADY_STATE(40, 5, setup -> new SteadyStateHistory(setup).play()),
 
   /// The order of early purging, and outbox rows that are resent after it.

@@ -2,6 +2,7 @@ package io.scheduleddb.testkit.promises;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -26,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,10 @@ final class WaitsEndOnTime extends Promise {
 
   /// The executions that the current log entry has suspended.
   private final Set<SeenSteps> justSuspended = new HashSet<>();
+
+  /// The executions that a pause held before or after the current log entry. A pause delays
+  /// wake-ups and moves the deadlines of groups, which [ParentsFollowControls] checks.
+  private final Set<SeenSteps> held = new HashSet<>();
 
   private final Set<Long> retried = new HashSet<>();
   private final Set<JobId> completed = new HashSet<>();
@@ -113,9 +119,22 @@ final class WaitsEndOnTime extends Promise {
         repeated.add(id);
       }
     }
+    Set<SeenSteps> heldNow =
+        Stream.concat(open.keySet().stream(), suspensions.keySet().stream())
+            .filter(
+                seen -> store.notes().note(seen.job, seen.due, ExecutionNote.HELD_SINCE) != null)
+            .collect(Collectors.toSet());
+    held.addAll(heldNow);
     Set<SeenSteps> woken = new LinkedHashSet<>();
     open.forEach((seen, waits) -> {
       SchedulerFactory.Steps steps = schedulers.steps(store, seen.job, seen.due);
+      for (StoredStep step : held.contains(seen) ? steps.all() : List.<StoredStep>of()) {
+        Instant until = step.until();
+        if (step.kind() == StoredStep.Kind.CHILDREN && until != null) {
+          waits.computeIfPresent(
+              step.name(), (_, wait) -> new Wait(wait.report(), until, wait.attempt()));
+        }
+      }
       if (waits.values().removeIf(wait -> isOver(seen, steps, wait, now, isRedelivering))) {
         woken.add(seen);
       }
@@ -130,6 +149,7 @@ final class WaitsEndOnTime extends Promise {
                 woken.contains(each.getKey()),
                 now,
                 isRedelivering));
+    held.retainAll(heldNow);
     retried.clear();
     justSuspended.clear();
     return woken;
@@ -220,6 +240,7 @@ final class WaitsEndOnTime extends Promise {
         || !lease.id().equals(suspension.lease())) {
       boolean isDue =
           hasEnded
+              || held.contains(seen)
               || (snoozeEnd != null && (!now.isBefore(snoozeEnd) || retried.contains(seen.job)));
       check(entry == null || isDue || isRedelivering, "a suspension ended early", suspension);
       return true;
@@ -230,6 +251,9 @@ final class WaitsEndOnTime extends Promise {
             && (snoozeEnd != null || ticket == null || !ticket.stage().hasKey()),
         "a suspended execution holds capacity",
         suspension);
+    if (held.contains(seen)) {
+      return false;
+    }
     // A wait of an earlier lease can have ended earlier in the same entry.
     check(
         !hasEnded || justSuspended.contains(seen),

@@ -171,4 +171,17 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
         .limit(Math.max(0, limit))
         .toList();
   }
+
+  @Override
+  public @Nullable Instant lastAttemptPeriod(long job, HandlerKey handler, Instant since) {
+    return tables.handlerRollups.entrySet().stream()
+        .filter(each ->
+            each.getKey().namespace() == job >> MemoryNamespaces.BITS
+                && each.getKey().handler().equals(handler)
+                && each.getValue().calls() > 0)
+        .map(each -> Instant.ofEpochMilli(each.getKey().startMillis()))
+        .filter(start -> !start.isBefore(since))
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
 }

@@ -3,7 +3,11 @@ package io.scheduleddb.web.endpoint.execution;
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.web.endpoint.common.BulkLog;
@@ -16,6 +20,9 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ControlForm;
 import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// The endpoints that redeliver finished executions.
@@ -33,12 +40,40 @@ public final class RedeliveryEndpoints {
     JobId id = exchange.id();
     JobService scheduling = exchange.parts().scheduling();
     Instant due = ExecutionEndpoints.scheduledTime(exchange);
-    return JobControlEndpoints.placed(
+    Reply.Placed placed =
         exchange
             .parts()
             .redeliveries()
-            .redeliver(id, due, form.redelivery(), exchange.key(body), exchange.ifMatch()),
-        scheduling);
+            .redeliver(id, due, form.redelivery(), exchange.key(body), exchange.ifMatch());
+    return JobControlEndpoints.placed(placed, scheduling)
+        .warning(omittedDependents(placed.job(), scheduling));
+  }
+
+  /// Warns of the dependents that were created before the job changed its type. No outcome of the
+  /// job reaches them any more.
+  private static List<String> omittedDependents(Job job, JobService jobs) {
+    boolean isRecurring = job.spec().schedule().recurring();
+    JobFilter others =
+        new JobFilter(
+            Set.of(),
+            !isRecurring,
+            Map.of(),
+            Set.of(),
+            null,
+            Set.of(),
+            false,
+            job.id().namespace(),
+            null,
+            job.id());
+    Iterator<Job> found = jobs.jobs(others, 0, 1, Consistency.LEADER).items();
+    return found.hasNext()
+        ? List.of(
+            "job %s has become %s, so its dependents of the other type, such as %s, don't run again; redeliver or trigger them yourself"
+                .formatted(
+                    job.id().name(),
+                    isRecurring ? "recurring" : "a one-time job",
+                    found.next().id().name()))
+        : List.of();
   }
 
   public static ApiResponse redeliverAll(ApiRequest exchange) {

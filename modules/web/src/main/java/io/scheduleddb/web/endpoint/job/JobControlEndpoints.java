@@ -11,12 +11,15 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.job.ControlForm;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The endpoints that trigger, pause and resume a job.
 public final class JobControlEndpoints {
@@ -46,7 +49,15 @@ public final class JobControlEndpoints {
     Job job = placed.job();
     boolean retryPending =
         !job.spec().schedule().recurring() && scheduling.pendingRetry(job) != null;
-    return placed(placed, scheduling, retryPending);
+    return placed(placed, scheduling, retryPending)
+        .warning(
+            exchange.parts().services().steps().resumableExecutions(job).stream()
+                .filter(each -> each.isSuspended() && !each.due().equals(placed.due()))
+                .limit(1)
+                .map(each ->
+                    "the execution at %s is suspended, and a trigger doesn't wake it: unless overlap_policy skips the new execution, that starts from the first step; to end a sleep, retry the job instead"
+                        .formatted(each.due()))
+                .toList());
   }
 
   public static ApiResponse pause(ApiRequest exchange) {
@@ -59,7 +70,34 @@ public final class JobControlEndpoints {
             : parts.clock().instant().plus(form.span).truncatedTo(MILLIS);
     Job job =
         parts.pauses().pause(exchange.id(), until, form.misfire, form.reason, exchange.ifMatch());
-    return JobWriteEndpoints.job(parts.scheduling(), job);
+    return JobWriteEndpoints.job(parts.scheduling(), job)
+        .warning(held(parts.services().steps().resumableExecutions(job)));
+  }
+
+  /// Says what a pause holds besides the executions that haven't started.
+  private static List<String> held(List<StepService.Resumable> executions) {
+    List<StepService.Resumable> held =
+        executions.stream().filter(StepService.Resumable::isHeld).toList();
+    if (held.isEmpty()) {
+      return List.of();
+    }
+    long suspended = held.stream().filter(StepService.Resumable::isSuspended).count();
+    int children = held.stream().mapToInt(StepService.Resumable::openChildren).sum();
+    List<String> parts = new ArrayList<>();
+    if (suspended > 0) {
+      parts.add(executions(suspended, "suspended"));
+    }
+    if (suspended < held.size()) {
+      parts.add(executions(held.size() - suspended, "running") + " from the next wait on");
+    }
+    if (children > 0) {
+      parts.add("the open children (" + children + ") that haven't started");
+    }
+    return List.of("until the job is resumed, the pause holds " + String.join(", and ", parts));
+  }
+
+  private static String executions(long count, String state) {
+    return count + " " + state + (count == 1 ? " execution" : " executions");
   }
 
   public static ApiResponse resume(ApiRequest exchange) {
