@@ -17,6 +17,7 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.SearchExecutor;
 import io.scheduleddb.scheduler.config.Simulator;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
+import io.scheduleddb.scheduler.coordination.DeletedTimes;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.JobLocks;
@@ -99,6 +100,7 @@ public final class Scheduler {
   private final JobStore store;
   private final Telemetry.Deliveries telemetry;
   private final InstantSource clock;
+  private final DeletedTimes deletedTimes = new DeletedTimes();
   private final RandomGenerator random;
   private final @Nullable Simulator simulator;
   private final JobLocks jobLocks = new JobLocks();
@@ -134,6 +136,11 @@ public final class Scheduler {
   /// Returns the state machine that the log is applied to.
   public StateMachine stateMachine() {
     return stateMachine;
+  }
+
+  /// Returns the scheduled times that new jobs skip, which a test clock treats as due.
+  public DeletedTimes deletedTimes() {
+    return deletedTimes;
   }
 
   /// Sets a wrapper for the lease service. Call this before [#connect].
@@ -179,6 +186,7 @@ public final class Scheduler {
             dueTimes,
             jobLocks.calls(),
             clock,
+            deletedTimes,
             admission,
             dispatcher::vitals);
     ReplicatedPauseService pauses = new ReplicatedPauseService(commandClient, dueTimes, clock);

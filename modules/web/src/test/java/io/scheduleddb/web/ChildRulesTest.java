@@ -2,6 +2,7 @@ package io.scheduleddb.web;
 
 import static io.scheduleddb.web.HttpWorker.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
@@ -159,6 +160,17 @@ final class ChildRulesTest {
     http.send(200, "PUT", "/jobs/first", "{'cron_expression':'0 0 1 1 *'" + CHILD + "}");
 
     assertTrue(worker.warning(202, HttpWorker.path(first) + "/redeliver").contains("such as next"));
+  }
+
+  @Test
+  void aJobThatIsDeletedAndCreatedInOneMillisecondGetsAnotherTime() {
+    String job = "{'id':'a','delay':'0s'" + CHILD + "}";
+    JsonObject first = http.send(201, "POST", "/jobs", job);
+    http.send(204, "DELETE", "/jobs/a", "");
+
+    assertNotEquals(first.get("timestamp"), http.send(201, "POST", "/jobs", job).get("timestamp"));
+    http.advance(0);
+    assertEquals(1, http.poll("").size());
   }
 
   @Test

@@ -86,7 +86,9 @@ record CommandHandler(ListedCommand command, ExitPolicy exitPolicy, WorkerOutput
       String error = "exit code " + exitCode;
       Duration rateLimit = reports.rateLimit();
       if (rateLimit != null) {
-        throw JobFailedException.rateLimited(rateLimit, "rate limited; " + error);
+        JobFailedException limited =
+            JobFailedException.rateLimited(rateLimit, "rate limited; " + error);
+        throw reports.holdsWholeQueue() ? limited.wholeQueue() : limited;
       }
       throw exitPolicy.finalExitCodes().contains(exitCode)
           ? JobFailedException.permanent(error)

@@ -43,6 +43,7 @@ final class CommandReports {
   private boolean isFinished;
   private @Nullable String result;
   private @Nullable Duration rateLimit;
+  private boolean holdsWholeQueue;
 
   /// @param log receives each line of output, and must not block
   CommandReports(JobContext job, Consumer<String> log) {
@@ -77,7 +78,7 @@ final class CommandReports {
       switch (words[0]) {
         case "progress" -> progress(value.strip());
         case "message" -> message(value);
-        case "rate_limited" -> rateLimit = delay(value.strip());
+        case "rate_limited" -> rateLimited(value.strip());
         case "checkpoint" -> checkpoint(value);
         case "result" -> result(value);
         default ->
@@ -117,6 +118,17 @@ final class CommandReports {
   }
 
   /// Accepts plain seconds, as in a `Retry-After` header.
+  private void rateLimited(String value) {
+    String delay = value.replaceFirst("\\s+whole_queue$", "");
+    rateLimit = delay(delay);
+    holdsWholeQueue = !delay.equals(value);
+  }
+
+  /// Returns whether the [#rateLimit] applies to all keys of the queue.
+  synchronized boolean holdsWholeQueue() {
+    return holdsWholeQueue;
+  }
+
   private static Duration delay(String value) {
     Duration delay = DurationParser.parse(value.matches("\\d+") ? value + "s" : value);
     if (delay == null) {

@@ -33,6 +33,7 @@ import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
+import io.scheduleddb.scheduler.coordination.DeletedTimes;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
@@ -72,6 +73,7 @@ public final class ReplicatedJobService implements JobService {
   private final PauseSettler pauseSettler;
   private final InFlightCalls calls;
   private final InstantSource clock;
+  private final DeletedTimes deletedTimes;
   private final JobAdmission admission;
   private final ReplaceCommandFactory replaceCommands;
   private final Supplier<Telemetry.Vitals> vitals;
@@ -85,6 +87,7 @@ public final class ReplicatedJobService implements JobService {
       DueTimes dueTimes,
       InFlightCalls calls,
       InstantSource clock,
+      DeletedTimes deletedTimes,
       JobAdmission admission,
       Supplier<Telemetry.Vitals> vitals) {
     this.options = options;
@@ -95,6 +98,7 @@ public final class ReplicatedJobService implements JobService {
     this.pauseSettler = new PauseSettler(commandClient, dueTimes);
     this.calls = calls;
     this.clock = clock;
+    this.deletedTimes = deletedTimes;
     this.admission = admission;
     this.replaceCommands = new ReplaceCommandFactory(admission, dueTimes, commandClient.reader());
     this.vitals = vitals;
@@ -133,8 +137,18 @@ public final class ReplicatedJobService implements JobService {
     commandClient.replicator().together(proposals);
   }
 
+  /// Returns the time from which the `delay` of a job counts.
+  private Instant startOfDelay(JobDraft draft) {
+    JobId id = isImmediate(draft) ? draft.id() : null;
+    return id == null ? clock.instant() : deletedTimes.firstFree(id, clock.instant());
+  }
+
+  private static boolean isImmediate(JobDraft draft) {
+    return Duration.ZERO.equals(draft.get(JobSchema.DELAY)) && draft.get(JobSchema.AFTER) == null;
+  }
+
   private JobCommand.CreateJob command(JobDraft draft) {
-    JobAdmission.Admitted admitted = admission.admit(draft, clock.instant());
+    JobAdmission.Admitted admitted = admission.admit(draft, startOfDelay(draft));
     return new JobCommand.CreateJob(
         admitted.spec(),
         admitted.firstDue(),
@@ -306,10 +320,8 @@ public final class ReplicatedJobService implements JobService {
   /// milliseconds in which the job already has one. That is rare on a real clock, but common on a
   /// test clock.
   private Instant replacementTime(JobId id, JobDraft draft) {
-    Instant time = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    boolean isImmediate =
-        Duration.ZERO.equals(draft.get(JobSchema.DELAY)) && draft.get(JobSchema.AFTER) == null;
-    Job job = isImmediate ? reader.job(id) : null;
+    Instant time = startOfDelay(draft).truncatedTo(ChronoUnit.MILLIS);
+    Job job = isImmediate(draft) ? reader.job(id) : null;
     return job == null || job.spec().schedule().recurring()
         ? time
         : ExecutionTimes.firstFree(reader, job, time);
@@ -383,7 +395,14 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public void delete(JobId id, Precondition expected) {
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    Job job = reader.job(id);
+    Instant free =
+        job == null || job.spec().schedule().recurring()
+            ? now
+            : ExecutionTimes.firstFree(reader, job, deletedTimes.firstFree(id, now));
     commandClient.submit(id, expected, new JobCommand.DeleteJob(id));
+    deletedTimes.deleted(id, free, now);
   }
 
   @Override

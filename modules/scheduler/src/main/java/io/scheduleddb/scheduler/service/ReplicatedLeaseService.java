@@ -144,7 +144,8 @@ public final class ReplicatedLeaseService implements LeaseService {
     if (job == null
         || !(job.spec().target() instanceof Target.Worker target)
         || !(target.handler().equals(lease.holder().handler())
-            || log.has(LogFeature.RESUMABLE_RULES))) {
+            || StepRecords.of(reader.notes(), lease.job(), lease.due()) != null
+            || reader.notes().payload(lease.job(), lease.due()) != null)) {
       return null;
     }
     ExecutionInputs inputs =
@@ -181,7 +182,7 @@ public final class ReplicatedLeaseService implements LeaseService {
       return false;
     }
     Queue queue = reader.queues().queue(spec.placement().name());
-    return (queue == null || queue.keyConcurrency() > 0) && log.has(LogFeature.RESUMABLE_RULES);
+    return queue == null || queue.keyConcurrency() > 0;
   }
 
   private @Nullable SlotEntry entry(Reply.LeasesTaken.Taken taken) {

@@ -94,6 +94,7 @@ final class GroupCheck {
     LeaseStore.Writer leases = context.writer().leases();
     String queue = handler.queue();
     if (leases.limits(queue, context.quota(child.id().namespace())).allowed(now) == 0
+        || context.writer().writeBudget().isHeld()
         || leases.open(queue, Queue.MAX_CONCURRENCY).stream()
             .anyMatch(lease -> handler.handler().equals(lease.holder().handler()))) {
       return now;
@@ -105,6 +106,7 @@ final class GroupCheck {
                 .plus(settings.nextStart(queue), ChronoUnit.MICROS)
                 .truncatedTo(ChronoUnit.MILLIS),
             settings.heldUntil(queue),
+            context.writer().storageHold().until(),
             context.writer().deliveryState() instanceof DeliveryState.Active active
                 ? active.resumedAt()
                 : null,

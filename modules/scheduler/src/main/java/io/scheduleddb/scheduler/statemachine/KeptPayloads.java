@@ -73,7 +73,7 @@ final class KeptPayloads {
       return false;
     }
     StepState state = records.state();
-    return state.steps > 0
+    return state.hasSteps()
         || (state.hasProgress() && !state.handler.equals(JobSchema.HANDLER.of(spec)));
   }
 

@@ -23,6 +23,7 @@ import io.scheduleddb.scheduler.Scheduler;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Simulator;
 import io.scheduleddb.scheduler.config.Slots;
+import io.scheduleddb.scheduler.coordination.DeletedTimes;
 import io.scheduleddb.scheduler.policy.ExecutionTimes;
 import io.scheduleddb.scheduler.simulation.JobSimulator;
 import io.scheduleddb.scheduler.simulation.SingleNodeLog;
@@ -60,6 +61,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   private final SingleNodeLog log;
   private final TimedCallSender calls;
   private final AwaitedWorkers workers;
+  private final DeletedTimes deletedTimes;
   private final StateMachine node;
   private final Scheduler.Running scheduler;
   private final Runnable wake;
@@ -108,6 +110,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
         new Scheduler(parts.options, store, parts.telemetry, this, random, simulator);
     this.workers = new AwaitedWorkers(store.reader().leases(), wake);
     created.decorateLeases(workers::watching);
+    this.deletedTimes = created.deletedTimes();
     this.node = created.stateMachine();
     this.scheduler =
         created.connect(log, calls, () -> null, Tracing.NONE, parts.cipher, CallExchange.NONE);
@@ -249,7 +252,9 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     Instant due = next.entry().due();
     return !due.isAfter(visible)
         || (!next.job().spec().schedule().recurring()
-            && due.isBefore(ExecutionTimes.firstFree(store.reader(), next.job(), visible)));
+            && due.isBefore(
+                ExecutionTimes.firstFree(
+                    store.reader(), next.job(), deletedTimes.firstFree(next.job().id(), visible))));
   }
 
   private @Nullable DueJob upcomingEntries() {
