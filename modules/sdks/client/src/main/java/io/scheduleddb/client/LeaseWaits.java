@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Spliterator;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -217,7 +219,10 @@ final class LeaseWaits {
               .formatted(group, jobs.size(), MAX_CHILDREN));
     }
     List<Map<String, @Nullable Object>> definitions = new ArrayList<>();
-    jobs.forEach((key, job) -> {
+    // The order of creation is that of the results, so it must not depend on hash codes.
+    boolean isOrdered = jobs.keySet().spliterator().hasCharacteristics(Spliterator.ORDERED);
+    Map<String, NewJob> ordered = isOrdered ? jobs : new TreeMap<>(jobs);
+    ordered.forEach((key, job) -> {
       StepNames.checkLength("the child key", key);
       Map<String, @Nullable Object> fields =
           new LinkedHashMap<>(job.fields(origin.namespaced().codec()));

@@ -109,8 +109,8 @@ public interface Resumable {
    * Creates one-time jobs, and suspends the execution until they have ended, or have been stuck for
    * 24 hours. The worker's API key needs the scope {@code write}.
    *
-   * @param jobs the children by key, in the order of their results. One with a handler and no queue
-   *     gets this worker's queue
+   * @param jobs the children by key, in the order of their results. A map without an order is
+   *     sorted by key. One with a handler and no queue gets this worker's queue
    */
   default ChildGroup children(String name, Map<String, NewJob> jobs) {
     return children(name, jobs, null);
