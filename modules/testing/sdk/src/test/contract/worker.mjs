@@ -1,13 +1,15 @@
-// The handlers of WorkerContractIT for the TypeScript worker. ContractHandlers describes them.
+// The handlers of the contract tests for the TypeScript worker. ContractHandlers describes them.
 import { appendFileSync, existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { scriptHandler } from './script.mjs';
 
-const { ScheduledDb } = await import(process.argv[2]);
-const db = new ScheduledDb();
+const sdk = await import(process.argv[2]);
+const db = new sdk.ScheduledDb();
 const queue = 'typescript';
 const record = (job, event) => appendFileSync('events', `${job.id} ${job.attempt} ${event}\n`);
 
 const handlers = {
+  script: scriptHandler(sdk, queue, record),
   quick: (job) => record(job, 'started'),
   async obey(job) {
     await job.saveCheckpoint('page 3');

@@ -1,0 +1,191 @@
+# The scenarios for resumable jobs, which the worker of every SDK must pass. ResumableContractIT runs them against a node
+# with the test clock.
+#
+# A worker provides one handler, `script`. Its payload is a program: a list of operations. Each operation yields a string,
+# and a program yields that of its last operation, which becomes the job's result. To record a text, the handler appends
+# "JOB_ID ATTEMPT TEXT" to the file `events`. Children run `script` too, and have the keys "0", "1" and so on.
+#
+#   {step: N, fails: K, millis: M}   A step that records N, takes M ms, and throws Declined in its first K runs. Yields N
+#   {note: N}                        A step that records "N=" and the previous value. Yields that value
+#   {sleep: N, for: D}               Yields N
+#   {event: N, timeout: D}           Yields the event's value, or "timed out"
+#   {children: N, jobs: [programs], timeout: D, require: true}
+#                                    Yields "timed out", or the children's results or "outcome:error", joined by commas.
+#                                    With `require`, it calls throwIfIncomplete
+#   {call: N, job: program}          Yields the child's result
+#   {fail: M}                        Throws a final failure with the message M
+#   {try: program, catch: program}   Catches only Declined, an application's class whose constructor takes a status
+#   {repeat: K, do: program}
+#   {all: [programs]}                Runs them concurrently, and yields their values, joined by commas
+#   {race: [waits]}                  Yields the value of the first
+#
+# A scenario creates one job with its `program` and the fields in `job`, and then goes through the items of `then`:
+#
+#   advance: D                       Advances the clock
+#   create: program                  Creates a second job with the same fields
+#   post: PATH, body: B, status: S   Sends a request to a path below the job's. The default status is 200
+#   effects: [texts]                 Expects all that the job and its children have recorded, in order
+#   status: S                        Without `post`, expects the job's status
+#   result: R                        Expects the execution to have completed with this result
+#   error: REGEX                     Expects it to have failed, with this in the error of its only attempt
+
+- name: steps run once through sleeps and retries
+  program: [{step: a}, {sleep: rest, for: PT1H}, {step: b, fails: 1}, {step: c}]
+  then:
+    - {advance: PT59M, effects: [a]}
+    - {advance: PT1H, effects: [a, b, b, c], result: c}
+
+- name: a loop can repeat its names
+  program: [{repeat: 3, do: [{step: mail}, {sleep: night, for: PT1H}]}, {step: mail}]
+  then:
+    - {advance: PT90M, effects: [mail, mail]}
+    - {advance: PT2H, effects: [mail, mail, mail, mail], result: mail}
+
+- name: a loop can repeat a group
+  program: [{repeat: 2, do: [{children: parts, jobs: [[{step: part}]]}]}]
+  then:
+    - {advance: PT1M, effects: [part, part], result: part}
+
+- name: progress resets the retry budget
+  job: {retry: {max_attempts: 2}}
+  program: [{step: a, fails: 1}, {step: b, fails: 1}, {step: c, fails: 1}]
+  then:
+    - {advance: PT1H, effects: [a, a, b, b, c, c], result: c}
+
+- name: a caught failure matches the same clause after a wait
+  program:
+    - try: [{step: charge, fails: 1}]
+      catch: [{step: remind}, {sleep: grace, for: PT1H}, {step: suspend}]
+  then:
+    - {advance: PT2H, effects: [charge, remind, suspend], result: suspend}
+
+- name: a step can be tried again after a caught failure and a sleep
+  program:
+    - try: [{step: charge, fails: 1}]
+      catch: [{sleep: backoff, for: PT1H}, {step: charge, fails: 1}]
+  then:
+    - {advance: PT2H, effects: [charge, charge], result: charge}
+
+- name: a loop that catches a failure repeats nothing after a wait
+  program:
+    - {repeat: 3, do: [{try: [{step: mail, fails: 1}], catch: []}]}
+    - {sleep: rest, for: PT1H}
+  then:
+    - {advance: PT2H, effects: [mail, mail, mail], result: rest}
+
+- name: results come in the order of creation, with errors
+  program:
+    - children: pages
+      jobs:
+        - [{sleep: p0, for: PT2S}]
+        - [{fail: missing font}]
+        - [{sleep: p2, for: PT1S}]
+        - []
+        - []
+        - []
+        - []
+        - []
+        - []
+        - []
+        - [{step: p10}]
+  then:
+    - {advance: PT1M, result: 'p0,failed:missing font,p2,,,,,,,,p10'}
+
+- name: an incomplete group names its first cause
+  program: [{children: pages, jobs: [[], [{fail: missing font}]], require: true}]
+  then:
+    - {advance: PT1H, error: '1 of 2 children .*"pages".*missing font'}
+
+- name: a call returns the result of its child
+  program: [{call: convert, job: [{step: converted}]}, {note: got}]
+  then:
+    - {advance: PT1M, effects: [converted, got=converted], result: converted}
+
+- name: a call throws the error of its child
+  program: [{call: convert, job: [{fail: the PDF is encrypted}]}]
+  then:
+    - {advance: PT1H, error: the PDF is encrypted}
+
+- name: the default timeout of a group outlasts a sleeping child
+  program: [{children: slow, jobs: [[{sleep: long, for: PT72H}]]}]
+  then:
+    - {advance: PT73H, result: long}
+
+- name: an event ends its wait, and its first value wins
+  program: [{step: ask}, {event: approval, timeout: PT72H}, {note: answer}, {sleep: rest, for: PT1H}]
+  then:
+    - {advance: PT24H, effects: [ask]}
+    - {post: /events, body: {name: approval, value: granted}}
+    - {post: /events, body: {name: approval, value: denied}}
+    - {advance: PT2H, effects: [ask, answer=granted], result: rest}
+
+- name: an event can arrive before its wait
+  program: [{sleep: first, for: PT1H}, {event: approval, timeout: PT72H}]
+  then:
+    - {advance: PT1M}
+    - {post: /events, body: {name: approval, value: early}}
+    - {advance: PT1H, result: early}
+
+- name: an event after the timeout is refused
+  program: [{event: approval, timeout: PT1H}, {note: answer}, {sleep: rest, for: PT2H}]
+  then:
+    - {advance: PT2H, effects: [answer=timed out]}
+    - {post: /events, body: {name: approval, value: late}, status: 409}
+    - {advance: PT2H, result: rest}
+
+- name: a pause holds a sleeping execution
+  program: [{step: a}, {sleep: night, for: PT1H}, {step: b}]
+  then:
+    - {advance: PT1M}
+    - {post: /pause}
+    - {advance: PT5H, effects: [a]}
+    - {post: /resume}
+    - {advance: PT1M, effects: [a, b], result: b}
+
+- name: cancelling a parent stops its children
+  program: [{children: parts, jobs: [[{step: before}, {sleep: rest, for: PT1H}, {step: after}]]}]
+  then:
+    - {advance: PT1M}
+    - {post: /cancel}
+    - {advance: PT2H, effects: [before], status: cancelled}
+
+- name: a job can hold its key through a sleep
+  job: {concurrency_key: account, hold_key: true}
+  program: [{step: read}, {sleep: settle, for: PT1H}, {step: write}]
+  then:
+    - {advance: PT1M}
+    - {create: [{step: other}]}
+    - {advance: PT2H, effects: [read, write, other]}
+
+- name: parallel branches advance independently
+  program:
+    - all:
+        - [{sleep: long, for: PT3H}, {step: a}]
+        - [{sleep: short, for: PT1H}, {step: b}, {sleep: again, for: PT1H}, {step: c}]
+  then:
+    - {advance: PT90M, effects: [b]}
+    - {advance: PT1H, effects: [b, c]}
+    - {advance: PT31M, effects: [b, c, a], result: 'a,c'}
+
+- name: each concurrent group has its own timeout
+  program:
+    - all:
+        - [{children: slow, jobs: [[{sleep: long, for: PT3H}]]}]
+        - [{children: offer, timeout: PT1H, jobs: [[{sleep: delay, for: PT2H}, {step: expired}]]}]
+  then:
+    - {advance: PT4H, effects: [], result: 'long,timed out'}
+
+- name: the winner of a race stays the same after the loser has ended
+  program:
+    - all:
+        - [{race: [{sleep: reminder, for: PT2H}, {event: approval, timeout: PT72H}]}]
+        - [{sleep: rest, for: PT5H}]
+  then:
+    - {advance: PT1H}
+    - {post: /events, body: {name: approval, value: granted}}
+    - {advance: PT5H, result: 'granted,rest'}
+
+- name: a sleep wins against a slow group
+  program: [{race: [{children: work, jobs: [[{sleep: slow, for: PT9H}]]}, {sleep: limit, for: PT1H}]}, {note: winner}]
+  then:
+    - {advance: PT61M, effects: [winner=limit], result: limit}
