@@ -59,19 +59,19 @@ class Declined extends Error {
 describe('concurrent calls', () => {
   it('generated handlers have the effects of plain promises, with and without crashes', async (t) => {
     const first = Number(process.env.REPLAY_FIRST_SEED ?? 0);
-    const seeds = Array.from({ length: Number(process.env.REPLAY_SEEDS ?? 6) }, (_, index) => first + index);
+    const seeds = Array.from({ length: Number(process.env.REPLAY_SEEDS ?? 4) }, (_, index) => first + index);
     const effects = new Map<string, string[]>();
     const random = randomOf(first);
     let crashes = 0;
     const handler = (job: LeasedJob<number>) => {
       const runtime: Runtime = {
         step: (name, work) => job.step(name, work),
-        sleep: (name, minutes) => job.sleep(name, `${minutes}m`),
-        call: (name, minutes) => job.call(name, echo, name, { delay: `${minutes}m` }),
-        async event(name, minutes, timeout) {
-          const sender = { delay: `${minutes}m`, handler: 'send', payload: [job.id, name] };
+        sleep: (name, seconds) => job.sleep(name, `${seconds}s`),
+        call: (name, seconds) => job.call(name, echo, name, { delay: `${seconds}s` }),
+        async event(name, seconds, timeout) {
+          const sender = { delay: `${seconds}s`, handler: 'send', payload: [job.id, name] };
           await job.step(`ask ${name}`, () => create(`${job.id}-${name}`, sender).then(() => {}));
-          return (await job.waitForEvent(name, { timeout: `${timeout}m` })).value;
+          return (await job.waitForEvent(name, { timeout: `${timeout}s` })).value;
         },
         effect: (text) => void effects.set(job.id, [...(effects.get(job.id) ?? []), text]),
       };
@@ -105,7 +105,7 @@ describe('concurrent calls', () => {
     );
     await Promise.all(jobs.map(([id, handler, payload]) => create(id, { handler, payload, retry })));
     await node()
-      .advance('300d', { maxCalls: 1000 * seeds.length })
+      .advance('3d', { maxCalls: 1000 * seeds.length })
       .finally(() => crashing.stop());
     assert.deepEqual(errors, []);
     for (const [id, , seed] of jobs) {

@@ -1,14 +1,14 @@
 // Generates handlers from steps, waits and combinators, and runs them with plain promises to get the expected effects.
 import { setImmediate } from 'node:timers/promises';
 
-/** What a generated handler needs. Durations are in minutes. */
+/** What a generated handler needs. Durations are in seconds. */
 export interface Runtime {
   step(name: string, work: () => unknown): Promise<unknown>;
-  sleep(name: string, minutes: number): Promise<unknown>;
+  sleep(name: string, seconds: number): Promise<unknown>;
   /** Runs a child that is due after a delay, and returns its name. */
-  call(name: string, minutes: number): Promise<unknown>;
+  call(name: string, seconds: number): Promise<unknown>;
   /** Waits for an event that is sent after a delay. Returns its name, or `undefined` after the timeout. */
-  event(name: string, minutes: number, timeoutMinutes: number): Promise<unknown>;
+  event(name: string, seconds: number, timeoutSeconds: number): Promise<unknown>;
   effect(text: string): void;
 }
 
@@ -17,7 +17,7 @@ type Program = (runtime: Runtime) => Promise<unknown>;
 class Declined extends Error {}
 
 const MAX_DEPTH = 3;
-const MAX_MINUTES = 10_000;
+const MAX_SECONDS = 10_000;
 
 /** Returns a generator of integers below a bound. */
 export function randomOf(seed: number): (bound: number) => number {
@@ -61,11 +61,11 @@ export function randomHandler(seed: number): Program {
   }
 
   function wait(): Program {
-    const [name, minutes, timeout] = [fresh('wait'), 1 + random(MAX_MINUTES), 1 + random(MAX_MINUTES)];
+    const [name, seconds, timeout] = [fresh('wait'), 1 + random(MAX_SECONDS), 1 + random(MAX_SECONDS)];
     return pick<Program>(
-      () => (runtime) => runtime.sleep(name, minutes).then(() => name),
-      () => (runtime) => runtime.call(name, minutes),
-      () => (runtime) => runtime.event(name, minutes, timeout),
+      () => (runtime) => runtime.sleep(name, seconds).then(() => name),
+      () => (runtime) => runtime.call(name, seconds),
+      () => (runtime) => runtime.event(name, seconds, timeout),
     );
   }
 
@@ -95,12 +95,12 @@ export function randomHandler(seed: number): Program {
 
   /** Repeats names. Each round has its own value, so that a wrong number shows. */
   function loop(): Program {
-    const [name, minutes, failing] = [fresh('loop'), 1 + random(MAX_MINUTES), random(4)];
+    const [name, seconds, failing] = [fresh('loop'), 1 + random(MAX_SECONDS), random(4)];
     const sleeps = several(() => random(2) === 0);
     const round = (sleep: boolean, index: number) => async (runtime: Runtime) => {
       const work = () => (index === failing ? Promise.reject(new Declined(name)) : index);
       const value = await caught(() => runtime.step(name, work))(runtime);
-      return [value, sleep ? await runtime.sleep(`${name} rest`, minutes) : null];
+      return [value, sleep ? await runtime.sleep(`${name} rest`, seconds) : null];
     };
     return sequence(sleeps.map(round));
   }
@@ -148,14 +148,14 @@ export async function runWithPlainPromises(handler: Program): Promise<{ result: 
   const effects: string[] = [];
   const timers: { at: number; fire(): void }[] = [];
   let now = 0;
-  const after = (minutes: number, value?: string) =>
-    new Promise((resolve) => timers.push({ at: now + minutes, fire: () => resolve(value) }));
+  const after = (seconds: number, value?: string) =>
+    new Promise((resolve) => timers.push({ at: now + seconds, fire: () => resolve(value) }));
   let outcome: { result: unknown } | undefined;
   void handler({
     step: async (_, work) => (await work()) ?? null,
-    sleep: (_, minutes) => after(minutes),
-    call: (name, minutes) => after(minutes, name),
-    event: (name, minutes, timeout) => (minutes < timeout ? after(minutes, name) : after(timeout)),
+    sleep: (_, seconds) => after(seconds),
+    call: (name, seconds) => after(seconds, name),
+    event: (name, seconds, timeout) => (seconds < timeout ? after(seconds, name) : after(timeout)),
     effect: (text) => effects.push(text),
   }).then((result) => {
     outcome = { result: JSON.parse(JSON.stringify(result)) };
