@@ -149,7 +149,8 @@ export interface LeaseReport {
   /** The name of the group to wait for */
   children?: string;
   /**
-   * How long to wait for the group or event. By default, the wait for a group ends 24 hours after all children are due
+   * How long to wait for the group or event. By default, the wait for a group ends only if its children have been
+   * inactive for 24 hours
    */
   timeout?: string;
 }
@@ -974,8 +975,8 @@ export interface Redelivered {
   /** The `cursor` for the next request. Absent at the end of the list */
   next_cursor?: string;
   /**
-   * How many of the skipped executions belong to one-time jobs that have completed since, or are pending or running.
-   * Omitted if there are none
+   * How many of the skipped executions belong to one-time jobs that have completed since, are pending or running, or
+   * are children that a restart has replaced. Omitted if there are none
    */
   completed_since?: number;
   /** How many of the accepted executions wait until their job is resumed. Omitted if there are none */
