@@ -38,7 +38,8 @@ import org.yaml.snakeyaml.Yaml;
 @Timeout(240)
 class ResumableContractIT {
   private static final Path SCENARIOS = Path.of("src/test/contract/resumable.yaml");
-  private static final String WORKERS = System.getProperty("contract.workers", "java,spring,typescript");
+  private static final String WORKERS =
+      System.getProperty("contract.workers", "java,spring,typescript");
 
   @RegisterExtension
   static final ScheduledDbExtension NODE = ScheduledDbExtension.startingAt("2027-03-01T00:00:00Z");
