@@ -58,6 +58,7 @@ final class NotificationLimits {
     boolean limited =
         refusedAt.containsKey(name)
             || capacity.shortage() != null
+            || reader.writeBudget().isLimited()
             || full.computeIfAbsent(name, this::isFull);
     return limited ? 0 : jobLimit - sum(reader.counts()) - sentJobs;
   }

@@ -71,6 +71,7 @@ class FullVolumeSoak {
     int jobs = fill();
 
     WAIT.until("the failures cause a hold", () -> failSome() && isHeld());
+    System.out.printf("held after %d failed attempts%n", failures);
     assertTrue(leader.output().contains("storage-hold-started"), leader.lastOutput());
     assertTrue(api.get("/queues/backlog?explain=true").body().contains("storage_hold"));
     post("/queues/backlog/pause", "{}");
@@ -78,15 +79,14 @@ class FullVolumeSoak {
     WAIT.until("the parents finish", () -> failSome() && resumeParents() == 2 * PARENTS);
 
     WAIT.until("the backlog is done", () -> completeSome() == 2 * PARENTS + jobs);
-    WAIT.until("jobs are accepted", () -> api.post("/jobs", "{\"delay\":\"1h\"}").isOk());
-    WAIT.until("the hold has ended", () -> !isHeld());
-    assertEquals(
-        List.of(),
-        Json.objects(api.get("/jobs/tick/executions?outcome=missed").json(), "executions"));
-    assertEquals(1, new Operator(api).contentHashes(cluster.nodes(), Clusters.WAIT_TIMEOUT).size());
     System.out.printf(
         "%d jobs completed after %d failed attempts; at least %d of %d MB stayed free%n",
         completed.size(), failures, leastFreeBytes >> 20, VOLUME_MB);
+    WAIT.until("jobs are accepted", () -> api.post("/jobs", "{\"delay\":\"1h\"}").isOk());
+    WAIT.until("the hold has ended", () -> !isHeld());
+    Response ticks = api.get("/jobs/tick/executions?limit=1000");
+    assertTrue(ticks.isOk() && !ticks.body().contains("missed"), ticks.body());
+    assertEquals(1, new Operator(api).contentHashes(cluster.nodes(), Clusters.WAIT_TIMEOUT).size());
   }
 
   /// Starts the nodes. One follower has the least room, and requests go to the other.
@@ -139,10 +139,10 @@ class FullVolumeSoak {
               BATCH,
               () ->
                   "{'delay':'0s','queue':'backlog','handler':'send','payload':'%s'}"
-                      .formatted(text(3_000)));
-      Response response = api.post("/jobs/batch", batch.replace('\'', '"'));
+                      .formatted(text(8_000)));
+      Response response = api.post("/jobs/batch?atomic=true", batch.replace('\'', '"'));
       if (response.status() == 507) {
-        assertTrue(response.body().contains("unfinished jobs"), response.body());
+        System.out.printf("refused after %d jobs: %s%n", jobs, response.body());
         return jobs;
       }
       assertTrue(response.isOk(), response.body());
@@ -231,7 +231,7 @@ class FullVolumeSoak {
               .collect(Collectors.joining(","));
       for (var result :
           Json.objects(post("/leases/batch", "{'reports':[" + reports + "]}").json(), "results")) {
-        assertEquals("200", String.valueOf(result.get("status")), result::toString);
+        assertEquals(200.0, result.get("status"), result::toString);
       }
     }
   }

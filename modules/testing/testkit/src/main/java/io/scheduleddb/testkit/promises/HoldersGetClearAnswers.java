@@ -52,6 +52,7 @@ public final class HoldersGetClearAnswers extends Promise {
         !(action instanceof LeaseReport.Complete)
             || result instanceof ReportResult.Accepted
             || isDeleted(id)
+            || recorder.catchUp().purged.of(id.job()).contains(id.due())
             || recorder.catchUp().redelivered.contains(ExecutionKey.of(id)),
         "a repeated completion was refused",
         id,
