@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Target;
@@ -80,16 +81,34 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
   /// Removes the entries that aren't kept, and returns their number. Of those that are due, only
   /// the job's next one can be among them.
   long removeUnkept() {
-    List<SlotEntry> unkept =
-        Stream.concat(
-                Stream.ofNullable(context.entry(job, job.nextDue())),
-                open().after(replace.from()).stream())
-            .distinct()
-            .sorted(Comparator.comparing(SlotEntry::due))
-            .filter(entry -> !isKept(entry))
-            .toList();
+    List<SlotEntry> unkept = unkept();
     unkept.forEach(context.executions()::withdraw);
     return unkept.size();
+  }
+
+  private List<SlotEntry> unkept() {
+    return Stream.concat(
+            Stream.ofNullable(context.entry(job, job.nextDue())),
+            open().after(replace.from()).stream())
+        .distinct()
+        .sorted(Comparator.comparing(SlotEntry::due))
+        .filter(entry -> !isKept(entry))
+        .toList();
+  }
+
+  /// Returns the executions with [EarlyEvents] that a new schedule withdraws. The next execution of
+  /// a paused job can be one of them, although it has no entry.
+  List<Instant> withdrawnWithEvents() {
+    Instant next = job.nextDue();
+    boolean withdrawsPaused =
+        job.status() == JobStatus.PAUSED
+            && next != null
+            && context.entry(job, next) == null
+            && (next.isAfter(replace.from()) || postpones(next));
+    return Stream.concat(
+            Stream.ofNullable(withdrawsPaused ? next : null), unkept().stream().map(SlotEntry::due))
+        .filter(due -> EarlyEvents.exist(job, due, context))
+        .toList();
   }
 
   /// Records what the running attempts and the history need to know about the old spec, and

@@ -143,15 +143,20 @@ final class ReplacementTransitions {
     if (exceedsOpenLimit(job, replace, context)) {
       return OpenExecutionLimit.refusal(job);
     }
+    Instant first = replace.job().firstDue();
+    ReplacedExecutions executions = new ReplacedExecutions(job, replace, context);
+    List<Instant> recipients = executions.withdrawnWithEvents();
+    Problem conflict = EarlyEvents.conflict(job, recipients, replace.job().spec(), first, context);
+    if (conflict != null) {
+      return new Reply.Refused(conflict);
+    }
     if (!replace.job().spec().schedule().hasInstants()) {
       return new Reply.Stored(switchSchedule(job, replace, null, context), false);
     }
-    Instant first = replace.job().firstDue();
     boolean over =
         context.writer().outcome(job.number(), first) != null
             || EarlyPurgeTransitions.mayHaveRun(job.id(), first, context);
     SlotEntry same = context.entry(job, first);
-    ReplacedExecutions executions = new ReplacedExecutions(job, replace, context);
     boolean open = same != null && executions.isKept(same);
     if (replace.job().spec().schedule().recurring() && (over || executions.collidesWith(first))) {
       return new Reply.Stale();
@@ -163,6 +168,7 @@ final class ReplacementTransitions {
               "the execution of job \"" + job.id() + "\" at " + first + " has already finished"));
     }
     Job after = switchSchedule(job, replace, first, context);
+    recipients.forEach(due -> EarlyEvents.move(job, due, first, context));
     if (FixedDelayTransitions.awaitsEnd(after, context)) {
       return new Reply.Stored(FixedDelayTransitions.withdrawNext(after, context), false);
     }

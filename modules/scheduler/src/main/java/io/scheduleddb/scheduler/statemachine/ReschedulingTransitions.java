@@ -34,7 +34,10 @@ final class ReschedulingTransitions {
       return new Reply.Stale();
     }
     Instant next = command.nextDue();
-    boolean moves = !Objects.equals(job.nextDue(), next) && canMove(job, next, context);
+    boolean moves =
+        !Objects.equals(job.nextDue(), next)
+            && canMove(job, next, context)
+            && !EarlyEvents.exist(job, job.nextDue(), context);
     if (moves && !(isAhead(job, command, context) && isFree(job, next, context))) {
       CalendarTransitions.markIfUsesCalendars(job, context);
       return new Reply.Stale();

@@ -70,6 +70,7 @@ final class TriggerTransitions {
     SlotEntry pending = pending(job, context);
     ExecutionPhase phase =
         pending == null ? null : ExecutionPhase.of(job, pending, trigger.inFlight(), context);
+    Instant withdrawn = null;
     if (pending != null
         && phase != null
         && !phase.mayBeRunning()
@@ -81,10 +82,14 @@ final class TriggerTransitions {
         return skip(job, trigger, context);
       }
       context.executions().remove(pending);
+      withdrawn = pending.due();
     } else if (OpenExecutionLimit.isReached(job, context)) {
       return OpenExecutionLimit.refusal(job);
     }
     Instant due = reserve(job, afterStarted(job, trigger.at(), context), context);
+    if (withdrawn != null) {
+      EarlyEvents.move(job, withdrawn, due, context);
+    }
     UniqueJobs.take(job, context);
     DependentRuns.triggered(job, context);
     if (trigger.payload() != null) {

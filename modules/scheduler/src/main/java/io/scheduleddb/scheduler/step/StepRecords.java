@@ -185,6 +185,21 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     store.putNote(job, due, ExecutionNote.STEPS, StepCodec.encode(state::write));
   }
 
+  /// Gives the state, steps and values to another execution of the job, which must have none.
+  /// Children and open waits can't move, because other records refer to their execution.
+  public void moveTo(NoteStore.Writer store, Instant otherDue) {
+    StepRecords other = new StepRecords(notes, job, otherDue, state);
+    for (String kind : List.of(VALUE, STEP)) {
+      range(kind, "", StepLimits.MAX_STEPS)
+          .forEach((name, text) -> {
+            put(store, kind, name, null);
+            other.put(store, kind, name, text);
+          });
+    }
+    store.putNote(job, due, ExecutionNote.STEPS, null);
+    other.save(store);
+  }
+
   public void putStep(NoteStore.Writer store, StoredStep step) {
     put(store, STEP, step.name(), StepCodec.encode(out -> StepCodec.write(out, step)));
   }
