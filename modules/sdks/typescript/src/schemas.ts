@@ -724,8 +724,8 @@ export interface RedeliveryRequest {
   /** Discard the stored steps */
   restart?: boolean;
   /**
-   * Redeliver the unsuccessful children of the last group that has any, and resume after them. The execution may still
-   * be waiting
+   * Redeliver the unsuccessful children of the last groups that have any, and resume after them. The execution may
+   * still be waiting
    */
   failed_children?: boolean;
 }

@@ -4086,7 +4086,7 @@ components:
         resume: {type: boolean, description: 'Continue from the last checkpoint, if there is one, instead of starting over'}
         include_dependents: {type: boolean, description: 'Also repeat the jobs that depend on it, even if they have completed'}
         restart: {type: boolean, description: Discard the stored steps}
-        failed_children: {type: boolean, description: 'Redeliver the unsuccessful children of the last group that has any, and resume after them. The execution may still be waiting'}
+        failed_children: {type: boolean, description: 'Redeliver the unsuccessful children of the last groups that have any, and resume after them. The execution may still be waiting'}
     BulkRedeliveryRequest:
       type: object
       additionalProperties: false

@@ -8,6 +8,7 @@ import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Outcome;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,11 +54,20 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
   /// The children that an operation applies to.
   ///
   /// @param parent the execution's `webhook_id`
-  /// @param group the name of the group, or null for all children
+  /// @param groups the names of the groups, or none for all children. Only a redelivery has several
   /// @param beganAt the log index at which it began. A child that was opened later isn't affected
-  public record Scope(String parent, long generation, @Nullable String group, long beganAt) {
+  public record Scope(String parent, long generation, List<String> groups, long beganAt) {
     /// Includes the children from before a restart.
     public static final long ALL_GENERATIONS = -1;
+
+    public Scope {
+      groups = List.copyOf(groups);
+    }
+
+    /// Returns the group of a cancellation or check, or null if it applies to all children.
+    public @Nullable String group() {
+      return groups.isEmpty() ? null : groups.getFirst();
+    }
   }
 
   /// Returns the operation that a signal encodes, or null if the signal is for dependent jobs.
@@ -71,7 +81,7 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
     ProtoFields in = new ProtoReader(Base64.getDecoder().decode(text)).fields();
     return new StepOperation(
         new Key(kind, signal.job(), signal.due(), kind.graph - signal.graph()),
-        new Scope(in.text(1), in.number(2), in.maybeText(3), in.number(4)),
+        new Scope(in.text(1), in.number(2), in.all(3, ProtoReader::text), in.number(4)),
         signal.index(),
         signal.cursor());
   }
@@ -81,7 +91,7 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
     ProtoWriter out = new ProtoWriter();
     out.text(1, scope.parent);
     out.number(2, scope.generation);
-    out.maybeText(3, scope.group);
+    scope.groups.forEach(group -> out.maybeText(3, group));
     out.number(4, scope.beganAt);
     String text = Base64.getEncoder().withoutPadding().encodeToString(out.toBytes());
     return new OutcomeSignal(
@@ -103,6 +113,6 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
         && (scope.generation == Scope.ALL_GENERATIONS
             ? ancestor.due().equals(key.due)
             : ancestor.generation() == scope.generation)
-        && (scope.group == null || scope.group.equals(ancestor.group()));
+        && (scope.groups.isEmpty() || scope.groups.contains(ancestor.group()));
   }
 }

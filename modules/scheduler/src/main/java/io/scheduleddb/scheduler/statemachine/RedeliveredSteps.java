@@ -11,6 +11,8 @@ import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,11 +85,13 @@ final class RedeliveredSteps {
       return Stream.ofNullable(records.step(state.lastStep));
     }
     context.events().workUnits -= state.steps / READS_PER_UNIT;
-    return records.steps().stream()
-        .filter(step ->
-            step.name().equals(state.lastStep)
-                || !step.isDone()
-                || step.order() > state.actedOnOrder);
+    return records.steps().stream().filter(step -> isAmongLast(step, state));
+  }
+
+  private static boolean isAmongLast(StoredStep step, StepState state) {
+    return step.name().equals(state.lastStep)
+        || !step.isDone()
+        || step.order() > state.actedOnOrder;
   }
 
   private static void restart(Job job, StepRecords before, ApplyContext context) {
@@ -103,54 +107,80 @@ final class RedeliveredSteps {
     KeptPayloads.discard(job.number(), after.due(), context);
   }
 
-  /// Returns the last group that has, or ended with, children that didn't complete; null if none
-  /// has.
-  static @Nullable StoredStep incompleteGroup(StepRecords records, ApplyContext context) {
-    context.events().workUnits -= records.state().steps / READS_PER_UNIT;
-    return records.steps().reversed().stream()
-        .filter(step -> step.group().counts().unsuccessful() > 0 || step.group().timedOut())
-        .findFirst()
-        .orElse(null);
+  /// Returns the groups whose unsuccessful children a redelivery repeats, in the order of creation.
+  ///
+  /// For an open execution, those are the groups that it still waits for. For a finished one, they
+  /// are the [#lastSteps], and the group that ended last even if the handler has stored a step
+  /// since, for example to report the failure.
+  private static List<StoredStep> groupsToRepair(StepRecords records, ApplyContext context) {
+    StepState state = records.state();
+    context.events().workUnits -= state.steps / READS_PER_UNIT;
+    List<StoredStep> incomplete =
+        records.steps().stream()
+            .filter(step -> step.group().counts().unsuccessful() > 0 || step.group().timedOut())
+            .toList();
+    if (incomplete.isEmpty()) {
+      return incomplete;
+    }
+    if (!state.isOrdered) {
+      return List.of(incomplete.getLast());
+    }
+    List<StoredStep> awaited = incomplete.stream().filter(group -> !group.isDone()).toList();
+    if (!awaited.isEmpty() && context.writer().entry(records.job(), records.due()) != null) {
+      return awaited;
+    }
+    StoredStep last =
+        incomplete.getLast().isDone()
+            ? incomplete.stream()
+                .filter(StoredStep::isDone)
+                .max(Comparator.comparingInt(StoredStep::order))
+                .orElseThrow()
+            : incomplete.getLast();
+    return incomplete.stream()
+        .filter(group -> group.equals(last) || isAmongLast(group, state))
+        .toList();
   }
 
-  /// Redelivers the unsuccessful children of a group. Its parent then waits for them again, unless
-  /// it has completed.
+  /// Redelivers the unsuccessful children of the [#groupsToRepair]. Their parent then waits for
+  /// them again, unless it has completed.
   static void redeliverChildren(Job job, Instant due, ApplyContext context) {
     StepRecords records = context.steps(job.number(), due);
-    StoredStep group = records == null ? null : incompleteGroup(records, context);
-    if (records != null && group != null) {
-      if (group.isDone() && !records.state().isCompleted) {
-        records.putStep(context.notes(), group.reopened());
-      }
-      StepOperations.redeliverChildren(job, records, group, context);
+    List<StoredStep> groups = records == null ? List.of() : groupsToRepair(records, context);
+    if (records != null && !groups.isEmpty()) {
+      groups.stream()
+          .filter(group -> group.isDone() && !records.state().isCompleted)
+          .forEach(group -> records.putStep(context.notes(), group.reopened()));
+      StepOperations.redeliverChildren(job, records, groups, context);
     }
   }
 
   /// Returns why [#redeliverChildren] isn't possible, or null if it is.
   static @Nullable Problem childrenConflict(Job job, Instant due, ApplyContext context) {
     StepRecords records = context.steps(job.number(), due);
-    StoredStep group = records == null ? null : incompleteGroup(records, context);
-    if (records == null || group == null) {
+    List<StoredStep> groups = records == null ? List.of() : groupsToRepair(records, context);
+    if (records == null || groups.isEmpty()) {
       return Problem.of(
           Problem.Kind.CONFLICT,
           "the execution of job \"%s\" at %s has no failed children".formatted(job.id(), due));
     }
-    if (group.isDone() && context.entry(job, due) != null) {
+    if (groups.getLast().isDone() && context.entry(job, due) != null) {
       return Problem.of(
           Problem.Kind.CONFLICT,
           "the execution has continued after group %s; repeat the request when it has finished"
-              .formatted(StepNames.quoted(group.name())));
+              .formatted(StepNames.quoted(groups.getLast().name())));
     }
     if (!records.state().isCompleted && mustRestart(job, records.state())) {
       return Problem.of(
           Problem.Kind.CONFLICT,
           "the job's handler or delivery has changed, so the execution can only restart");
     }
-    int open = group.group().current().open();
-    if (open > 0
-        && (group.group().timedOut()
-            || context.writer().outcome(job.number(), due) == Outcome.CANCELLED)
-        && !records.state().isCompleted) {
+    boolean isCancelled = context.writer().outcome(job.number(), due) == Outcome.CANCELLED;
+    int open =
+        groups.stream()
+            .filter(group -> isCancelled || group.group().timedOut())
+            .mapToInt(group -> group.group().current().open())
+            .sum();
+    if (open > 0 && !records.state().isCompleted) {
       return Problem.of(
           Problem.Kind.CONFLICT,
           "%d of the children haven't stopped yet; repeat the request when they have"
@@ -158,7 +188,8 @@ final class RedeliveredSteps {
     }
     boolean isCancelling =
         StepOperations.isCancellingChildren(records, null, context)
-            || StepOperations.isCancellingChildren(records, group, context);
+            || groups.stream()
+                .anyMatch(group -> StepOperations.isCancellingChildren(records, group, context));
     return isCancelling
         ? Problem.of(
             Problem.Kind.UNAVAILABLE, "the children are still being cancelled; nothing was changed")

@@ -11,6 +11,7 @@ import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.PendingCancellation;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,8 @@ final class StepOperations {
   static void cancelChildren(
       Job job, StepRecords records, @Nullable StoredStep group, ApplyContext context) {
     stopRedeliveringChildren(records, context);
-    begin(key(Kind.CANCEL_CHILDREN, records, group), job, records, group, context);
+    List<StoredStep> groups = group == null ? List.of() : List.of(group);
+    begin(key(Kind.CANCEL_CHILDREN, records, group), job, records, groups, context);
     if (context.has(LogFeature.RESUMABLE_RULES)) {
       new PendingCancellation(records.job(), records.due(), group == null ? null : group.name())
           .begin(context.position().index(), context.notes());
@@ -52,14 +54,14 @@ final class StepOperations {
   static void checkGroup(Job job, StepRecords records, StoredStep group, ApplyContext context) {
     StepOperation.Key key = key(Kind.CHECK_GROUP, records, group);
     if (!context.writer().stepOperations().isPending(key)) {
-      begin(key, job, records, group, context);
+      begin(key, job, records, List.of(group), context);
     }
   }
 
   /// Begins a [ChildRedelivery].
   static void redeliverChildren(
-      Job job, StepRecords records, StoredStep group, ApplyContext context) {
-    begin(key(Kind.REDELIVER_CHILDREN, records, null), job, records, group, context);
+      Job job, StepRecords records, List<StoredStep> groups, ApplyContext context) {
+    begin(key(Kind.REDELIVER_CHILDREN, records, null), job, records, groups, context);
   }
 
   static boolean isRedeliveringChildren(StepRecords records, ApplyContext context) {
@@ -72,7 +74,7 @@ final class StepOperations {
 
   /// Begins to delete the records before [StepRecords#obsoleteBefore].
   static void deleteObsoleteSteps(Job job, StepRecords records, ApplyContext context) {
-    begin(key(Kind.DELETE_OBSOLETE_STEPS, records, null), job, records, null, context);
+    begin(key(Kind.DELETE_OBSOLETE_STEPS, records, null), job, records, List.of(), context);
   }
 
   /// Returns whether an execution must not be purged yet. A purge would delete the records of all
@@ -88,7 +90,7 @@ final class StepOperations {
   static void updateChildren(Job job, Instant due, ApplyContext context) {
     StepRecords records = context.steps(job.number(), due);
     if (records != null && mayHaveDescendants(records, context)) {
-      begin(key(Kind.UPDATE_CHILDREN, records, null), job, records, null, context);
+      begin(key(Kind.UPDATE_CHILDREN, records, null), job, records, List.of(), context);
     }
   }
 
@@ -106,18 +108,18 @@ final class StepOperations {
       StepOperation.Key key,
       Job job,
       StepRecords records,
-      @Nullable StoredStep group,
+      List<StoredStep> groups,
       ApplyContext context) {
     long index = context.position().index();
     boolean spansRestarts =
-        group == null
+        groups.isEmpty()
             && key.kind() != Kind.DELETE_OBSOLETE_STEPS
             && context.has(LogFeature.RESUMABLE_RULES);
     StepOperation.Scope scope =
         new StepOperation.Scope(
             WebhookIds.of(job.id(), records.due()),
             spansRestarts ? StepOperation.Scope.ALL_GENERATIONS : records.state().generation,
-            group == null ? null : group.name(),
+            groups.stream().map(StoredStep::name).toList(),
             index);
     StepOperation operation = new StepOperation(key, scope, index, 0);
     context.writer().stepOperations().put(operation);

@@ -76,7 +76,7 @@ public interface RequestOption {
   }
 
   /**
-   * Makes a redelivery repeat the unsuccessful children of the last group, and resume the parent
+   * Makes a redelivery repeat the unsuccessful children of the last groups, and resume the parent
    * after them.
    */
   static RequestOption failedChildren() {
