@@ -39,6 +39,21 @@ final class HeldKeyTest {
   }
 
   @Test
+  void holdingAKeyWithoutALimitWarns() {
+    assertEquals(List.of(), warnings(HOLD));
+    http.send(201, "PUT", "/queues/q", "{'order':'fair'}");
+    assertEquals(List.of(), warnings(KEY));
+    assertTrue(warnings(HOLD).getFirst().contains("hold_key has no effect, because queue q"));
+    http.send(200, "PUT", "/queues/q", "{'order':'fair','key_concurrency':1}");
+    assertEquals(List.of(), warnings(HOLD));
+  }
+
+  private List<String> warnings(String fields) {
+    String job = "{'delay':'1h'" + CHILD + fields + "}";
+    return http.client().expect(201, "POST", "/jobs", job).headers().allValues("Warning");
+  }
+
+  @Test
   void aSleepKeepsTheKey() {
     worker.sleep(worker.start("first", HOLD), "10s");
     worker.create("second", KEY);

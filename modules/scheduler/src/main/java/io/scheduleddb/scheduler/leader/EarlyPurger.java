@@ -171,8 +171,7 @@ public final class EarlyPurger implements LeaderTask {
     if (batch.reply.isCompletedExceptionally()
         || !(batch.reply.join() instanceof Reply.Purged purged)) {
       // The next round retries the window. Successes must not wait for the end of a rolling
-      // upgrade,
-      // during which only their command works.
+      // upgrade, during which only their command works.
       if (round != null && isBeforeUpgrade(batch.reply)) {
         round.swept.add(batch.sweep.namespace);
       } else {

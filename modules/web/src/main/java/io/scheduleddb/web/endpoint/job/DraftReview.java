@@ -1,12 +1,15 @@
 package io.scheduleddb.web.endpoint.job;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.web.binding.CallerIdentityCheck;
 import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.http.ApiRequest;
@@ -14,6 +17,7 @@ import io.scheduleddb.web.http.ApiResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Checks the jobs of one request against the caller's rights, and collects warnings about them.
@@ -23,11 +27,13 @@ public final class DraftReview {
 
   private final CallerIdentityCheck identity;
   private final SecretWarnings secrets;
+  private final QueueService queues;
   private final List<String> warnings = new ArrayList<>();
 
   public DraftReview(ApiRequest exchange) {
     secrets = new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
     identity = exchange.identityCheck();
+    queues = Objects.requireNonNull(exchange.node()).services().queues();
   }
 
   /// Checks that the caller may store the job.
@@ -37,6 +43,23 @@ public final class DraftReview {
   public void check(JobDraft draft) {
     identity.require(draft);
     secrets.check(draft);
+    warnIfKeyIsUnlimited(draft);
+  }
+
+  private void warnIfKeyIsUnlimited(JobDraft draft) {
+    String queue = draft.get(JobSchema.QUEUE);
+    if (queue == null
+        || !draft.get(JobSchema.HOLD_KEY, false)
+        || draft.get(JobSchema.CONCURRENCY_KEY) == null
+        || queues.settings(queue).keyConcurrency() > 0) {
+      return;
+    }
+    String warning =
+        "hold_key has no effect, because queue %s runs any number of jobs with one key; set its key_concurrency"
+            .formatted(NamespaceName.local(queue));
+    if (warnings.size() < MAX_WARNINGS && !warnings.contains(warning)) {
+      warnings.add(warning);
+    }
   }
 
   /// Warns if a create has the ID of a finished job, and returns `stored`.
