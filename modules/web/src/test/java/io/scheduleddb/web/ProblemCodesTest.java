@@ -13,6 +13,7 @@ import java.io.StringReader;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -103,8 +104,8 @@ class ProblemCodesTest {
         client.server().scheduler.addQueuedExecutions(1, 10_000);
         yield admin.send(409, "POST", "/jobs/a/trigger", "");
       }
-      case MAX_JOBS_REACHED -> addChild("{'max_jobs':1}");
-      case MAX_BYTES_REACHED -> addChild("{'max_bytes':70000}");
+      case MAX_JOBS_REACHED -> addChildren("{'max_jobs':1}");
+      case MAX_BYTES_REACHED -> addChildren("{'max_bytes':70000}");
       case CREATE_RATE_REACHED -> {
         admin.send(201, "PUT", "/namespaces/default", "{'create_rate':{'starts':1,'per':'1h'}}");
         admin.create("b", "");
@@ -122,12 +123,14 @@ class ProblemCodesTest {
     admin.report(200, admin.take(), "complete", "{}");
   }
 
-  private JsonObject addChild(String quota) {
+  /// Adds two children, because a quota has a margin for one.
+  private JsonObject addChildren(String quota) {
     admin.send(201, "PUT", "/namespaces/default", quota);
     admin.create("a", "");
-    String child = "{'key':'k','queue':'q','handler':'h','payload':'" + "x".repeat(80_000) + "'}";
+    String child = "{'key':'%s','queue':'q','handler':'h','payload':'" + "x".repeat(80_000) + "'}";
+    String children = child.formatted("a") + "," + child.formatted("b");
     JsonObject lease = admin.poll(",'resumable':true").getFirst();
-    return admin.report(429, lease, "children", "{'name':'g','jobs':[" + child + "]}");
+    return admin.report(429, lease, "children", "{'name':'g','jobs':[" + children + "]}");
   }
 
   private JsonObject createWithIdempotencyKey() {
@@ -183,10 +186,14 @@ class ProblemCodesTest {
     admin.send(201, "PUT", "/namespaces/default", "{'max_bytes':1000}");
     admin.create("a", "");
     String token = admin.poll(",'resumable':true").getFirst().getString("token");
-    String report =
-        "{'reports':[{'token':'%s','action':'step','name':'s','result':'%s'}]}"
-            .formatted(token, "x".repeat(2_000));
-    JsonObject results = admin.send(200, "POST", "/leases/batch", report);
+    // Steps may exceed the quota by a margin.
+    JsonObject results = JsonObject.EMPTY_JSON_OBJECT;
+    for (String step : List.of("a", "b", "c", "d")) {
+      String report =
+          "{'reports':[{'token':'%s','action':'step','name':'%s','result':'%s'}]}"
+              .formatted(token, step, "x".repeat(250_000));
+      results = admin.send(200, "POST", "/leases/batch", report);
+    }
     assertEquals("'max_bytes_reached'", HttpWorker.at(results, "/results/0/problem/code"));
   }
 

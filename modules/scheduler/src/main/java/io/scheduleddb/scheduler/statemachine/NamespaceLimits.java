@@ -56,7 +56,7 @@ public final class NamespaceLimits {
       return refused(
           Problem.limited(
               Problem.Code.MAX_JOBS_REACHED,
-              "max_jobs of namespace \"%s\" is %d, and it has %d; delete jobs or raise max_jobs. Failed jobs count until they expire, and so do other finished jobs unless they are purged early"
+              "max_jobs of namespace \"%s\" is %d, and it has %d; delete jobs or raise max_jobs. Failed jobs count until they expire, and so do other finished jobs unless early purging is on"
                   .formatted(name, quota.maxJobs(), jobs),
               RETRY_AFTER));
     }
