@@ -6,6 +6,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schema.JobDraft;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Acts as the handlers of jobs with children, on top of a [LeaseFixture].
@@ -32,6 +34,13 @@ record ParentFixture(Simulation simulation) {
         .set(JobSchema.QUEUE, "work")
         .set(JobSchema.HANDLER, "run")
         .set(JobSchema.CONCURRENCY_KEY, key);
+  }
+
+  /// Returns sleeps of an hour with different names.
+  static List<LeaseReport.Wait> sleeps(int count) {
+    return IntStream.range(0, count)
+        .<LeaseReport.Wait>mapToObj(i -> new LeaseReport.Sleep("s" + i, Duration.ofHours(1), null))
+        .toList();
   }
 
   void create(String id, JobValues job) {

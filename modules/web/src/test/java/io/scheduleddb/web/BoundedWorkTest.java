@@ -5,6 +5,7 @@ import static io.scheduleddb.web.GraphFixture.assertHas;
 import static io.scheduleddb.web.GraphFixture.job;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -105,6 +106,17 @@ final class BoundedWorkTest {
     assertReadsFewerThan(BACKLOG, () -> jobs.post(202, "/jobs/a/trigger", ""));
     assertReadsFewerThan(BACKLOG, () -> jobs.post(200, "/leases/" + lease() + "/complete", ""));
     assertReadsFewerThan(BACKLOG, () -> jobs.post(200, "/leases/" + lease() + "/fail", ""));
+  }
+
+  @Test
+  void aSuspensionDoesNotReadTheOtherHoldersOfItsKey() {
+    HttpWorker worker = new HttpWorker(jobs.admin);
+    worker.send(201, "PUT", "/queues/q", "{'key_concurrency':1000}");
+    for (int i = 0; i <= BACKLOG; i++) {
+      worker.create("j" + i, ",'concurrency_key':'k','hold_key':true");
+      JsonObject lease = worker.resume();
+      assertReadsFewerThan(BACKLOG, () -> worker.report(200, lease, "suspend", "{'delay':'1h'}"));
+    }
   }
 
   @Test

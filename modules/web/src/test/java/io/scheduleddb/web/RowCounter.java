@@ -53,7 +53,7 @@ final class RowCounter {
       if (result instanceof List<?> list) {
         rows.addAndGet(list.size());
       }
-      boolean isView = List.of("reader", "dependencies").contains(method.getName());
+      boolean isView = List.of("reader", "dependencies", "queues").contains(method.getName());
       return isView ? wrap(method.getReturnType(), result) : result;
     } catch (InvocationTargetException e) {
       throw e.getCause();

@@ -57,10 +57,11 @@ public record LeaseReporter(
       commandClient.catchUp(Consistency.LINEARIZABLE);
     }
     List<ReportResult> results = new ArrayList<>(reports.size());
+    StepReports steps = new StepReports(commandClient.reader(), tokens);
     int bytes = 0;
     for (int end = 1; end <= reports.size(); end++) {
       LeaseReport report = reports.get(end - 1);
-      bytes += report.output().size() + StepReports.bytes(report.action());
+      bytes += report.output().size() + steps.bytes(report);
       if (end == reports.size()
           || end - results.size() == MAX_PER_COMMAND
           || bytes >= MAX_OUTPUT_BYTES) {
@@ -68,7 +69,7 @@ public record LeaseReporter(
         bytes = 0;
       }
     }
-    return new StepReports(commandClient.reader(), tokens).withValues(reports, results);
+    return steps.withValues(reports, results);
   }
 
   private boolean isValidFailure(LeaseReport report) {

@@ -28,13 +28,19 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
               "this response can't include the stored results; send the report again"));
 
   /// Estimates what the steps and waits of a report add to a command.
-  static int bytes(LeaseReport.Action action) {
-    return switch (action) {
+  int bytes(LeaseReport report) {
+    return switch (report.action()) {
       case LeaseReport.SaveStep step -> Utf8Text.size(step.value());
-      case LeaseReport.BeginWaits(var waits) -> waits.size() * STEP_BYTES;
-      case LeaseReport.Suspend suspend -> suspend.waits().size() * STEP_BYTES;
+      case LeaseReport.BeginWaits(var waits) -> waitBytes(waits.size(), report.token());
+      case LeaseReport.Suspend suspend -> waitBytes(suspend.waits().size(), report.token());
       default -> 0;
     };
+  }
+
+  /// Includes a share for the stored steps, because the command reads all that are open waits.
+  private int waitBytes(int waits, String token) {
+    StepRecords records = records(token);
+    return waits * STEP_BYTES + (records == null ? 0 : records.state().steps * (STEP_BYTES / 4));
   }
 
   /// Returns why a report isn't logged, or null. Unlike other reports, a step adds data.
@@ -106,7 +112,7 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
   }
 
   private @Nullable StepRecords records(String token) {
-    LeaseId lease = Objects.requireNonNull(tokens.verify(token));
-    return StepRecords.of(reader.notes(), lease.job(), lease.due());
+    LeaseId lease = tokens.verify(token);
+    return lease == null ? null : StepRecords.of(reader.notes(), lease.job(), lease.due());
   }
 }

@@ -32,7 +32,12 @@ record KeyLoans(Queue queue, ApplyContext context) {
 
   /// Returns the level that a waiting ticket's priority gives it.
   static int priorityLevel(QueueTicket waiting) {
-    return waiting.level() < LEVEL_OFFSET / 2 ? waiting.level() - LEVEL_OFFSET : waiting.level();
+    return hasLender(waiting) ? waiting.level() - LEVEL_OFFSET : waiting.level();
+  }
+
+  /// Returns whether [#assign] has found a lender for a waiting ticket.
+  static boolean hasLender(QueueTicket waiting) {
+    return waiting.level() < LEVEL_OFFSET / 2;
   }
 
   /// Assigns a ticket at the stage `KEY` to the nearest open ancestor that holds the same key, if

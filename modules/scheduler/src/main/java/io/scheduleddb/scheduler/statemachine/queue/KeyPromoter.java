@@ -90,15 +90,23 @@ public final class KeyPromoter {
         }
       }
     }
-    for (QueueTicket lender : loans.lenders(key, Stage.LENDING)) {
-      QueueTicket borrower = loans.nextBorrower(lender);
-      if (borrower != null) {
-        loans.lend(lender, borrower);
-        granted.add(grant(borrower));
+    if (hasBorrower(key)) {
+      for (QueueTicket lender : loans.lenders(key, Stage.LENDING)) {
+        QueueTicket borrower = loans.nextBorrower(lender);
+        if (borrower != null) {
+          loans.lend(lender, borrower);
+          granted.add(grant(borrower));
+        }
       }
     }
     granted.removeIf(ticket -> !ticket.isPromoted());
     return granted;
+  }
+
+  /// Returns whether a descendant waits for a lender, without reading the lenders.
+  private boolean hasBorrower(String key) {
+    QueueTicket first = first(key, Stage.KEY);
+    return first != null && KeyLoans.hasLender(first);
   }
 
   /// Returns whether a loan has ended. A lender that is awake ends it if the borrower hasn't
