@@ -75,6 +75,38 @@ class OverdraftTest {
   }
 
   @Test
+  void aRefusedStepIsNotRunAgainIfItsJobWouldKeepTheKey() {
+    parents.create("first", ParentFixture.job(KEY).set(JobSchema.HOLD_KEY, true));
+    GrantedLease first = parents.take();
+    parents.create("second", ParentFixture.job(KEY));
+    limitBytes(1);
+    step(first, "a", 200_000);
+
+    assertEquals(Problem.Code.MAX_BYTES_REACHED, refusal(step(first, "b", 200_000)).code());
+  }
+
+  @Test
+  void onlyASuspensionWithAFewWaitsIsAcceptedBeyondTheOverdraft() {
+    GrantedLease lease = lease("parent", null);
+    limitBytes(1);
+    step(lease, "a", 250_000);
+
+    for (LeaseReport.Action many :
+        List.of(
+            new LeaseReport.BeginWaits(ParentFixture.sleeps(100)),
+            new LeaseReport.AwaitAny(ParentFixture.sleeps(100), null))) {
+      assertEquals(
+          Problem.Code.MAX_BYTES_REACHED, refusal(parents.workers().report(lease, many)).code());
+    }
+    limitBytes(0);
+    step(lease, "b", 250_000);
+    limitBytes(1);
+    assertInstanceOf(
+        ReportResult.Accepted.class,
+        parents.workers().report(lease, new LeaseReport.AwaitAny(ParentFixture.sleeps(3), null)));
+  }
+
+  @Test
   void aParentCreatesOneChildAtATimeWhenStepsHaveFilledTheNamespace() {
     GrantedLease parent = lease("parent", null);
     limitBytes(100_000);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.CallSender;
@@ -108,6 +109,27 @@ class StorageHoldTest {
     assertEquals(List.of(), workers.poll(100));
     workers.advance(1);
     assertTrue(simulation.store().reader().writeBudget().isHeld());
+  }
+
+  @Test
+  void aSpentBudgetAcceptsOnlyASuspensionWithAFewWaits() {
+    parents.create("parent", ParentFixture.job(null));
+    GrantedLease lease = parents.take();
+    leave(SPENT);
+
+    for (LeaseReport.Action refused :
+        List.of(
+            new LeaseReport.BeginWaits(ParentFixture.sleeps(1)),
+            new LeaseReport.AwaitAny(ParentFixture.sleeps(100), null))) {
+      assertEquals(
+          Problem.Kind.CAPACITY,
+          assertInstanceOf(ReportResult.Rejected.class, workers.report(lease, refused))
+              .problem()
+              .kind());
+    }
+    assertInstanceOf(
+        ReportResult.Accepted.class,
+        workers.report(lease, new LeaseReport.AwaitAny(ParentFixture.sleeps(3), null)));
   }
 
   @Test

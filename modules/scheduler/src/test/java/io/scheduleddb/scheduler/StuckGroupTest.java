@@ -11,6 +11,7 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.store.Headroom;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,6 +70,22 @@ class StuckGroupTest {
     hours(23);
     assertEquals(JobStatus.PENDING, simulation.job(child.value()).status());
     hours(2);
+    assertEquals(JobStatus.TIMEOUT, simulation.job(child.value()).status());
+  }
+
+  @Test
+  void theDayBeginsWhenAStorageHoldEnds() {
+    JobId child = awaitChildren(1).getFirst();
+    simulation.headroom = new Headroom(150 << 20, 20 << 20);
+    parents.workers().advance(2);
+    hours(30);
+    assertEquals(JobStatus.PENDING, simulation.job(child.value()).status());
+    simulation.headroom = Headroom.UNUSED;
+    parents.workers().advance(2);
+
+    hours(23);
+    assertEquals(JobStatus.PENDING, simulation.job(child.value()).status());
+    hours(3);
     assertEquals(JobStatus.TIMEOUT, simulation.job(child.value()).status());
   }
 

@@ -8,6 +8,7 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.step.StepList;
 import java.nio.file.Path;
@@ -46,6 +47,25 @@ class UpgradedWaitsTest {
           List.of("charge 1", "trial 4", "paid 3"),
           list.steps().stream().map(step -> step.name() + " " + step.order()).toList());
       assertEquals(4, list.lastOrder());
+    }
+  }
+
+  @Test
+  void aSnoozeOfRelease12KeepsItsEndThroughAPause() {
+    try (Simulation simulation = new Simulation(directory, 1)) {
+      simulation.format = LogFormat.VERSION_1_2;
+      LeaseFixture workers = new LeaseFixture(simulation);
+      workers.enqueue("a");
+      GrantedLease first = workers.poll(POLL).getFirst();
+      workers.report(first, new LeaseReport.Snooze(Duration.ofSeconds(10), null));
+
+      simulation.format = LogFormat.NEWEST;
+      simulation.apply(new PauseCommand.PauseJob(first.job(), null, List.of()));
+      simulation.apply(new PauseCommand.EndPause(first.job(), null, null, null));
+      workers.advance(9);
+      assertEquals(List.of(), workers.poll(POLL));
+      workers.advance(2);
+      assertEquals(1, workers.poll(POLL).size());
     }
   }
 }

@@ -105,4 +105,20 @@ final class KeptPayloadTest {
         http.send(200, "POST", "/queues/q/leases", "{'handlers':['other'],'wait':'0s'}");
     assertEquals("'v2'", at(next, "/leases/0/data"));
   }
+
+  @Test
+  void anEventAloneKeepsNoPayloadForANewHandler() {
+    String job = "{'interval':'20s','queue':'q','handler':'%s','payload':'%s'}";
+    http.send(201, "PUT", "/jobs/v1", job.formatted("h", "v1"));
+    http.advance(20);
+    JsonObject lease = worker.take();
+    worker.post(HttpWorker.path(lease) + "/events", "{'name':'paid'}");
+    http.report(200, lease, "release", "");
+
+    http.send(200, "PUT", "/jobs/v1", job.formatted("other", "v2"));
+    http.advance(1);
+    JsonObject next =
+        http.send(200, "POST", "/queues/q/leases", "{'handlers':['other'],'wait':'0s'}");
+    assertEquals("'v2'", at(next, "/leases/0/data"));
+  }
 }

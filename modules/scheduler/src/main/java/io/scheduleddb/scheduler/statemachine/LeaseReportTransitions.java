@@ -78,29 +78,24 @@ final class LeaseReportTransitions {
       case LeaseReport.Heartbeat(var fraction, var message, var checkpoint) ->
           extend(lease, lease.progress().updated(fraction, message, checkpoint), context);
       case LeaseReport.SaveStep(var name, var value, var isFailure) ->
-          RefusedSteps.resolve(
+          withSteps(
               lease,
-              withSteps(
-                  lease,
-                  context,
-                  steps -> {
-                    LeasedSteps.Saved saved = steps.saveValue(name, value, isFailure);
-                    return new ReportResult.StepSaved(
-                        saved.applied(),
-                        null,
-                        extend(lease, lease.progress(), context),
-                        saved.order(),
-                        null);
-                  }),
-              context);
+              context,
+              steps -> {
+                LeasedSteps.Saved saved = steps.saveValue(name, value, isFailure);
+                return new ReportResult.StepSaved(
+                    saved.applied(),
+                    null,
+                    extend(lease, lease.progress(), context),
+                    saved.order(),
+                    null);
+              });
       case LeaseReport.BeginWaits(var waits) ->
           withSteps(
               lease,
               context,
               steps -> {
                 Duration checkAfter = Suspensions.beginAndContinue(steps, waits, context);
-                WriteBudgetTransitions.charge(
-                    (long) waits.size() * LeasedSteps.RECORD_BYTES, context);
                 return new ReportResult.WaitsBegun(
                     extend(lease, lease.progress(), context), checkAfter, null);
               });
@@ -143,7 +138,7 @@ final class LeaseReportTransitions {
     try {
       return change.apply(LeasedSteps.of(lease, context));
     } catch (ProblemException refusal) {
-      return new ReportResult.Rejected(refusal.problem());
+      return RefusedSteps.resolve(lease, refusal.problem(), context);
     }
   }
 

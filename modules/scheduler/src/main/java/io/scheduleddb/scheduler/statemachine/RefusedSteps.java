@@ -5,6 +5,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -25,10 +26,10 @@ final class RefusedSteps {
 
   private RefusedSteps() {}
 
-  /// Returns the result to report for a step.
-  static ReportResult resolve(StoredLease lease, ReportResult result, ApplyContext context) {
-    if (!(result instanceof ReportResult.Rejected(Problem problem))
-        || !lacksSpace(problem, context)
+  /// Returns the result to report for a step or wait that has been refused.
+  static ReportResult resolve(StoredLease lease, Problem problem, ApplyContext context) {
+    ReportResult result = new ReportResult.Rejected(problem);
+    if (!lacksSpace(problem, context)
         || lease.phase().stop() != null
         || !blocksOthers(lease, context)) {
       return result;
@@ -55,13 +56,18 @@ final class RefusedSteps {
   }
 
   private static boolean blocksOthers(StoredLease lease, ApplyContext context) {
-    QueuePlacement placement =
-        Objects.requireNonNull(context.writer().job(lease.job())).spec().placement();
+    JobSpec spec = Objects.requireNonNull(context.writer().job(lease.job())).spec();
+    QueuePlacement placement = spec.placement();
+    // With `hold_key`, a snooze gives the key only to descendants.
+    boolean freesKey =
+        !spec.policies().holdsKey()
+            || context.stepsOrEmpty(lease.job(), lease.due()).hasOpenDescendants();
     String queue = placement.name();
     String key = placement.jobKey();
     LeaseStore.Writer leases = context.writer().leases();
     LeaseLimits limits = leases.limits(queue, context.quota(NamespaceName.of(queue)));
     return (key != null
+            && freesKey
             && context.queues().settings(queue).keyConcurrency() > 0
             && !context.writer().queues().first(queue, key, QueueTicket.Stage.KEY, 1).isEmpty())
         || (limits.room() <= 0 && leases.firstReady(queue) != null)

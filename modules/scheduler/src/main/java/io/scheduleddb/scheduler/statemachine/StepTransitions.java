@@ -13,7 +13,6 @@ import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
-import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
@@ -77,8 +76,7 @@ final class StepTransitions {
     // Descendants that outlast it no longer wait for its resume or its key.
     if (outcome != Outcome.CANCELLED
         && (wasHeld || job.spec().policies().holdsKey())
-        && (state.openChildren > 0
-            || new OpenDescendants(job.number(), due).next(context.notes(), 0) != null)) {
+        && records.hasOpenDescendants()) {
       StepOperations.updateChildren(job, due, context);
     }
   }

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 /// ticket has the earliest deadline of its [Waits]. It wakes directly into its queue, and so never
 /// meets a misfire policy.
 final class Suspensions {
+  /// The new waits of a suspension that the reservation for its lease's outcome covers.
+  private static final int RESERVED_WAITS = 8;
+
   private Suspensions() {}
 
   static void suspend(LeasedSteps steps, LeaseReport.Suspend report, ApplyContext context) {
@@ -39,7 +42,7 @@ final class Suspensions {
     LeaseReport.Snooze snooze = report.snooze();
     Instant snoozeEnd =
         snooze == null ? null : Waits.withinLifetime(context.now().plus(snooze.delay()), state);
-    List<StoredStep> listed = Waits.begin(steps, report.waits());
+    List<StoredStep> listed = Waits.begin(steps, report.waits(), RESERVED_WAITS);
     Instant until =
         Stream.concat(
                 Stream.ofNullable(snoozeEnd),
@@ -92,9 +95,8 @@ final class Suspensions {
     OpenDescendants descendants = new OpenDescendants(lease.job(), lease.due());
     String refusedUnder =
         context.notes().note(lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED);
-    boolean hasOpenDescendants =
-        state.openChildren > 0 || descendants.next(context.notes(), 0) != null;
-    return (hasOpenDescendants && descendants.hasSharedKey(context.notes(), state.generation))
+    return (steps.records().hasOpenDescendants()
+            && descendants.hasSharedKey(context.notes(), state.generation))
         || Long.toString(lease.fence()).equals(refusedUnder);
   }
 
@@ -102,7 +104,7 @@ final class Suspensions {
   static @Nullable Duration beginAndContinue(
       LeasedSteps steps, List<LeaseReport.Wait> waits, ApplyContext context) {
     StepRecords records = steps.records();
-    var _ = Waits.begin(steps, waits);
+    var _ = Waits.begin(steps, waits, 0);
     if (Waits.endDue(steps.job(), records, context) || !waits.isEmpty()) {
       steps.save();
       update(records, false, context);
@@ -133,13 +135,13 @@ final class Suspensions {
     SlotEntry entry = context.writer().entry(records.job(), records.due());
     Instant next = records.openWaits().stream().findFirst().map(StoredStep::until).orElse(null);
     if (entry != null && isWaiting(entry, context)) {
-      Instant snoozeEnd = state.snoozedUntil;
+      Instant armed = Objects.requireNonNull(context.ticket(entry)).deadline();
+      // Release 1.2 stored the end of a snooze only in the ticket.
+      Instant snoozeEnd = state.snoozedUntil == null && next == null ? armed : state.snoozedUntil;
       Instant until =
           snoozeEnd != null && (next == null || snoozeEnd.isBefore(next)) ? snoozeEnd : next;
-      if (!hasEnded
-          && until != null
-          && until.isAfter(context.now())
-          && !isHeldAwake(entry, context)) {
+      // A ticket without a deadline means that only a pause has kept the execution from waking.
+      if (!hasEnded && until != null && until.isAfter(context.now()) && armed != null) {
         records.save(context.notes());
         moveDeadline(entry, until, context);
         return;
@@ -223,10 +225,5 @@ final class Suspensions {
     String handler = Objects.requireNonNull(lease.holder().handler());
     context.writer().queues().put(ticket.at(stage).with(new QueueTicket.Work(handler, null)));
     context.free(ticket.placement());
-  }
-
-  /// Returns whether only a pause has kept a waiting execution from waking.
-  private static boolean isHeldAwake(SlotEntry entry, ApplyContext context) {
-    return Objects.requireNonNull(context.ticket(entry)).deadline() == null;
   }
 }

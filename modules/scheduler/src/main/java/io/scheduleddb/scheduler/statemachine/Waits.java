@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
@@ -40,13 +41,20 @@ final class Waits {
   /// Begins those of the waits that are neither open nor done: all of them, or none. The caller
   /// saves the state.
   ///
+  /// @param reserved how many new waits are accepted even if there is no room for steps
   /// @return the step of each wait
-  static List<StoredStep> begin(LeasedSteps steps, List<LeaseReport.Wait> waits) {
+  static List<StoredStep> begin(LeasedSteps steps, List<LeaseReport.Wait> waits, int reserved) {
     StepRecords records = steps.records();
     if (!waits.isEmpty()) {
       GroupTimeouts.skipPause(records, steps.context());
     }
+    int before = records.state().steps;
     List<StoredStep> checked = waits.stream().map(wait -> awaited(steps, wait)).toList();
+    long added = (long) records.state().steps - before;
+    if (added > reserved) {
+      steps.checkQuota(added * LeasedSteps.RECORD_BYTES, Overdraft.STEPS);
+      WriteBudgetTransitions.chargeSteps(added * LeasedSteps.RECORD_BYTES, steps.context());
+    }
     for (StoredStep step : checked) {
       if (!step.isDone() && !records.isOpenWait(step)) {
         records.putStep(steps.context().notes(), step);

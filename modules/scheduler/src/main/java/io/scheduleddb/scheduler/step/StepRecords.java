@@ -176,6 +176,10 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     return children(group).child(key);
   }
 
+  public boolean hasOpenDescendants() {
+    return state.openChildren > 0 || new OpenDescendants(job, due).next(notes, 0) != null;
+  }
+
   /// Returns the key before which all records are obsolete.
   public String obsoleteBefore() {
     return key(state.isCompleted ? STEP : "", "");
