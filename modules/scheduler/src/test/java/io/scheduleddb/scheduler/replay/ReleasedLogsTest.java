@@ -10,6 +10,7 @@ import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,7 +87,8 @@ class ReleasedLogsTest {
         Set.of(
             HistoryCommand.PurgeEarly.class,
             HistoryCommand.ConfirmCreates.class,
-            ManualRunCommand.SendEvent.class);
+            ManualRunCommand.SendEvent.class,
+            PauseCommand.SetWriteBudget.class);
 
     Set<Class<?>> missing =
         implementations(Command.class).collect(Collectors.toCollection(HashSet::new));
