@@ -44,6 +44,7 @@ public final class GateDetector implements Predicate<String> {
           "ResumableRulesUpgradeTest#aRateLimitHoldsAFairQueue",
           "ResumableRulesUpgradeTest#aDefaultTimeoutIsFixedAndARunningParentKeepsItsChildren",
           "ResumableRulesUpgradeTest#aRestartHidesTheEarlierChildrenFromACancellationButNotFromABulkRedelivery",
+          "LongCancellationTest#aChildIsLeasedDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",
