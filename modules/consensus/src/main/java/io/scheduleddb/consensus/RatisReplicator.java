@@ -129,7 +129,13 @@ public final class RatisReplicator implements Replicator {
             stateMachine,
             builder.telemetry,
             fatalErrors,
-            new Checkpoints(options.limits(), stateMachine, log, builder.capacity, this::cut),
+            new Checkpoints(
+                options.limits(),
+                options.segmentBytes(),
+                stateMachine,
+                log,
+                builder.capacity,
+                this::cut),
             requests,
             replicaCheck);
     RemovalSignal removal = new RemovalSignal(builder.removed);

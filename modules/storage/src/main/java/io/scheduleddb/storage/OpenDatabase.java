@@ -190,9 +190,10 @@ final class OpenDatabase {
     });
   }
 
-  /// Returns whether the write-ahead log is larger than it needs to be in normal operation.
-  boolean hasOversizedLog() {
-    return excessLogBytes() > maxLogBytes;
+  /// Returns whether the write-ahead log exceeds `affordableBytes`, or is larger than it needs to
+  /// be in normal operation.
+  boolean hasOversizedLog(long affordableBytes) {
+    return size().log() > Math.min(affordableBytes, 2 * maxLogBytes);
   }
 
   long excessLogBytes() {

@@ -2,6 +2,7 @@ package io.scheduleddb.storage;
 
 import io.scheduleddb.storage.image.PageUsage;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 
 /// Returns the space of deleted rows and of an oversized write-ahead log to the file system, while
 /// the store is in use. The content never changes. One thread at a time.
@@ -24,18 +25,31 @@ public final class SpaceReclaimer {
   /// blocked during a rewrite.
   private static final long ONLINE_REWRITE_BYTES = 32 << 20;
 
+  /// Any write lengthens the write-ahead log, even if it adds no data. On a nearly full disk, the
+  /// log is therefore truncated once it exceeds this fraction of the free space.
+  private static final int FREE_PER_WAL_BYTE = 16;
+
+  private static final long MIN_WAL_BYTES = 512 << 10;
+
   private final SqliteJobStore store;
   private final Path rewritten;
+  private final LongSupplier usableBytes;
 
   /// The size of the store.
   ///
   /// @param usedBytes pages of the database that hold data
   /// @param freeBytes pages of the database that new data reuses before the file grows
+  /// @param walBytes the size of the write-ahead log
   /// @param excessWalBytes the amount by which the write-ahead log exceeds its usual size
-  public record Space(long usedBytes, long freeBytes, long excessWalBytes) {}
+  public record Space(long usedBytes, long freeBytes, long walBytes, long excessWalBytes) {}
 
   /// @param directory holds a temporary file; must be on the same file system as the store
   public SpaceReclaimer(SqliteJobStore store, Path directory) {
+    this(store, directory, directory.toFile()::getUsableSpace);
+  }
+
+  SpaceReclaimer(SqliteJobStore store, Path directory, LongSupplier usableBytes) {
+    this.usableBytes = usableBytes;
     this.store = store;
     this.rewritten = directory.resolve("compacted.db");
   }
@@ -43,7 +57,10 @@ public final class SpaceReclaimer {
   public Space space() {
     PageUsage usage = store.usage();
     return new Space(
-        usage.usedBytes(), usage.freeBytes(), store.read(OpenDatabase::excessLogBytes));
+        usage.usedBytes(),
+        usage.freeBytes(),
+        store.read(OpenDatabase::size).log(),
+        store.read(OpenDatabase::excessLogBytes));
   }
 
   /// Reclaims a bounded amount. Does nothing while a copy or a digest is being made.
@@ -65,7 +82,7 @@ public final class SpaceReclaimer {
         store.rewrite(rewritten);
       }
     }
-    store.trimLog();
+    store.trimLog(Math.max(MIN_WAL_BYTES, usableBytes.getAsLong() / FREE_PER_WAL_BYTE));
   }
 
   private void shrink(long freePages) {
@@ -76,9 +93,8 @@ public final class SpaceReclaimer {
   }
 
   private boolean isWorthRewriting(PageUsage usage) {
-    long room = DatabaseFiles.directory(rewritten).toFile().getUsableSpace();
     return usage.freeBytes() * USED_PER_FREE >= usage.usedBytes()
-        && room >= usage.usedBytes() + SPARE_BYTES;
+        && usableBytes.getAsLong() >= usage.usedBytes() + SPARE_BYTES;
   }
 
   /// Estimates what takes the space, which can take seconds in a large store.

@@ -183,9 +183,9 @@ public final class SqliteJobStore implements JobStore {
     });
   }
 
-  /// Truncates a write-ahead log that grew during a copy or a digest.
-  void trimLog() {
-    if (read(OpenDatabase::hasOversizedLog)) {
+  /// Truncates a write-ahead log that grew during a copy or a digest, or beyond `affordableBytes`.
+  void trimLog(long affordableBytes) {
+    if (read(open -> open.hasOversizedLog(affordableBytes))) {
       longReads.aloneIfIdle(() -> {
         checkpoint();
         writes.alone(database::tryEmptyLog);

@@ -60,6 +60,18 @@ class SpaceReclaimerTest {
   }
 
   @Test
+  void theWriteAheadLogIsTruncatedOnlyIfSpaceIsScarce() {
+    try (SqliteJobStore store = open()) {
+      add(store, JOBS / 10);
+      SpaceReclaimer ample = new SpaceReclaimer(store, directory, () -> 1L << 30);
+      ample.reclaim();
+      assertTrue(ample.space().walBytes() > 1 << 20, ample.space().toString());
+      new SpaceReclaimer(store, directory, () -> 16 << 20).reclaim();
+      assertEquals(0, ample.space().walBytes());
+    }
+  }
+
+  @Test
   void aNewStoreShrinksInPlace() {
     try (SqliteJobStore store = open()) {
       assertTrue(store.usage().shrinkable());

@@ -4,8 +4,10 @@ import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Peer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
@@ -42,6 +44,9 @@ public record ConsensusOptions(
   /// The maximum size of an entry. Never lower it: existing larger entries would become unreadable.
   public static final int ENTRY_BYTES = 4 << 20;
 
+  private static final int MAX_SEGMENT_MIB = 8;
+  private static final int SEGMENTS_PER_VOLUME = 120;
+
   /// @param own this node's certificate and key
   /// @param trusted verifies the certificates of other nodes
   public record Certificates(KeyManager own, TrustManager trusted) {}
@@ -58,6 +63,18 @@ public record ConsensusOptions(
   /// Returns the directory in which Ratis keeps the log segments.
   public Path segments() {
     return raftDirectory.resolve(cluster.toString()).resolve("current");
+  }
+
+  /// Returns the size at which a log segment is closed. Only closed segments can be dropped, so on
+  /// a volume under 960 MiB they are smaller, and the log can't take most of the headroom.
+  public long segmentBytes() {
+    Path existing = raftDirectory.toAbsolutePath();
+    while (!Files.exists(existing)) {
+      existing = Objects.requireNonNull(existing.getParent());
+    }
+    long volumeBytes = existing.toFile().getTotalSpace(); // Some file systems report 0.
+    long mebibytes = volumeBytes == 0 ? MAX_SEGMENT_MIB : (volumeBytes >> 20) / SEGMENTS_PER_VOLUME;
+    return (long) Math.clamp(mebibytes, 1, MAX_SEGMENT_MIB) << 20;
   }
 
   /// Limits on queues, batches and the size of the log.

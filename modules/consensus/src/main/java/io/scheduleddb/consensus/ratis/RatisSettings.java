@@ -42,7 +42,7 @@ public final class RatisSettings {
     storage(properties, options);
     pauses(properties);
     elections(properties, options);
-    log(properties);
+    log(properties, options);
     memory(properties);
     network(properties, options);
     return properties;
@@ -91,8 +91,9 @@ public final class RatisSettings {
     RaftServerConfigKeys.Rpc.setRequestTimeout(properties, seconds(5));
   }
 
-  private static void log(RaftProperties properties) {
-    RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("8MB"));
+  private static void log(RaftProperties properties, ConsensusOptions options) {
+    RaftServerConfigKeys.Log.setSegmentSizeMax(
+        properties, SizeInBytes.valueOf(options.segmentBytes()));
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
     // A torn tail must not prevent startup; LogVerifier distinguishes it from real damage.
     RaftServerConfigKeys.Log.setCorruptionPolicy(properties, CorruptionPolicy.WARN_AND_RETURN);

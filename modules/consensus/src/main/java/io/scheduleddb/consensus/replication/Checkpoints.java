@@ -13,14 +13,12 @@ public final class Checkpoints {
   /// The maximum size of the log that compaction keeps for nodes that were briefly down.
   private static final long KEPT_BYTES = 32 << 20;
 
-  /// Under disk pressure, the log is compacted after this many bytes, and one segment is kept.
-  private static final long PRESSURE_BYTES = 8 << 20;
-
   /// Beyond the limit, a segment is dropped soon after the next one is full, because the log's
   /// variation in size takes headroom.
   private static final long SHORTAGE_BYTES = 1 << 20;
 
   private final ConsensusOptions.Limits limits;
+  private final long segmentBytes;
   private final StateMachine stateMachine;
   private final Capacity capacity;
   private final Cut cut;
@@ -35,14 +33,18 @@ public final class Checkpoints {
     void upTo(long index, long keptBytes);
   }
 
+  /// @param segmentBytes under disk pressure, the log is compacted after each segment, and one is
+  ///   kept
   /// @param capacity the capacity of this node's disk
   public Checkpoints(
       ConsensusOptions.Limits limits,
+      long segmentBytes,
       StateMachine stateMachine,
       LogExtent log,
       Capacity capacity,
       Cut cut) {
     this.limits = limits;
+    this.segmentBytes = segmentBytes;
     this.stateMachine = stateMachine;
     this.capacity = capacity;
     this.cut = cut;
@@ -57,12 +59,12 @@ public final class Checkpoints {
     boolean isShort = capacity.shortage() != null;
     boolean pressure = capacity.isUnderPressure() || isShort;
     boolean early =
-        pressure && (!hadPressure || bytes >= (isShort ? SHORTAGE_BYTES : PRESSURE_BYTES));
+        pressure && (!hadPressure || bytes >= (isShort ? SHORTAGE_BYTES : segmentBytes));
     hadPressure = pressure;
     if (early || entries >= limits.checkpointEntries() || bytes >= limits.checkpointBytes()) {
       entries = 0;
       bytes = 0;
-      cut.upTo(stateMachine.checkpoint().index(), pressure ? PRESSURE_BYTES : KEPT_BYTES);
+      cut.upTo(stateMachine.checkpoint().index(), pressure ? segmentBytes : KEPT_BYTES);
     }
   }
 }

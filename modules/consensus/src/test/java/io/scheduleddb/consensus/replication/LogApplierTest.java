@@ -40,6 +40,7 @@ class LogApplierTest {
           failure,
           new Checkpoints(
               ConsensusOptions.Limits.DEFAULT,
+              8 << 20,
               machine,
               LogExtent.EMPTY,
               Capacity.UNLIMITED,

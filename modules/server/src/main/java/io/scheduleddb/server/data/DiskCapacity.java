@@ -45,6 +45,10 @@ public final class DiskCapacity implements Capacity {
 
   private static final long MAX_HEADROOM_BYTES = 1L << 30;
 
+  /// The logs grow and shrink in cycles, which must not move the stages of the headroom. They count
+  /// as free up to this fraction of it, which is less than the last stage keeps for them.
+  private static final int HEADROOM_PER_LOG_BYTE = 8;
+
   private final Supplier<Footprint> footprint;
   private final Supplier<StoreContents> contents;
   private final BooleanSupplier purgesAll;
@@ -89,9 +93,10 @@ public final class DiskCapacity implements Capacity {
   ///   until the operator deletes quarantined data. It counts toward the limit, but not toward disk
   ///   pressure
   /// @param reserveBytes the size of the [DiskReserve]
+  /// @param logBytes the Raft log, and the write-ahead log up to its usual size
   public record Footprint(
-      long storeBytes, long freePageBytes, long temporaryBytes, long reserveBytes) {
-    public static final Footprint NONE = new Footprint(0, 0, 0, 0);
+      long storeBytes, long freePageBytes, long temporaryBytes, long reserveBytes, long logBytes) {
+    public static final Footprint NONE = new Footprint(0, 0, 0, 0, 0);
   }
 
   public DiskCapacity(
@@ -185,11 +190,13 @@ public final class DiskCapacity implements Capacity {
     if (shortage == null && left < MIN_HEADROOM_BYTES) {
       shortage = "limit: at least %d MB free on the disk".formatted(MIN_HEADROOM_BYTES >> 20);
     }
-    long size = (long) (total - usage.limitBytes()) - lastingReserve;
-    Headroom headroom =
-        shortage == null
-            ? Headroom.UNUSED
-            : new Headroom(Math.clamp(size, MIN_HEADROOM_BYTES, MAX_HEADROOM_BYTES), left);
+    long size =
+        Math.clamp(
+            (long) (total - usage.limitBytes()) - lastingReserve,
+            MIN_HEADROOM_BYTES,
+            MAX_HEADROOM_BYTES);
+    long logs = left == 0 ? 0 : Math.min(own.logBytes, size / HEADROOM_PER_LOG_BYTE);
+    Headroom headroom = shortage == null ? Headroom.UNUSED : new Headroom(size, left + logs);
     if (headroom.isInUse() && headroom.bytesForSteps() < 0) {
       shortage = shortage + "; " + FULL + ": " + (free >> 10) + " KB are free";
     }
@@ -199,9 +206,7 @@ public final class DiskCapacity implements Capacity {
       shortage =
           shortage == null
               ? null
-              : shortage
-                  + ". "
-                  + SpaceAdvice.of(used, own.storeBytes, known, purgesAll.getAsBoolean());
+              : shortage + ". " + SpaceAdvice.of(used, own, known, purgesAll.getAsBoolean());
     }
     StorageLimit.Usage lasting =
         limit.usage(total, Math.max(0, used - own.temporaryBytes), own.storeBytes);

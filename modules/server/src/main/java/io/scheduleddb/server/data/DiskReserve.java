@@ -86,7 +86,8 @@ public final class DiskReserve {
     Event.of("disk-reserve-released")
         .with("bytes", held - bytes())
         .with("remaining_bytes", bytes())
-        .warn("the disk is full; delete jobs, shorten the retention or enlarge the volume");
+        .warn(
+            "the disk is nearly full, so reserved space was released; delete jobs, shorten the retention or enlarge the volume");
   }
 
   /// Grows the reserve back to its full size if the disk has room for it.

@@ -7,6 +7,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Returns unused space to the file system, refills the [DiskReserve], and measures how the data
 /// directory uses the disk. Runs once a second on the thread `disk-watch`.
@@ -17,6 +18,7 @@ public final class DiskWatch implements AutoCloseable {
   private final SpaceReclaimer reclaimer;
   private final DiskReserve reserve;
   private final Path copies;
+  private final Path raft;
   private final Quarantine quarantine;
   private final FailStop failStop;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -30,6 +32,7 @@ public final class DiskWatch implements AutoCloseable {
   private DiskWatch(DataDirectory directory, SpaceReclaimer reclaimer, FailStop failStop) {
     this.reclaimer = reclaimer;
     this.reserve = new DiskReserve(directory.path());
+    this.raft = directory.raft();
     this.copies = directory.copies();
     this.quarantine = directory.quarantine();
     this.failStop = failStop;
@@ -91,14 +94,17 @@ public final class DiskWatch implements AutoCloseable {
 
   private void measure() {
     SpaceReclaimer.Space space = reclaimer.space();
-    long temporary = space.excessWalBytes() + quarantine.bytes();
-    File[] files = copies.toFile().listFiles();
-    for (File copy : files == null ? new File[0] : files) {
-      temporary += copy.length();
-    }
+    long temporary = space.excessWalBytes() + quarantine.bytes() + bytesIn(copies.toFile());
+    long logs = space.walBytes() - space.excessWalBytes() + bytesIn(raft.toFile());
     footprint =
         new DiskCapacity.Footprint(
-            space.usedBytes(), space.freeBytes(), temporary, reserve.bytes());
+            space.usedBytes(), space.freeBytes(), temporary, reserve.bytes(), logs);
+  }
+
+  /// Tolerates files that are deleted meanwhile.
+  private static long bytesIn(File file) {
+    File[] files = file.listFiles();
+    return files == null ? file.length() : Stream.of(files).mapToLong(DiskWatch::bytesIn).sum();
   }
 
   /// Stops the thread and waits for it to finish, so that the store can be closed afterward.

@@ -14,7 +14,8 @@ final class SpaceAdvice {
   private SpaceAdvice() {}
 
   /// @param purgesAll whether early purging already removes all that it can
-  static String of(long usedBytes, long storeBytes, StoreContents contents, boolean purgesAll) {
+  static String of(
+      long usedBytes, DiskCapacity.Footprint own, StoreContents contents, boolean purgesAll) {
     String forHistory =
         purgesAll
             ? "early purging keeps failures, so delete failed jobs or shorten EXECUTION_HISTORY_RETENTION"
@@ -44,16 +45,20 @@ final class SpaceAdvice {
                     contents.purgeMarks(),
                     "shorten EXECUTION_HISTORY_RETENTION, and use generated IDs"),
                 new Part(
-                    "files outside the store",
-                    usedBytes - storeBytes,
-                    "delete some that aren't in DATA_DIR; the logs in it shrink automatically"))
+                    "copies of the store",
+                    own.temporaryBytes(),
+                    "let downloads end, and delete DATA_DIR/quarantine if it exists"),
+                new Part(
+                    "files of other programs",
+                    usedBytes - own.storeBytes() - own.logBytes() - own.temporaryBytes(),
+                    "delete some that aren't in DATA_DIR"))
             .filter(part -> part.bytes > 0)
             .sorted(Comparator.comparingLong(Part::bytes).reversed())
             .limit(MAX_PARTS)
             .map(part -> "%s, %s (%s)".formatted(part.name, size(part.bytes), part.remedy))
             .collect(Collectors.joining("; "));
-    return "The data in the store takes %s. Enlarge the volume, or reduce its largest contents: %s"
-        .formatted(size(storeBytes), largest);
+    return "The data in the store takes %s, and its logs %s. Enlarge the volume, or reduce its largest contents: %s"
+        .formatted(size(own.storeBytes()), size(own.logBytes()), largest);
   }
 
   private static String size(long bytes) {

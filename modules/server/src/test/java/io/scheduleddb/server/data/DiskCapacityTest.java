@@ -59,7 +59,7 @@ class DiskCapacityTest {
   void theDefaultLimitNeedsBothAFullDiskAndLittleFreeSpace(
       long total, long free, long store, boolean pressure, boolean full) {
     Look look =
-        look(StorageLimit.DEFAULT, total * MB, free * MB, new Footprint(store * MB, 0, 0, 0));
+        look(StorageLimit.DEFAULT, total * MB, free * MB, new Footprint(store * MB, 0, 0, 0, 0));
     assertEquals(pressure, look.pressure());
     assertEquals(full, look.shortage() != null, look.shortage());
   }
@@ -83,7 +83,7 @@ class DiskCapacityTest {
       long used = total - free;
       var own =
           new Footprint(
-              random.nextLong(used), random.nextLong(used) / 4, random.nextLong(used) / 4, 0);
+              random.nextLong(used), random.nextLong(used) / 4, random.nextLong(used) / 4, 0, 0);
       assertEquals(
           look(EIGHTY_PERCENT, total, free, own), look(StorageLimit.DEFAULT, total, free, own));
     }
@@ -96,7 +96,7 @@ class DiskCapacityTest {
       long total = GB << random.nextInt(14);
       long free = 16 * MB + (random.nextLong(total / 2) >> random.nextInt(12));
       long store = random.nextLong(total - free) >> random.nextInt(20);
-      Look look = look(StorageLimit.DEFAULT, total, free, new Footprint(store, 0, 0, 0));
+      Look look = look(StorageLimit.DEFAULT, total, free, new Footprint(store, 0, 0, 0, 0));
       assertEquals(look.shortage() != null, look.used() >= look.limit(), look.toString());
       assertEquals(look.shortage() != null, look.limitUsage() >= 1, look.toString());
     }
@@ -105,7 +105,8 @@ class DiskCapacityTest {
   @Test
   void aRefusalOnALargeDiskStatesTheFreeSpaceThatIsRequired() {
     String shortage =
-        look(StorageLimit.DEFAULT, 100 * GB, 900 * MB, new Footprint(6 * MB, 0, 0, 0)).shortage();
+        look(StorageLimit.DEFAULT, 100 * GB, 900 * MB, new Footprint(6 * MB, 0, 0, 0, 0))
+            .shortage();
     assertTrue(
         shortage.contains("at least 1030 MB free on the disk, current: 900 MB free"), shortage);
   }
@@ -113,7 +114,7 @@ class DiskCapacityTest {
   @Test
   void aBackupMayUseTheSpaceThatIsKeptForACopy() {
     Look look =
-        look(StorageLimit.DEFAULT, 1000 * GB, 7 * GB, new Footprint(10 * GB, 0, 10 * GB, 0));
+        look(StorageLimit.DEFAULT, 1000 * GB, 7 * GB, new Footprint(10 * GB, 0, 10 * GB, 0, 0));
     assertNull(look.shortage());
     assertFalse(look.pressure());
   }
@@ -121,7 +122,7 @@ class DiskCapacityTest {
   @Test
   void pressureEndsOnlyWithSomeMoreFreeSpaceThanItBeganWith() {
     DiskCapacity capacity = capacity(StorageLimit.DEFAULT);
-    footprint = new Footprint(9 * GB, 0, 0, 0);
+    footprint = new Footprint(9 * GB, 0, 0, 0, 0);
     assertFalse(isUnderPressure(capacity, 15_500 * MB));
     assertTrue(isUnderPressure(capacity, 15_000 * MB));
     assertTrue(isUnderPressure(capacity, 16_000 * MB));
@@ -132,14 +133,15 @@ class DiskCapacityTest {
   void freePagesOfTheStoreCountAsFreeSpace() {
     assertNotNull(look(StorageLimit.DEFAULT, GB, 150 * MB, Footprint.NONE).shortage());
     assertNull(
-        look(StorageLimit.DEFAULT, GB, 150 * MB, new Footprint(0, 100 * MB, 0, 0)).shortage());
+        look(StorageLimit.DEFAULT, GB, 150 * MB, new Footprint(0, 100 * MB, 0, 0, 0)).shortage());
   }
 
   @Test
   void onlyLastingDataOfASignificantStoreCausesPressure() {
-    assertTrue(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(4 * GB, 0, 0, 0)).pressure());
-    assertFalse(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(4 * GB, 0, 4 * GB, 0)).pressure());
-    assertFalse(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(1_000, 0, 0, 0)).pressure());
+    assertTrue(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(4 * GB, 0, 0, 0, 0)).pressure());
+    assertFalse(
+        look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(4 * GB, 0, 4 * GB, 0, 0)).pressure());
+    assertFalse(look(EIGHTY_PERCENT, 10 * GB, GB, new Footprint(1_000, 0, 0, 0, 0)).pressure());
   }
 
   @ParameterizedTest
@@ -156,7 +158,8 @@ class DiskCapacityTest {
     "102400, 400, 64, starts",
   })
   void workIsGivenUpInStagesAsTheHeadroomShrinks(long total, long free, long reserve, String lost) {
-    Look look = look(EIGHTY_PERCENT, total * MB, free * MB, new Footprint(0, 0, 0, reserve * MB));
+    Look look =
+        look(EIGHTY_PERCENT, total * MB, free * MB, new Footprint(0, 0, 0, reserve * MB, 0));
     Headroom left = look.headroom();
     List<Boolean> stages =
         List.of(
@@ -169,6 +172,16 @@ class DiskCapacityTest {
         lost,
         List.of("nothing", "new jobs", "output", "starts", "steps", "everything")
             .get(stages.lastIndexOf(true) + 1));
+  }
+
+  @Test
+  void theLogsNeitherMoveTheStagesNorCountAsOtherFiles() {
+    Look before = look(EIGHTY_PERCENT, GB, 100 * MB, new Footprint(MB, 0, 0, 0, 0));
+    Look after = look(EIGHTY_PERCENT, GB, 85 * MB, new Footprint(MB, 0, 0, 0, 15 * MB));
+    assertEquals(before.headroom(), after.headroom());
+    assertTrue(after.shortage().contains("files of other programs, 923 MB"), after.shortage());
+    Look bloated = look(EIGHTY_PERCENT, GB, 5 * MB, new Footprint(MB, 0, 0, 0, 95 * MB));
+    assertTrue(bloated.headroom().isSpent());
   }
 
   @Test
@@ -190,7 +203,7 @@ class DiskCapacityTest {
   void theAdviceForUnfinishedWorkIsNotToPurgeHistory() {
     contents = new StoreContents(300 << 20, 0, 500 << 20, 0, 0, 0, 0);
     String shortage =
-        look(StorageLimit.DEFAULT, GB, 200 * MB, new Footprint(800 * MB, 0, 0, 0)).shortage();
+        look(StorageLimit.DEFAULT, GB, 200 * MB, new Footprint(800 * MB, 0, 0, 0, 0)).shortage();
     assertTrue(
         shortage.matches(".*: steps of unfinished .*, 500 MB .*unfinished jobs, 300 MB .*"),
         shortage);
