@@ -96,7 +96,12 @@ final class StepOperations {
 
   static boolean mayHaveDescendants(StepRecords records, ApplyContext context) {
     return records.state().children > 0
-        || (records.state().restarts > 0 && context.has(LogFeature.RESUMABLE_RULES));
+        || (records.state().restarts > 0 && reachesEarlierChildren(context));
+  }
+
+  /// Returns whether an operation on all children includes those from before a restart.
+  private static boolean reachesEarlierChildren(ApplyContext context) {
+    return context.has(LogFeature.RESUMABLE_RULES);
   }
 
   private static StepOperation.Key key(Kind kind, StepRecords records, @Nullable StoredStep group) {
@@ -114,7 +119,7 @@ final class StepOperations {
     boolean spansRestarts =
         groups.isEmpty()
             && key.kind() != Kind.DELETE_OBSOLETE_STEPS
-            && context.has(LogFeature.RESUMABLE_RULES);
+            && reachesEarlierChildren(context);
     StepOperation.Scope scope =
         new StepOperation.Scope(
             WebhookIds.of(job.id(), records.due()),
