@@ -15,6 +15,8 @@ const NAMESPACE_FULL = ['max_jobs_reached', 'max_bytes_reached'];
 const MAX_CHUNK_JOBS = 500;
 const MAX_CHUNK_BYTES = 512 << 10;
 const CHUNK_DIVISOR = 4;
+/** The number of consecutive 507s for a single child after which the cluster counts as full. */
+const MAX_REFUSALS = 10;
 const RETRY_PAUSE_MS = 500;
 
 export const LARGE_VALUE_ADVICE =
@@ -98,11 +100,11 @@ export class StepRequests {
 
   /**
    * Adds children in chunks, which shrink if they exceed a quota or the size of a request. Returns false if the namespace
-   * is full, which waiting alone doesn't change.
+   * or the cluster is full, which waiting alone doesn't change.
    */
   async addChildren(group: string, use: number, children: EncodedChild[]): Promise<boolean> {
     const fields = JSON.stringify({ name: group, use: wireUse(use) }).slice(1, -1);
-    for (let from = 0, limit = MAX_CHUNK_JOBS; from < children.length; ) {
+    for (let from = 0, limit = MAX_CHUNK_JOBS, refusals = 0; from < children.length; ) {
       this.#pass.throwIfFailed();
       const chunk = chunkOf(children.slice(from, from + limit));
       try {
@@ -110,6 +112,7 @@ export class StepRequests {
           json: `{${fields},"jobs":[${chunk.map(({ json }) => json).join()}]}`,
         });
         from += chunk.length;
+        refusals = 0;
         limit = Math.min(MAX_CHUNK_JOBS, limit + 1);
       } catch (error) {
         limit = Math.ceil(chunk.length / CHUNK_DIVISOR);
@@ -117,6 +120,9 @@ export class StepRequests {
           await this.#pauseAfter(`the group "${group}" (from the key "${chunk[0]?.key}" on)`, error);
         }
         if (chunk.length === 1 && error instanceof QuotaError && NAMESPACE_FULL.includes(error.code)) {
+          return false;
+        }
+        if (chunk.length === 1 && error instanceof ApiError && error.status === 507 && ++refusals === MAX_REFUSALS) {
           return false;
         }
       }

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
@@ -13,13 +14,16 @@ import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.service.Explanation;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,16 +49,51 @@ class OverdraftTest {
   @Test
   void aStepMayExceedMaxBytesButNotWithoutBound() {
     GrantedLease lease = lease("parent", null);
+    GrantedLease other = lease("other", null);
     limitBytes(1);
     assertInstanceOf(ReportResult.StepSaved.class, step(lease, "a", 200_000));
-    assertEquals(Problem.Code.MAX_BYTES_REACHED, refusal(step(lease, "b", 200_000)).code());
+    assertInstanceOf(ReportResult.StepSaved.class, step(lease, "b", 200_000));
+    assertEquals(Problem.Code.MAX_BYTES_REACHED, refusal(step(other, "a", 1)).code());
     assertInstanceOf(
-        ReportResult.Extended.class, parents.workers().report(lease, LeaseFixture.HEARTBEAT));
+        ReportResult.Extended.class, parents.workers().report(other, LeaseFixture.HEARTBEAT));
+  }
+
+  @Test
+  void aRefusedStepGivesUpItsWorkerAndRunsAgainOnlyOnceThereIsRoom() {
+    GrantedLease large = lease("large", null);
+    GrantedLease refused = lease("refused", null);
+    parents.create("waiting", ParentFixture.job(null));
+    limitBytes(1);
+    step(large, "a", 200_000);
+    step(large, "b", 200_000);
+    assertEquals(Problem.Kind.LEASE_ENDED, refusal(step(refused, "a", 1)).kind());
+    parents.workers().report(parents.take(), LeaseFixture.COMPLETE);
+    for (int second = 0; second < 65; second++) {
+      assertEquals(List.of(), parents.poll());
+      parents.workers().report(large, LeaseFixture.HEARTBEAT);
+    }
+    Explanation explanation =
+        simulation.askServices(
+            it -> it.insight().explain(refused.job(), refused.due(), Consistency.LOCAL));
+    assertTrue(explanation.toString().contains("beyond max_bytes"), explanation::toString);
+    parents.workers().report(large, LeaseFixture.COMPLETE);
+    parents.workers().advance(30);
+    GrantedLease again = parents.take();
+    assertEquals(1, again.attempt());
+    assertInstanceOf(ReportResult.StepSaved.class, step(again, "a", 1));
+  }
+
+  @Test
+  @Tag("extended")
+  void aBacklogWhoseStepsExceedTheQuotaManyTimesDrains() {
+    StepBacklog backlog = new StepBacklog(parents, 12);
+    limitBytes(100_000);
+    backlog.drain(() -> assertTrue(usedBytes() < 1_000_000));
   }
 
   @Test
   void aParentWhoseStepIsRefusedGivesItsKeyToTheChildrenOfAnother() {
-    limitBytes(300_000);
+    limitBytes(400_000);
     GrantedLease first = lease("first", KEY);
     parents.create("second", ParentFixture.job(KEY));
     step(first, "list", 250_000);
@@ -63,6 +102,7 @@ class OverdraftTest {
             first, "parts", "a", ParentFixture.job(KEY).set(JobSchema.PAYLOAD, text(70_000)));
     parents.workers().report(first, new LeaseReport.AwaitChildren("parts", null));
     GrantedLease second = parents.take();
+    limitBytes(1);
     assertEquals(Problem.Kind.LEASE_ENDED, refusal(step(second, "list", 250_000)).kind());
     GrantedLease ofChild = parents.take();
     assertEquals(child, ofChild.job());
@@ -79,8 +119,7 @@ class OverdraftTest {
     parents.create("first", ParentFixture.job(KEY).set(JobSchema.HOLD_KEY, true));
     GrantedLease first = parents.take();
     parents.create("second", ParentFixture.job(KEY));
-    limitBytes(1);
-    step(first, "a", 200_000);
+    fill();
 
     assertEquals(Problem.Code.MAX_BYTES_REACHED, refusal(step(first, "b", 200_000)).code());
   }
@@ -88,8 +127,7 @@ class OverdraftTest {
   @Test
   void onlyASuspensionWithAFewWaitsIsAcceptedBeyondTheOverdraft() {
     GrantedLease lease = lease("parent", null);
-    limitBytes(1);
-    step(lease, "a", 250_000);
+    fill();
 
     for (LeaseReport.Action many :
         List.of(
@@ -98,9 +136,6 @@ class OverdraftTest {
       assertEquals(
           Problem.Code.MAX_BYTES_REACHED, refusal(parents.workers().report(lease, many)).code());
     }
-    limitBytes(0);
-    step(lease, "b", 250_000);
-    limitBytes(1);
     assertInstanceOf(
         ReportResult.Accepted.class,
         parents.workers().report(lease, new LeaseReport.AwaitAny(ParentFixture.sleeps(3), null)));
@@ -109,8 +144,7 @@ class OverdraftTest {
   @Test
   void aParentCreatesOneChildAtATimeWhenStepsHaveFilledTheNamespace() {
     GrantedLease parent = lease("parent", null);
-    limitBytes(100_000);
-    step(parent, "list", 250_000);
+    fill();
     parents.createChild(parent, "parts", "a", ParentFixture.job(null));
     assertThrows(
         ProblemException.class,
@@ -126,6 +160,18 @@ class OverdraftTest {
     assertThrows(
         ProblemException.class,
         () -> parents.createChild(parent, "parts", "b", ParentFixture.job(null)));
+  }
+
+  @Test
+  void aCompletedChildMakesRoomForTheNextWithinSeconds() {
+    GrantedLease parent = lease("parent", null);
+    simulation.apply(
+        new NamespaceCommand.PutNamespace(NamespaceName.DEFAULT, new Quota(1, null, null, 0)));
+    parents.createChild(parent, "parts", "a", ParentFixture.job(null));
+    parents.workers().report(parents.take(), LeaseFixture.COMPLETE);
+    parents.workers().advance(12);
+    JobId next = parents.createChild(parent, "parts", "b", ParentFixture.job(null));
+    assertEquals(next, parents.take().job());
   }
 
   @Test
@@ -153,6 +199,18 @@ class OverdraftTest {
   private GrantedLease lease(String id, @Nullable String key) {
     parents.create(id, ParentFixture.job(key));
     return parents.take();
+  }
+
+  /// Lets another execution use up the allowance of steps.
+  private void fill() {
+    GrantedLease filler = lease("filler", null);
+    limitBytes(1);
+    step(filler, "a", 150_000);
+    step(filler, "b", 150_000);
+  }
+
+  private long usedBytes() {
+    return simulation.store().reader().namespaces().usage(NamespaceName.DEFAULT).total();
   }
 
   private void limitBytes(long maxBytes) {

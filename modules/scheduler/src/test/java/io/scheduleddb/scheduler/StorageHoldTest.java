@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.AttemptOutput;
@@ -41,6 +42,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -282,6 +284,20 @@ class StorageHoldTest {
     assertInstanceOf(ReportResult.Rejected.class, step(lease, "d", "1"));
     assertEquals(
         LeaseFixture.applied(Outcome.COMPLETED), workers.report(lease, LeaseFixture.COMPLETE));
+  }
+
+  @Test
+  @Tag("extended")
+  void aBacklogWhoseStepsExceedTheHeadroomDrains() {
+    StepBacklog backlog = new StepBacklog(parents, 20);
+    long room = 1_100_000; // Enough for one step of each execution.
+    parents.poll().forEach(backlog::run);
+    parents.poll().forEach(backlog::run);
+    backlog.drain(() -> {
+      long used = simulation.store().reader().namespaces().usage(NamespaceName.DEFAULT).total();
+      simulation.headroom = new Headroom(16 << 20, (8 << 20) + room - used);
+      assertTrue(used < room + (2 << 20), "used: " + used);
+    });
   }
 
   @Test

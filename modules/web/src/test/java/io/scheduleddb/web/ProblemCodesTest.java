@@ -183,15 +183,16 @@ class ProblemCodesTest {
 
   @Test
   void aRejectedLeaseReportOfABatchHasItsCode() {
-    admin.send(201, "PUT", "/namespaces/default", "{'max_bytes':1000}");
+    admin.send(201, "PUT", "/namespaces/default", "{'max_bytes':2000}");
     admin.create("a", "");
-    String token = admin.poll(",'resumable':true").getFirst().getString("token");
-    // Steps may exceed the quota by a margin.
+    admin.create("b", "");
+    List<JsonObject> leases = admin.poll(",'resumable':true,'max':2");
+    // The steps of one execution use up the margin.
     JsonObject results = JsonObject.EMPTY_JSON_OBJECT;
-    for (String step : List.of("a", "b", "c", "d")) {
+    for (int step = 0; step < 3; step++) {
       String report =
-          "{'reports':[{'token':'%s','action':'step','name':'%s','result':'%s'}]}"
-              .formatted(token, step, "x".repeat(250_000));
+          "{'reports':[{'token':'%s','action':'step','name':'s%d','result':'%s'}]}"
+              .formatted(leases.get(step / 2).getString("token"), step, "x".repeat(250_000));
       results = admin.send(200, "POST", "/leases/batch", report);
     }
     assertEquals("'max_bytes_reached'", HttpWorker.at(results, "/results/0/problem/code"));

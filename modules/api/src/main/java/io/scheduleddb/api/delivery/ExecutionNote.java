@@ -61,6 +61,11 @@ public record ExecutionNote(String key) {
   /// space.
   public static final ExecutionNote CHILDREN_REFUSED = new ExecutionNote("!refused");
 
+  /// It is snoozed until there is room for a step. The text is [#DISK] or `max_bytes`.
+  public static final ExecutionNote AWAITS_ROOM = new ExecutionNote("!room");
+
+  public static final String DISK = "disk";
+
   /// An explicit pause holds its waits and its children. The text is the time of the pause.
   public static final ExecutionNote HELD_SINCE = new ExecutionNote("!held");
 
@@ -89,6 +94,7 @@ public record ExecutionNote(String key) {
           OUTDATED_PAYLOAD,
           SHUTDOWNS,
           ABANDONED,
+          AWAITS_ROOM,
           SUSPENDED_LOG,
           CHECKPOINT);
 

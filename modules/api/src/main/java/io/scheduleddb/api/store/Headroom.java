@@ -7,7 +7,7 @@ package io.scheduleddb.api.store;
 /// |---|---|
 /// | kept, and 3/4 of the spare | Optional output is dropped |
 /// | kept, and 1/3 of the spare | Only resumed executions and children start |
-/// | kept | Large steps, children and requests that only leave a record are refused |
+/// | kept | Requests that only leave a record, and most large steps, are refused |
 /// | half of the kept | Nothing starts. The rest is for the logs, cancellations and deletions |
 ///
 /// @param sizeBytes the free space at the limit, or 0 while the disk is below the limit

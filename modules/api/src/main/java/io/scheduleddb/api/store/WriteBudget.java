@@ -1,11 +1,13 @@
 package io.scheduleddb.api.store;
 
+import io.scheduleddb.api.step.StepLimits;
+
 /// How many bytes accepted work may add to the store until the leader measures the [Headroom]
 /// again. It is replicated, so that every node applies the limits of the fullest voter. Each charge
 /// reduces all three amounts, and one is allowed while its own amount is positive.
 ///
 /// @param startBytes for the outcome of any attempt
-/// @param stepBytes for large steps and new children
+/// @param stepBytes for large steps and new children; negative once they have used more
 /// @param resumeBytes for small steps, and the outcomes of resumed executions and of children
 public record WriteBudget(Stage stage, long startBytes, long stepBytes, long resumeBytes) {
   public static final WriteBudget UNLIMITED = new WriteBudget(Stage.UNLIMITED, 0, 0, 0);
@@ -38,6 +40,16 @@ public record WriteBudget(Stage stage, long startBytes, long stepBytes, long res
   /// @param isPreferred whether its execution has steps or is a child
   public boolean allowsStart(boolean isPreferred) {
     return !isLimited() || (isPreferred ? resumeBytes : startBytes) > 0;
+  }
+
+  /// Returns whether an execution that has `storedBytes` of steps may add a large one.
+  ///
+  /// Its credit grows faster than its steps, so the execution that has stored the most can finish
+  /// and free them. The credit is steep at first, to outweigh errors of measurement. It ends at 1
+  /// MiB of budget, which stands for 4 MiB of disk: the least that a [Headroom] keeps for resuming.
+  public boolean allowsLargeStep(long storedBytes) {
+    long credit = (long) Math.sqrt((double) storedBytes * StepLimits.MAX_TOTAL_VALUE_BYTES);
+    return !isLimited() || (resumeBytes > 0 && stepBytes + credit > 0);
   }
 
   public WriteBudget minus(long bytes) {

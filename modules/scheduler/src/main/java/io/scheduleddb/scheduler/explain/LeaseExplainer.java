@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.explain;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
@@ -65,9 +66,36 @@ final class LeaseExplainer {
             : records.state().snoozedUntil;
     if (until != null) {
       reasons.add(Reason.of(Code.SLEEP, "it is snoozing until " + until).with("until", until));
+      addLackOfRoom(lease, reader, reasons);
     }
     waits.stream().limit(MAX_WAITS).forEach(wait -> reasons.add(waiting(wait)));
     return reasons;
+  }
+
+  /// Says if an execution was suspended because its step or children were refused.
+  private static void addLackOfRoom(
+      StoredLease lease, JobStore.Reader reader, List<Reason> reasons) {
+    String lacking = reader.notes().note(lease.job(), lease.due(), ExecutionNote.AWAITS_ROOM);
+    String refusedUnder =
+        reader.notes().note(lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED);
+    if (ExecutionNote.DISK.equals(lacking)) {
+      reasons.add(
+          Reason.of(
+              Code.STORAGE_HOLD,
+              "its step was refused because a disk is nearly full; it resumes once other executions have completed, jobs are deleted or the volume is enlarged"));
+    } else if (lacking != null) {
+      reasons.add(
+          Reason.of(
+                  Code.QUEUE,
+                  "its step was refused because its namespace is beyond max_bytes; it resumes once other executions have completed, jobs are deleted or the quota is raised")
+              .with("queue", lease.holder().queue())
+              .with("quota", lacking));
+    } else if (Long.toString(lease.fence()).equals(refusedUnder)) {
+      reasons.add(
+          Reason.of(
+              Code.CHILDREN,
+              "a request for children was refused during its last lease, because of max_jobs, max_bytes or a full disk"));
+    }
   }
 
   private static Reason waiting(StoredStep wait) {

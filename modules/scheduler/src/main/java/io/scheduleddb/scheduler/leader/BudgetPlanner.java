@@ -107,7 +107,7 @@ public final class BudgetPlanner implements LeaderTask {
     long reserved = leases * Reservations.ATTEMPT_BYTES;
     // Most results are far smaller than their limit, so their room comes out of the last stage.
     long resume = share(room.bytesForResuming() - leases * averageReservation(sample));
-    long step = share(room.bytesForSteps() - reserved);
+    long step = (room.bytesForSteps() - reserved) / ROOM_DIVISOR;
     long start = share(room.bytesForStarts() - reserved);
     long removed = removedJobs();
     if (start >= (planned.isHeld() ? 2L : 1L) * MIN_STARTS * Reservations.ATTEMPT_BYTES) {
@@ -162,7 +162,9 @@ public final class BudgetPlanner implements LeaderTask {
   }
 
   private static boolean isClose(long stored, long wanted) {
-    return Math.abs(Math.max(0, stored) - wanted) <= wanted / TOLERANCE_DIVISOR;
+    return wanted == 0
+        ? stored <= 0
+        : Math.abs(stored - wanted) <= Math.abs(wanted) / TOLERANCE_DIVISOR;
   }
 
   private void log(boolean isHeld, Headroom room) {

@@ -43,7 +43,7 @@ public final class EarlyPurger implements LeaderTask {
   /// History is kept for at least this long, so that a client can still read the result of its job.
   public static final Duration MIN_AGE = Duration.ofMinutes(1);
 
-  /// Replaces [#MIN_AGE] once the storage limit is reached.
+  /// Replaces [#MIN_AGE] once the storage limit is reached, or a quota refuses children.
   public static final Duration URGENT_MIN_AGE = Duration.ofSeconds(5);
 
   /// How long bytes must have been short before anything more valuable than a success goes. By
@@ -311,7 +311,9 @@ public final class EarlyPurger implements LeaderTask {
 
   private Duration purgeWindow(Sweep sweep, Round current, Instant now) {
     Cursor cursor = cursors.get(sweep);
-    Instant before = current.began.minus(isUrgent(current) ? URGENT_MIN_AGE : MIN_AGE);
+    boolean isUrgent =
+        isUrgent(current) || (current.isComplete && shortages.isBeyondQuota(sweep.namespace));
+    Instant before = current.began.minus(isUrgent ? URGENT_MIN_AGE : MIN_AGE);
     // A stack trace frees as much as many executions.
     int rows = sweep.stage == PurgeStage.LAST_TRACES ? WINDOW_ROWS / 5 : WINDOW_ROWS;
     EarlyPurgeStore.Scan scan =

@@ -6,6 +6,7 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.Overdraft;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,16 @@ final class SpaceShortages {
     return namespace != null
         && maxBytes > 0
         && reader.namespaces().usage(namespace.name()).total() >= maxBytes * NEAR_QUOTA;
+  }
+
+  /// Returns whether a namespace has used up the margin for children, so that their parents wait.
+  boolean isBeyondQuota(NamespaceName name) {
+    Quota quota = quota(reader.namespaces().namespace(name));
+    long jobs = reader.namespaces().counts(name).values().stream().mapToLong(Long::longValue).sum();
+    return (quota.maxJobs() > 0 && jobs >= Overdraft.CHILDREN.jobs(quota.maxJobs()))
+        || (quota.maxBytes() > 0
+            && reader.namespaces().usage(name).total()
+                >= Overdraft.CHILDREN.bytes(quota.maxBytes()));
   }
 
   /// Returns how many jobs of any namespace should go.

@@ -5,6 +5,10 @@ import io.scheduleddb.api.step.StepLimits;
 /// How far executions that have begun may exceed a quota of their namespace. Without this, a full
 /// namespace would refuse the work that makes room in it. Each use leaves room for the later ones,
 /// which it needs in order to finish. A change needs a new log format.
+///
+/// Executions that shared one margin could use it up before any of them finishes. Each therefore
+/// gets a credit that grows faster than its own steps, so the one that has stored the most can go
+/// on, finish, and free them. Credits don't add up, because each is compared with the total usage.
 public enum Overdraft {
   NONE,
   CHILDREN,
@@ -29,6 +33,17 @@ public enum Overdraft {
           case ONLY_CHILD -> 2 * forSteps;
           case RESULTS -> Math.max(maxBytes, MIN_RESULT_BYTES);
         });
+  }
+
+  /// Returns how much of a write counts toward [#bytes], after the credit of an execution that has
+  /// `storedBytes` of steps. A step's own size doesn't count, so that it is known before the step
+  /// runs whether there is room.
+  public long counted(long bytes, long storedBytes) {
+    return switch (this) {
+      case NONE, RESULTS -> bytes;
+      case CHILDREN, ONLY_CHILD -> bytes - 2 * storedBytes;
+      case STEPS -> -2 * storedBytes;
+    };
   }
 
   /// Returns the number of jobs that is allowed under `max_jobs`.

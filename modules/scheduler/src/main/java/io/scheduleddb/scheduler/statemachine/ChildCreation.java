@@ -182,8 +182,7 @@ final class ChildCreation {
             .mapToLong(spec -> StoredSize.of(spec) + (1L + ancestors) * LeasedSteps.RECORD_BYTES)
             .sum();
     Overdraft overdraft = state.openChildren == 1 ? Overdraft.ONLY_CHILD : Overdraft.CHILDREN;
-    steps.checkQuota(bytes, overdraft);
-    WriteBudgetTransitions.chargeSteps(bytes, steps.context());
+    steps.charge(bytes, overdraft);
     LeasedSteps.check(
         NamespaceLimits.rejectionReason(
             steps.job().id().namespace(), children.size(), overdraft, steps.context()));

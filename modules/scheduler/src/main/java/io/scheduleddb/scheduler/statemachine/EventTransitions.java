@@ -72,7 +72,7 @@ final class EventTransitions {
           StorageQuotas.moreBytes(
               job.id().namespace(), LeasedSteps.RECORD_BYTES + (long) bytes, context));
     }
-    WriteBudgetTransitions.chargeSteps(LeasedSteps.RECORD_BYTES + (long) bytes, context);
+    WriteBudgetTransitions.chargeSteps(LeasedSteps.RECORD_BYTES + (long) bytes, 0, context);
     records.putValue(context.notes(), event.name(), event.value());
     if (records.isOpenWait(step)) {
       Waits.end(step, records, context);

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The steps of an execution, as the holder of its open lease changes them. A method that throws a
 /// [ProblemException] has stored nothing.
-record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext context) {
+///
+/// @param storedBytes [StepState#storedBytes] before the change
+record LeasedSteps(
+    Job job, StoredLease lease, StepRecords records, int storedBytes, ApplyContext context) {
   /// An estimate of the records of a step or child, without its name and value.
   static final int RECORD_BYTES = 256;
 
@@ -50,7 +53,7 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
     records.state().handler = handler;
     records.state().startedAt =
         Objects.requireNonNullElse(records.state().startedAt, lease.timing().leasedAt());
-    return new LeasedSteps(job, lease, records, context);
+    return new LeasedSteps(job, lease, records, records.state().storedBytes(), context);
   }
 
   /// A step that has a value.
@@ -66,8 +69,7 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
     }
     int bytes = Utf8Text.size(value);
     countValue(records.state(), bytes);
-    checkQuota(RECORD_BYTES + (long) bytes, Overdraft.STEPS);
-    WriteBudgetTransitions.chargeSteps(RECORD_BYTES + (long) bytes, context);
+    charge(RECORD_BYTES + (long) bytes, Overdraft.STEPS);
     records.putValue(context.notes(), name, value);
     int order = records.finish(context.notes(), step, context.now()).order();
     if (!isFailure) {
@@ -161,10 +163,13 @@ record LeasedSteps(Job job, StoredLease lease, StepRecords records, ApplyContext
     records.save(context.notes());
   }
 
-  void checkQuota(long bytes, Overdraft overdraft) {
-    if (!context.hasRoom(job.id().namespace(), bytes, overdraft)) {
+  /// Checks the quota and charges the write budget.
+  void charge(long bytes, Overdraft overdraft) {
+    long counted = context.granted(overdraft).counted(bytes, storedBytes);
+    if (!context.hasRoom(job.id().namespace(), counted, overdraft)) {
       check(StorageQuotas.moreBytes(job.id().namespace(), bytes, context));
     }
+    WriteBudgetTransitions.chargeSteps(bytes, storedBytes, context);
   }
 
   static void check(Reply.@Nullable Refused refusal) {

@@ -12,15 +12,17 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.store.LeaseStore;
+import io.scheduleddb.api.store.WriteBudget;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Duration;
 import java.util.Objects;
 
 /// Ends a deadlock between a step that needs space and the executions that would free it. A worker
-/// keeps its lease while it repeats a refused step, and with it a concurrency key or a share of a
-/// concurrency limit. If other executions wait for those, the execution is snoozed instead. That
-/// uses no attempt, but the step runs again, so it happens in no other case.
+/// keeps its lease while it repeats a refused step, and with it one of its slots, a concurrency key
+/// or a share of a concurrency limit. If other executions may be waiting for those, the execution
+/// is snoozed instead. That uses no attempt, but the step runs again, so it happens in no other
+/// case, and no worker gets the execution until there is room.
 final class RefusedSteps {
   private static final Duration SNOOZE = Duration.ofSeconds(30);
 
@@ -28,31 +30,64 @@ final class RefusedSteps {
 
   /// Returns the result to report for a step or wait that has been refused.
   static ReportResult resolve(StoredLease lease, Problem problem, ApplyContext context) {
-    ReportResult result = new ReportResult.Rejected(problem);
     if (!lacksSpace(problem, context)
         || lease.phase().stop() != null
-        || !blocksOthers(lease, context)) {
-      return result;
+        || !blocksOthers(lease, context)
+        || !snooze(lease, context)) {
+      return new ReportResult.Rejected(problem);
     }
+    String lacking = problem.kind() == Problem.Kind.CAPACITY ? ExecutionNote.DISK : "max_bytes";
+    context.putNote(lease.job(), lease.due(), ExecutionNote.AWAITS_ROOM, lacking);
+    return new ReportResult.Rejected(
+        Problem.of(
+            Problem.Kind.LEASE_ENDED,
+            "the step isn't stored, and the execution is snoozed until others have made room: "
+                + problem.detail()));
+  }
+
+  /// Ends a new lease before its worker gets it, if a refused step would be refused again. Returns
+  /// whether it did.
+  static boolean snoozeAgain(StoredLease lease, ApplyContext context) {
+    String lacking = context.notes().note(lease.job(), lease.due(), ExecutionNote.AWAITS_ROOM);
+    if (lacking == null) {
+      return false;
+    }
+    if (!hasRoom(lease, lacking, context) && snooze(lease, context)) {
+      return true;
+    }
+    context.putNote(lease.job(), lease.due(), ExecutionNote.AWAITS_ROOM, null);
+    return false;
+  }
+
+  private static boolean hasRoom(StoredLease lease, String lacking, ApplyContext context) {
+    int storedBytes = context.stepsOrEmpty(lease.job(), lease.due()).state().storedBytes();
+    return lacking.equals(ExecutionNote.DISK)
+        ? context.writer().writeBudget().allowsLargeStep(storedBytes)
+        : context.hasRoom(
+            NamespaceName.of(lease.holder().queue()),
+            Overdraft.STEPS.counted(0, storedBytes),
+            Overdraft.STEPS);
+  }
+
+  /// Returns false if the execution can't be suspended, for example because its lifetime is over.
+  private static boolean snooze(StoredLease lease, ApplyContext context) {
     context.putNote(
         lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED, Long.toString(lease.fence()));
     try {
       Suspensions.suspend(
           LeasedSteps.of(lease, context), new LeaseReport.Snooze(SNOOZE, null), context);
+      return true;
     } catch (ProblemException _) {
-      return result; // Its lifetime is over.
+      return false;
     }
-    return new ReportResult.Rejected(
-        Problem.of(
-            Problem.Kind.LEASE_ENDED,
-            "the step isn't stored, and the execution is snoozed for %d seconds so that others can make room: %s"
-                .formatted(SNOOZE.toSeconds(), problem.detail())));
   }
 
+  /// Once the budget allows no start at all, a snooze would help nobody.
   private static boolean lacksSpace(Problem problem, ApplyContext context) {
+    WriteBudget budget = context.writer().writeBudget();
     return problem.code() == Problem.Code.MAX_BYTES_REACHED
         ? context.granted(Overdraft.STEPS) != Overdraft.NONE
-        : problem.kind() == Problem.Kind.CAPACITY && context.writer().writeBudget().isHeld();
+        : problem.kind() == Problem.Kind.CAPACITY && budget.isHeld() && budget.allowsStart(true);
   }
 
   private static boolean blocksOthers(StoredLease lease, ApplyContext context) {
@@ -70,7 +105,7 @@ final class RefusedSteps {
             && freesKey
             && context.queues().settings(queue).keyConcurrency() > 0
             && !context.writer().queues().first(queue, key, QueueTicket.Stage.KEY, 1).isEmpty())
-        || (limits.room() <= 0 && leases.firstReady(queue) != null)
+        || leases.firstReady(queue) != null
         || (limits.namespace().room() <= 0
             && !leases.readyQueues(NamespaceName.of(queue)).isEmpty());
   }

@@ -52,8 +52,7 @@ final class Waits {
     List<StoredStep> checked = waits.stream().map(wait -> awaited(steps, wait)).toList();
     long added = (long) records.state().steps - before;
     if (added > reserved) {
-      steps.checkQuota(added * LeasedSteps.RECORD_BYTES, Overdraft.STEPS);
-      WriteBudgetTransitions.chargeSteps(added * LeasedSteps.RECORD_BYTES, steps.context());
+      steps.charge(added * LeasedSteps.RECORD_BYTES, Overdraft.STEPS);
     }
     for (StoredStep step : checked) {
       if (!step.isDone() && !records.isOpenWait(step)) {

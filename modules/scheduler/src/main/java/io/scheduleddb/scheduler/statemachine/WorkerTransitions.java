@@ -131,15 +131,17 @@ public final class WorkerTransitions {
       }
       StoredLease lease = lease(job, entry, ticket, command, context);
       if (lease != null) {
-        reserved += budget.isLimited() ? reservations.of(job) : 0;
-        characters += size + Objects.toString(lease.progress().checkpoint(), "").length();
-        taken.add(new Reply.LeasesTaken.Taken(lease, answers ? job : null, mayHaveInputs));
         for (QueueTicket next : promoter.started(ticket, context.now())) {
           if (next.work() == null) {
             context.free(next.placement());
           } else if (request.handlers().contains(next.work().handler())) {
             ready.add(next);
           }
+        }
+        if (!mayHaveInputs || !RefusedSteps.snoozeAgain(lease, context)) {
+          reserved += budget.isLimited() ? reservations.of(job) : 0;
+          characters += size + Objects.toString(lease.progress().checkpoint(), "").length();
+          taken.add(new Reply.LeasesTaken.Taken(lease, answers ? job : null, mayHaveInputs));
         }
       }
     }

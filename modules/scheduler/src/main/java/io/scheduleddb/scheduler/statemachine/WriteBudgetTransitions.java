@@ -32,14 +32,16 @@ final class WriteBudgetTransitions {
 
   /// Charges the budget for steps or children.
   ///
+  /// @param storedBytes what their execution has stored so far
   /// @throws ProblemException if it has no room for them
-  static void chargeSteps(long bytes, ApplyContext context) {
+  static void chargeSteps(long bytes, long storedBytes, ApplyContext context) {
     WriteBudget budget = context.writer().writeBudget();
-    long room = bytes <= Reservations.ATTEMPT_BYTES ? budget.resumeBytes() : budget.stepBytes();
-    if (budget.isLimited() && room <= 0) {
+    if (!(bytes <= Reservations.ATTEMPT_BYTES
+        ? budget.allowsStart(true)
+        : budget.allowsLargeStep(storedBytes))) {
       throw new ProblemException(
           Problem.Kind.CAPACITY,
-          "a disk is nearly full, and has no room for %d more bytes of steps or children; send the request again. If this persists, cancel and delete jobs, or enlarge the volume"
+          "a disk is nearly full, and has no room for %d more bytes of steps or children; executions that have stored more go first, and free theirs when they complete. If this persists, delete jobs or enlarge the volume"
               .formatted(bytes));
     }
     charge(bytes, context);

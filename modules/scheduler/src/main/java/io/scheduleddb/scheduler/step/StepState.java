@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.step;
 
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.step.StepLimits;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,11 @@ public final class StepState {
   /// Returns the `StoredStep.storedOrder` of a step that finishes now.
   int nextOrder() {
     return isOrdered ? ++lastOrder : 0;
+  }
+
+  /// Returns the size of what its completion frees, up to the limit for the values of steps.
+  public int storedBytes() {
+    return Math.min(valueBytes + childResultBytes, StepLimits.MAX_TOTAL_VALUE_BYTES);
   }
 
   /// Returns whether a handler has stored a step or begun a wait.

@@ -19,6 +19,9 @@ final class StepRequests {
   private static final int CHUNK_DIVISOR = 4;
   private static final long RETRY_PAUSE_MS = 500;
 
+  /** The number of consecutive 507s for a single child after which the cluster counts as full. */
+  private static final int MAX_REFUSALS = 10;
+
   private final Requests requests;
   private final Requests namespaced;
   private final LeaseState state;
@@ -55,11 +58,12 @@ final class StepRequests {
 
   /**
    * Adds children in chunks, which shrink if they exceed a quota or the size of a request. Returns
-   * false if the namespace is full, which waiting alone doesn't change.
+   * false if the namespace or the cluster is full, which waiting alone doesn't change.
    */
   boolean addChildren(StepId group, List<Map<String, @Nullable Object>> jobs)
       throws InterruptedException {
     int limit = MAX_CHUNK_JOBS;
+    int refusals = 0;
     for (int from = 0; from < jobs.size(); ) {
       requireRunning();
       List<?> chunk = chunk(jobs.subList(from, Math.min(jobs.size(), from + limit)));
@@ -71,6 +75,7 @@ final class StepRequests {
                 .repeatable();
         send(group.use() == 1 ? request : request.field("use", group.use()));
         from += chunk.size();
+        refusals = 0;
         limit = Math.min(MAX_CHUNK_JOBS, limit + 1);
       } catch (ApiException | NoAnswerException e) {
         limit = Math.max(1, chunk.size() / CHUNK_DIVISOR);
@@ -82,7 +87,8 @@ final class StepRequests {
         if (chunk.size() == 1
             && e instanceof ApiException refusal
             && (refusal.code() == ProblemCode.MAX_JOBS_REACHED
-                || refusal.code() == ProblemCode.MAX_BYTES_REACHED)) {
+                || refusal.code() == ProblemCode.MAX_BYTES_REACHED
+                || (refusal.status() == 507 && ++refusals == MAX_REFUSALS))) {
           return false;
         }
       }
