@@ -1345,7 +1345,7 @@ export interface ExplanationReason {
    * `uncertain`, `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`,
    * `worker`, `sleep`, `children`, `event`, `lease`, `dependency`, `storage_hold`
    */
-  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'unique_key' | 'dependency' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'over' | 'uncertain' | 'retry' | 'storage_hold' | 'grant' | 'under_way' | 'worker' | 'lease' | 'sleep' | 'children' | 'event' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
+  code: 'schedule' | 'field' | 'interval' | 'rule' | 'timestamp' | 'clock_forward' | 'clock_back' | 'start' | 'end' | 'excluded' | 'max_occurrences' | 'zone_unknown' | 'jitter' | 'requested' | 'earlier_schedule' | 'attempt' | 'outcome' | 'queue' | 'concurrency_key' | 'unique_key' | 'dependency' | 'overlap' | 'misfire' | 'cancelled' | 'paused' | 'deliveries_paused' | 'storage_hold' | 'over' | 'uncertain' | 'retry' | 'grant' | 'under_way' | 'worker' | 'lease' | 'sleep' | 'children' | 'event' | 'scheduled' | 'ahead' | 'reckoned_otherwise' | 'creation' | 'no_record' | (string & {});
   text: string;
   /** The values in `text` in machine-readable form: strings, numbers and times */
   parameters: Record<string, unknown>;

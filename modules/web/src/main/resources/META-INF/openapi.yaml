@@ -304,15 +304,7 @@ paths:
         required: true
         content:
           application/json:
-            schema:
-              type: object
-              additionalProperties: false
-              required: [idempotency_keys]
-              properties:
-                idempotency_keys:
-                  type: array
-                  maxItems: 1000
-                  items: {type: string, maxLength: 255, pattern: '^sdb-outbox\.'}
+            schema: {$ref: '#/components/schemas/ConfirmRequest'}
       responses:
         '204':
           description: The keys were confirmed
@@ -4587,6 +4579,16 @@ components:
         expires_at: {type: string, format: date-time}
         stop: {type: string, x-extensible-enum: [cancelled, replaced], description: 'Why the holder should stop: `cancelled` or `replaced`'}
 
+    ConfirmRequest:
+      type: object
+      additionalProperties: false
+      required: [idempotency_keys]
+      properties:
+        idempotency_keys:
+          type: array
+          maxItems: 1000
+          items: {type: string, maxLength: 255, pattern: '^sdb-outbox\.'}
+
     EventRequest:
       type: object
       additionalProperties: false
@@ -5133,15 +5135,14 @@ components:
           type: string
           x-extensible-enum: [schedule, field, interval, rule, timestamp, clock_forward, clock_back, start, end, excluded, max_occurrences,
                               zone_unknown, jitter, requested, earlier_schedule, attempt, outcome, queue,
-                              concurrency_key, unique_key, dependency, overlap, misfire, cancelled, paused, deliveries_paused, over, uncertain, retry,
-                              storage_hold, grant, under_way, worker, lease, sleep, children, event, scheduled, ahead, reckoned_otherwise, creation, no_record]
+                              concurrency_key, unique_key, dependency, overlap, misfire, cancelled, paused, deliveries_paused, storage_hold, over, uncertain, retry,
+                              grant, under_way, worker, lease, sleep, children, event, scheduled, ahead, reckoned_otherwise, creation, no_record]
           description: |
             One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
             `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
             `queue`, `concurrency_key`, `unique_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
             `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`, `worker`,
-            `sleep`, `children`, `event`,
-            `lease`, `dependency`, `storage_hold`
+            `sleep`, `children`, `event`, `lease`, `dependency`, `storage_hold`
         text: {type: string}
         parameters: {type: object, description: 'The values in `text` in machine-readable form: strings, numbers and times'}
     SimulationRequest:

@@ -1,6 +1,6 @@
 package io.scheduleddb.storage;
 
-import io.scheduleddb.storage.image.PageUsage;
+import io.scheduleddb.storage.sqlite.PageUsage;
 import java.nio.file.Path;
 import java.util.function.LongSupplier;
 

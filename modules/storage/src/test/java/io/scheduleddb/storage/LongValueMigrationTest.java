@@ -14,7 +14,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.storage.image.PageUsage;
+import io.scheduleddb.storage.sqlite.PageUsage;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;

@@ -191,6 +191,7 @@ final class CreateRefusalTest {
         row("dst_overlap", "\"unsaid\"", "must be one of once, twice"),
         row("triggered_runs", "\"queue\"", "must be one of wait, skip"),
         row("worker_absence", "\"misfire\"", "requires handler"),
+        row("hold_key", "true", "requires handler"),
         row("misfire_max_age", "\"9s\"", "PT10S"),
         row("status", "\"pending\"", "not a known field in a request: it is read-only"),
         row("Webhook_url", "\"http://h\"", "not a known field"));

@@ -71,7 +71,7 @@ final class LeaseEndpointsTest {
             + "'scheduled_at':'2026-01-02T03:04:06.006Z','attempt':1,'handler':'h','fence':F,"
             + "'data':[1.0],'checkpoint':null,'expires_at':'2026-01-02T03:05:06.006Z',"
             + "'heartbeat_timeout':'PT1M','work_timeout':'PT1H','shutdown_returns':25,"
-            + "'max_log_bytes':16384}]}",
+            + "'failures':0,'priority':5,'max_log_bytes':16384}]}",
         poll.body().replace('"', '\'').replace(token, "T").replaceFirst("ce':\\d+", "ce':F"));
     admin.expect(200, "POST", POLL, NOW, "{'leases':[]}");
     assertHas("'expires_at'", report(200, token, "heartbeat", "{'progress':0.5,'message':'half'}"));

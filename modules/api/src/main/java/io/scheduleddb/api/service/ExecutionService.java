@@ -5,7 +5,6 @@ import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallPreview;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.ExecutionProgress;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;

@@ -2,12 +2,12 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.ExecutionProgress;
-import io.scheduleddb.api.delivery.ExecutionProgress.Kind;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.service.ExecutionProgress;
+import io.scheduleddb.api.service.ExecutionProgress.Kind;
 import io.scheduleddb.api.service.ExecutionService.Open;
 import io.scheduleddb.api.service.ExecutionService.OpenPage;
 import io.scheduleddb.api.service.ExecutionService.OpenPlace;

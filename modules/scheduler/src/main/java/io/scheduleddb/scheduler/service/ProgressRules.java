@@ -1,9 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
-import io.scheduleddb.api.delivery.ExecutionProgress;
-import io.scheduleddb.api.delivery.ExecutionProgress.Obstacle;
-import io.scheduleddb.api.delivery.ExecutionProgress.Waiting;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -12,6 +9,9 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.service.ExecutionProgress;
+import io.scheduleddb.api.service.ExecutionProgress.Obstacle;
+import io.scheduleddb.api.service.ExecutionProgress.Waiting;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore;

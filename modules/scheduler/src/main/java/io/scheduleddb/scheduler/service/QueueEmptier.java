@@ -2,11 +2,11 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.ExecutionProgress;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.store.QueueBacklog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,6 +2,7 @@ package io.scheduleddb.storage.image;
 
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.storage.sqlite.LongReads;
+import io.scheduleddb.storage.sqlite.PageUsage;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import io.scheduleddb.storage.table.MetaTable;

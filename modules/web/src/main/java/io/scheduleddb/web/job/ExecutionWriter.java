@@ -3,7 +3,7 @@ package io.scheduleddb.web.job;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.ExecutionProgress;
+import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.web.http.LocalNames;
 import java.time.Instant;

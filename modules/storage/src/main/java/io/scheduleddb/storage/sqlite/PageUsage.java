@@ -1,6 +1,4 @@
-package io.scheduleddb.storage.image;
-
-import io.scheduleddb.storage.sqlite.Session;
+package io.scheduleddb.storage.sqlite;
 
 /// How the pages of a database are used.
 ///

@@ -1,4 +1,4 @@
-package io.scheduleddb.api.delivery;
+package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.step.StoredStep;
 import java.time.Instant;

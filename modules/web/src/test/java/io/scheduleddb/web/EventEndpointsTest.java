@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests sending events and waiting for them.
-final class EventsTest {
+final class EventEndpointsTest {
   private static final String WAIT = "{'event':'approval','timeout':'1m'}";
   private final HttpWorker worker = new HttpWorker(KeyedClient.administrator());
 
