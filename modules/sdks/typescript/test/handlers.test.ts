@@ -314,6 +314,23 @@ describe('resumable jobs', () => {
     assert.equal(errors.length, 1);
   });
 
+  it('a parent in a full cluster gives up its slot', async (t) => {
+    const { url } = await proxy(t, node().url, (request) =>
+      request.url.endsWith('/children') ? { status: 507, detail: 'limit: 1 jobs' } : undefined,
+    );
+    let isSlotFree = false;
+    const run: Handler = async (job) => {
+      await db.jobs.create({ delay: '0s', queue: 'q', handler: 'other' });
+      await job.children('all', [{ key: 'a', handler: 'child' }]);
+    };
+    const db = new ScheduledDb(url);
+    const worker = db.work('q', { run, other: () => (isSlotFree = true) }, { ...QUIET, concurrency: 1 });
+    t.after(() => worker.stop());
+    await create('a');
+    await until('another job runs', () => isSlotFree, Boolean);
+    await worker.stop();
+  });
+
   it('a parent in a full namespace leaves its slot to its children', async (t) => {
     const limit = (max_jobs: number) => node().client.request('PUT', '/namespaces/full', { body: { max_jobs } });
     await limit(2);
