@@ -5,6 +5,7 @@ import io.scheduleddb.api.dependency.JobGraph.Step;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.TurnStore.KeyLimit;
 import io.scheduleddb.testkit.model.LeaseModel;
 import java.time.Instant;
 import java.util.HashMap;
@@ -50,9 +51,10 @@ final class KeysTakeTurns extends OrderPromise {
   private void checkKey(QueueTicket ticket, Step step, Instant now, JobStore.Reader store) {
     var limit = store.queues().standing(ticket.placement(), ticket.job(), ticket.due()).keyLimit();
     Queue.Rate rate = step.queue().keyRate();
-    if (limit != null && rate != null) {
+    if (limit != null && (rate != null || limit.rate() == KeyLimit.NO_RATE)) {
+      Instant opensAt = rate == null ? limit.heldUntil() : limit.opensAt(rate);
       check(
-          !ticket.isPromoted() || !limit.opensAt(rate).isAfter(now.plusSeconds(1)),
+          !ticket.isPromoted() || !opensAt.isAfter(now.plusSeconds(1)),
           "a throttled key is at the front of its queue",
           ticket);
     } else if (ticket.stage() == QueueTicket.Stage.TURN

@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.dependency.JobGraph.Step;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.TurnStore.KeyLimit;
 import io.scheduleddb.testkit.model.LeaseModel;
 
 /// With `strict_priority`, no execution starts while one with a higher priority waits for nothing
@@ -18,7 +19,10 @@ final class PrioritiesAreStrict extends OrderPromise {
     for (QueueTicket waiting : step.stillWaiting()) {
       boolean isUnlimited =
           waiting.placement().jobKey() == null
-              || (queue.keyConcurrency() == 0 && queue.keyRate() == null && waiting.work() != null);
+              || (queue.keyConcurrency() == 0
+                  && queue.keyRate() == null
+                  && waiting.work() != null
+                  && !isKeyHeld(waiting, store));
       if (waiting.isPromoted() || (isUnlimited && !followsUnqueued(waiting, step))) {
         for (Start start : step.starts()) {
           check(
@@ -29,6 +33,13 @@ final class PrioritiesAreStrict extends OrderPromise {
         }
       }
     }
+  }
+
+  /// Returns whether a reported rate limit holds the key of a ticket.
+  private static boolean isKeyHeld(QueueTicket waiting, JobStore.Reader store) {
+    var limit =
+        store.queues().standing(waiting.placement(), waiting.job(), waiting.due()).keyLimit();
+    return limit != null && limit.rate() == KeyLimit.NO_RATE;
   }
 
   /// Returns whether a ticket keeps the order of its key by waiting for an earlier execution that
