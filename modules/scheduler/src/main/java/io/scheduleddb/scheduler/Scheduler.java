@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler;
 
 import io.scheduleddb.api.cluster.CallExchange;
 import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.secret.SecretCipher;
@@ -138,9 +139,10 @@ public final class Scheduler {
     return stateMachine;
   }
 
-  /// Returns the scheduled times that new jobs skip, which a test clock treats as due.
-  public DeletedTimes deletedTimes() {
-    return deletedTimes;
+  /// Returns `now`, or the first millisecond that a deleted job with this ID hasn't used. A test
+  /// clock treats that time as due.
+  public Instant firstFreeTime(JobId id, Instant now) {
+    return deletedTimes.firstFree(id, now);
   }
 
   /// Sets a wrapper for the lease service. Call this before [#connect].

@@ -7,6 +7,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.CallExchange;
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
@@ -23,7 +24,6 @@ import io.scheduleddb.scheduler.Scheduler;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Simulator;
 import io.scheduleddb.scheduler.config.Slots;
-import io.scheduleddb.scheduler.coordination.DeletedTimes;
 import io.scheduleddb.scheduler.policy.ExecutionTimes;
 import io.scheduleddb.scheduler.simulation.JobSimulator;
 import io.scheduleddb.scheduler.simulation.SingleNodeLog;
@@ -33,6 +33,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a real [Scheduler] with a manually advanced clock, for users' tests. Its log is in memory,
@@ -61,7 +62,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   private final SingleNodeLog log;
   private final TimedCallSender calls;
   private final AwaitedWorkers workers;
-  private final DeletedTimes deletedTimes;
+  private final BiFunction<JobId, Instant, Instant> firstFreeTime;
   private final StateMachine node;
   private final Scheduler.Running scheduler;
   private final Runnable wake;
@@ -110,7 +111,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
         new Scheduler(parts.options, store, parts.telemetry, this, random, simulator);
     this.workers = new AwaitedWorkers(store.reader().leases(), wake);
     created.decorateLeases(workers::watching);
-    this.deletedTimes = created.deletedTimes();
+    this.firstFreeTime = created::firstFreeTime;
     this.node = created.stateMachine();
     this.scheduler =
         created.connect(log, calls, () -> null, Tracing.NONE, parts.cipher, CallExchange.NONE);
@@ -254,7 +255,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
         || (!next.job().spec().schedule().recurring()
             && due.isBefore(
                 ExecutionTimes.firstFree(
-                    store.reader(), next.job(), deletedTimes.firstFree(next.job().id(), visible))));
+                    store.reader(), next.job(), firstFreeTime.apply(next.job().id(), visible))));
   }
 
   private @Nullable DueJob upcomingEntries() {
