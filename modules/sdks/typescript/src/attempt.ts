@@ -20,6 +20,7 @@ import {
 } from './leased-job.js';
 import { callAround } from './middleware.js';
 import { type DeliveryContext, deliverOutcome } from './outcome-delivery.js';
+import { RefusedCalls } from './refused-calls.js';
 import { shortenedResult } from './results.js';
 import { type Resumable, resumable } from './resumable-methods.js';
 import type { LeaseOrigin } from './step-requests.js';
@@ -84,6 +85,9 @@ export class Attempt {
   #isLost = false;
   #steps: LeaseSteps | undefined;
   #handlerRuns = 0;
+  #refused: RefusedCalls | undefined;
+  /** Continues as if the innermost running handler or middleware had thrown. */
+  #interrupt: ((error: unknown) => void) | undefined;
   /** The last checkpoint request. Each waits for its predecessor, so that an older one can't overwrite a newer one. */
   #saving: Promise<unknown> = Promise.resolve();
   /** Has been passed to `onError`, and isn't passed again if the handler throws it. */
@@ -97,7 +101,7 @@ export class Attempt {
     this.#job = withSignal(
       Object.assign(
         facts,
-        resumable(() => this.#openSteps()),
+        resumable({ steps: () => this.#openSteps(), onRefusal: (name, error) => this.#onRefusal(name, error) }),
         {
           progress: (fraction: number, message?: string) => this.#progress(fraction, message),
           log: (...values: unknown[]) => {
@@ -233,19 +237,46 @@ export class Attempt {
   /** Calls the middleware from this index on, and then the handler. */
   async #call(index: number, handler: Handler): Promise<unknown> {
     const middleware = this.#context.middleware[index];
-    let value: unknown;
     if (!middleware) {
       this.#handlerRuns++;
       this.#steps?.pass.names.beginHandler(this.#handlerRuns === 1);
     }
+    const outer = this.#interrupt;
     try {
-      value = await awaitHandler(() =>
-        middleware ? callAround(middleware, this.#job, () => this.#call(index + 1, handler)) : handler(this.#job),
-      );
-    } catch (error) {
-      return this.#steps ? this.#steps.pass.settle({ error }) : Promise.reject(error);
+      let thrown: { error: unknown } | undefined;
+      const value = await new Promise((resolve) => {
+        const interrupt = (error: unknown) => {
+          thrown ??= { error };
+          resolve(undefined);
+        };
+        this.#interrupt = interrupt;
+        awaitHandler(() =>
+          middleware ? callAround(middleware, this.#job, () => this.#call(index + 1, handler)) : handler(this.#job),
+        ).then(resolve, interrupt);
+      });
+      if (this.#steps) {
+        await this.#steps.settle(!middleware, thrown);
+      } else if (thrown) {
+        throw thrown.error;
+      }
+      return value;
+    } finally {
+      this.#interrupt = outer;
     }
-    return this.#steps ? this.#steps.pass.settle().then(() => value) : value;
+  }
+
+  #onRefusal(name: string, error: unknown): boolean {
+    this.#refused ??= new RefusedCalls();
+    const isLooping = this.#refused.add(name);
+    if (isLooping) {
+      this.#context.origin?.handler.warnOnce(
+        'loop',
+        'keeps calling steps after its pass has ended, so it was left without running its finally blocks; ' +
+          'in a loop, rethrow the errors that you do not expect, and all errors while job.suspended is true',
+      );
+      this.#interrupt?.(error);
+    }
+    return isLooping;
   }
 
   #openSteps(): LeaseSteps {
@@ -276,6 +307,9 @@ export class Attempt {
       }
       return [{ token: this.#token, action: 'complete', result: this.#result(value), log: this.#log?.brief() }, value];
     } catch (error) {
+      if (this.#steps?.needsAnotherPass) {
+        return [{ token: this.#token, action: 'suspend', waits: [], delay: '0s', log: this.#log?.brief() }, undefined];
+      }
       const isReported = error !== undefined && error === this.#checkpointError;
       if (!(error instanceof JobFailure) && !this.isStopped && !isReported) {
         this.#context.onError(error, this.#job);

@@ -18,6 +18,9 @@ export class CallQueue {
   settled = 0;
   /** Whether the handler has ended, and is only waiting for its running steps. */
   isEnding = false;
+  /** Set if the handler has returned right after starting branches. The calls made from then on are still served. */
+  detachedAt: number | undefined;
+  turns = 0;
   readonly #journal: StepJournal;
   readonly #onTurn: () => void;
   /** A result that `read` has fetched, which is settled next. */
@@ -51,6 +54,7 @@ export class CallQueue {
 
   #turn(): void {
     const fetched = this.#fetched;
+    this.turns++;
     this.#isScheduled = false;
     this.#fetched = undefined;
     if (fetched) {
@@ -103,6 +107,7 @@ export class CallQueue {
     if (state.pending === call) {
       if (!failure) {
         state.successes++;
+        Object.assign(state, { outer: call.outer });
         advance(state);
       } else if (!failure.stored && call.kind === 'step') {
         state.failed.push(call);
@@ -134,7 +139,7 @@ export class CallQueue {
     this.settled++;
     if ('error' in settlement) {
       const { error } = settlement;
-      const isLate = this.isEnding || this.blocked.length > 0;
+      const isLate = this.isEnding || this.detachedAt !== undefined || this.blocked.length > 0;
       call.rejection = { error, at: this.settled, unhandled: guardTurn(error), isLate };
       this.rejected.push(call);
     }

@@ -6,7 +6,7 @@ import type { GracePeriods } from './grace-periods.js';
 import { IdleDetector } from './idle-detector.js';
 import { JobFailure } from './leased-job.js';
 import { JobFailedError } from './outcome-errors.js';
-import { type Call, describe, isUnhandled, type NameState } from './pending-call.js';
+import { type Call, describe, isBlocked, isUnhandled, type NameState } from './pending-call.js';
 import { guard } from './rejection-guard.js';
 import { JobSuspension } from './resumable.js';
 import type * as Api from './schemas.js';
@@ -14,9 +14,9 @@ import { keyOf, StepJournal } from './step-journal.js';
 import { advance, StepNames } from './step-names.js';
 import { enclosingStep } from './step-work.js';
 import { forgetErrors, recreatedError } from './stored-errors.js';
+import { MAX_STEPS } from './worker-notes.js';
 
 const MAX_NAME_LENGTH = 128;
-export const MAX_STEPS = 1000;
 
 export interface PassListener {
   /** The pass stays open while these calls are blocked, so the server must begin their waits and report their ends. */
@@ -25,6 +25,10 @@ export interface PassListener {
   onSuspended(isSuspended: boolean): void;
   /** The handler was suspended although one of its branches could continue. */
   onLateActivity(activity: string): void;
+  /** A call will throw a stored failure. */
+  onReplay(call: Call): void;
+  /** The handler has returned while a function was awaiting this wait. */
+  onDropped(call: Call): void;
   onError(error: unknown): void;
 }
 
@@ -53,7 +57,7 @@ export class HandlerPass {
 
   constructor(lease: Api.GrantedLease, grace: GracePeriods, listener: PassListener) {
     this.journal = new StepJournal(lease);
-    this.names = new StepNames(this.journal, lease.attempt);
+    this.names = new StepNames(this.journal);
     this.queue = new CallQueue(this.journal, () => this.#turn());
     this.#idle = new IdleDetector(grace, () => this.queue.schedule());
     this.#keys = new Set(this.journal.keys());
@@ -75,7 +79,8 @@ export class HandlerPass {
     this.#requireActive({ kind, name });
     const state = this.#enter(kind, name);
     const promise = new CallPromise(() => this.queue.schedule());
-    const call: Call = { kind, name, state, promise, read, madeAt: this.queue.settled, use: state.use };
+    const { settled: madeAt, turns: turn } = this.queue;
+    const call: Call = { kind, name, state, promise, read, madeAt, turn, outer: enclosingStep(this), use: state.use };
     const stored = this.journal.find(name, state.use);
     state.pending = kind === 'snooze' ? undefined : call;
     this.queue.pending.add(call);
@@ -85,8 +90,13 @@ export class HandlerPass {
       const { rank, error } = this.names.replay(state, stored);
       call.failure = { rank, error: recreatedError(error), stored };
       this.#recreated.push(call.failure.error);
+      this.#listener.onReplay(call);
     } else if (!stored?.done) {
       this.queue.track(this.#start(call, start));
+    } else {
+      for (const inner of this.journal.notes.inside(name)) {
+        this.names.next(inner, false).outer = name;
+      }
     }
     return promise.promise;
   }
@@ -149,8 +159,9 @@ export class HandlerPass {
       state.successes++;
       advance(state);
     }
-    const outer = enclosingStep(this);
-    if (outer !== undefined && state.successes + this.names.next(outer, false).successes > 0) {
+    const outer = state.outer ?? enclosingStep(this);
+    const isRepeated = (step: string) => state.successes + this.names.next(step, false).successes > 0;
+    if (outer !== undefined && (state.outer !== undefined || isRepeated(outer))) {
       throw this.reject(
         `the step "${name}" is inside the step "${outer}", and one of the names is used twice; add an ID to both names`,
       );
@@ -183,7 +194,9 @@ export class HandlerPass {
       }
     } else if (refused.length > 0) {
       queue.unwind(refused, this.#failure?.error);
-    } else if (queue.isEnding) {
+    } else if (queue.isEnding || this.#haveBranchesEnded()) {
+      queue.isEnding = true;
+      queue.detachedAt = undefined;
       this.#end();
     } else if (!queue.isBusy && this.#isBlocked()) {
       this.#suspend(queue.blocked);
@@ -191,6 +204,12 @@ export class HandlerPass {
       this.#isUnwinding = false;
       this.#listener.onWaiting(this.#idle.isProbing ? [] : queue.blocked);
     }
+  }
+
+  #haveBranchesEnded(): boolean {
+    const { detachedAt, pending } = this.queue;
+    const isNeeded = (call: Call) => !isBlocked(call) || (call.promise.isObserved && !call.promise.hasLost);
+    return detachedAt !== undefined && ![...pending].some((call) => call.madeAt >= detachedAt && isNeeded(call));
   }
 
   #isBlocked(): boolean {
@@ -219,8 +238,9 @@ export class HandlerPass {
 
   /** A step that has failed beside a wait, or after the handler's end, would otherwise not be retried. */
   #failIfUnhandled(): void {
+    const canRetry = ({ failure }: Call) => !failure?.stored || !this.names.isPermanent(failure.stored);
     const call = this.queue.rejected.find(
-      (each) => each.kind === 'step' && !each.failure?.stored && each.rejection?.isLate && isUnhandled(each),
+      (each) => each.kind === 'step' && canRetry(each) && each.rejection?.isLate && isUnhandled(each),
     );
     if (call) {
       this.fail(call.rejection?.error);
@@ -241,6 +261,10 @@ export class HandlerPass {
     } else if (hasReturned && blocked.some(({ promise }) => !promise.isObserved)) {
       this.#suspend(blocked);
     } else {
+      const dropped = blocked.find(({ promise }) => promise.isObserved && !promise.isCombined);
+      if (hasReturned && dropped) {
+        this.#listener.onDropped(dropped);
+      }
       this.#unwind(blocked);
     }
   }
@@ -256,7 +280,14 @@ export class HandlerPass {
     if (!thrown && this.#idle.assumption === 'race') {
       this.#reportIfLate('returned');
     }
-    this.queue.isEnding = true;
+    // A branch that has only just begun, as with `forEach`, can't have lost a race.
+    const isDetached = ({ turn, promise }: Call) =>
+      turn === this.queue.turns && promise.isObserved && !promise.isCombined;
+    if (!thrown && [...this.queue.pending].some(isDetached)) {
+      this.queue.detachedAt = this.queue.settled;
+    } else {
+      this.queue.isEnding = true;
+    }
     this.queue.schedule();
     await new Promise<void>((resume) => this.#endings.push({ hasThrown: thrown !== undefined, resume }));
     if (own) {
@@ -274,6 +305,11 @@ export class HandlerPass {
     if (thrown && !isSuspension(thrown.error)) {
       this.#listener.onError(thrown.error);
     }
+  }
+
+  /** Returns whether an error comes from the handler's code, and not from a call or from the worker. */
+  isOwn(error: unknown): boolean {
+    return !this.#failure && !this.#suspension && !this.#sourceOf(error);
   }
 
   #sourceOf(error: unknown): Call | undefined {

@@ -1,23 +1,23 @@
 import { createHash } from 'node:crypto';
 import { types } from 'node:util';
+import { CaughtFailures } from './caught-failures.js';
 import { type ChildJobs, childGroup, encodedChildren } from './child-groups.js';
 import { summaryOf } from './error-text.js';
 import { messageOf } from './errors.js';
-import { HandlerPass, isSuspension, MAX_STEPS } from './handler-pass.js';
+import { HandlerPass, isSuspension } from './handler-pass.js';
 import { decode, encode } from './json.js';
 import { JobFailure } from './leased-job.js';
 import { OpenWaits } from './open-waits.js';
-import { type Call, isUnhandled } from './pending-call.js';
+import { type Call, describe } from './pending-call.js';
 import type { ChildGroup, ChildrenOptions, EventOptions, StepContext } from './resumable.js';
 import type * as Api from './schemas.js';
 import { type Entry, keyOf } from './step-journal.js';
-import { advance, storedFailure } from './step-names.js';
 import { LARGE_VALUE_ADVICE, type StepHost, StepRequests } from './step-requests.js';
 import { enclosingStep, insideStep } from './step-work.js';
-import { unrestorableClass } from './stored-errors.js';
 import type { UntypedTask } from './task.js';
 import { withParsedResults } from './task-children.js';
 import { clampedDuration } from './wait-durations.js';
+import { MAX_NOTES, MAX_STEPS, NESTED_NOTE } from './worker-notes.js';
 
 const MAX_VALUE_BYTES = 256 << 10;
 /** The server's minimum for snoozes and timeouts. */
@@ -33,6 +33,9 @@ export class LeaseSteps {
   readonly #host: StepHost;
   readonly #requests: StepRequests;
   readonly #waits: OpenWaits;
+  readonly #caught: CaughtFailures;
+  /** The names of the steps that have succeeded inside each step, at any depth. */
+  readonly #inside = new Map<string, string[]>();
 
   constructor(host: StepHost) {
     const { lease, handler } = host;
@@ -50,10 +53,19 @@ export class LeaseSteps {
           `${activity} after it was suspended, so it is delayed until a pending wait ends; ` +
             'while a wait is pending, do slow work only inside steps',
         ),
+      onReplay: (call) => this.#caught.onReplay(call),
+      onDropped: (call) => {
+        const predicate =
+          `returned while one of its branches was waiting in ${describe(call)}, so that branch is dropped; ` +
+          'unless it has lost a race, await it, for example with Promise.all';
+        host.job.log(`The handler ${predicate}`);
+        handler.warnOnce('dropped', predicate);
+      },
       onError: host.onError,
     });
     this.#requests = new StepRequests(host, this.pass);
     this.#waits = new OpenWaits(this.pass, this.#requests);
+    this.#caught = new CaughtFailures(host, this.pass, this.#requests);
     if (lease.at_most_once) {
       this.pass.reject(
         "a job with delivery at_most_once can't use steps or waits, because resuming runs its handler again",
@@ -68,7 +80,14 @@ export class LeaseSteps {
       }
       return this.#shouldHandBack() ? Object.assign(call, { delay: '0s', isHandedBack: true }) : this.#run(call, work);
     };
-    return this.pass.call('step', name, start, (entry) => entry.result ?? null);
+    const outer = enclosingStep(this.pass);
+    return this.pass.call('step', name, start, (entry) => {
+      if (outer !== undefined) {
+        const names = [...(this.#inside.get(outer) ?? []), name, ...this.pass.journal.notes.inside(name)];
+        this.#inside.set(outer, names);
+      }
+      return entry.result ?? null;
+    });
   }
 
   #shouldHandBack(): boolean {
@@ -90,7 +109,8 @@ export class LeaseSteps {
     const idempotencyKey = createHash('sha256').update(identity).digest('hex').slice(0, 32);
     try {
       const value = this.#checked(name, await insideStep(this.pass, name, () => work({ idempotencyKey })));
-      await this.#storeEarlierTries(call);
+      await this.#caught.storeBefore(call);
+      await this.#storeNesting(name);
       await this.#requests.store(name, call.use, value);
     } catch (error) {
       if (!isSuspension(error)) {
@@ -104,16 +124,12 @@ export class LeaseSteps {
     }
   }
 
-  /**
-   * A later pass must fail as often as this one did. Otherwise it would skip the `catch` blocks, and number the later
-   * steps differently. The record takes a step, so it is omitted near the limit if no numbers depend on it.
-   */
-  async #storeEarlierTries(call: Call): Promise<void> {
-    const { journal, names, size } = this.pass;
-    if (call.state.failed.length > 0 && journal.isOrdered && (size < MAX_STEPS / 2 || names.hasRepeats)) {
-      await this.#requests.store(call.name, call.use, storedFailure(call.state.failed), true);
-      advance(call.state);
-      call.use = call.state.use;
+  /** Later passes skip the steps inside a stored step, and would mistake another use of their names for the first. */
+  async #storeNesting(step: string): Promise<void> {
+    const { journal, size } = this.pass;
+    const inside = [...new Set(this.#inside.get(step))];
+    if (inside.length > 0 && journal.isOrdered && journal.notes.hasRoomForNesting && size < MAX_STEPS - MAX_NOTES) {
+      await this.#requests.store(NESTED_NOTE, journal.notes.nextUse(NESTED_NOTE), { step, inside });
     }
   }
 
@@ -199,7 +215,7 @@ export class LeaseSteps {
       return undefined;
     }
     const fields = this.#waits.suspension(calls);
-    await this.#storeCaughtFailures(calls);
+    await this.#caught.onSuspension(calls);
     if (this.#host.lease.hold_key_unset && calls.some((call) => call.wait)) {
       this.#host.handler.warnOnce(
         'key',
@@ -210,31 +226,23 @@ export class LeaseSteps {
     return fields;
   }
 
-  /** A handler that reaches a wait has acted on the failures that it caught, whereas a snooze is used to retry. */
-  async #storeCaughtFailures(calls: Call[]): Promise<void> {
-    const waits = calls.filter(({ kind }) => kind !== 'snooze' && kind !== 'step');
-    const isSnoozing = calls.some(({ kind }) => kind === 'snooze');
-    const provisional = calls.some((call) => call.isHandedBack) || undefined;
-    const stores = this.pass.names.failing().map(async ([name, { use, failed }]) => {
-      const last = failed.at(-1) as Call;
-      const isBeforeWait = waits.some(({ madeAt }) => madeAt >= (last.rejection?.at ?? 0));
-      if (!isUnhandled(last) && (isBeforeWait || !isSnoozing)) {
-        this.#warnIfClassIsLost(name, last.failure?.error);
-        await this.#requests.store(name, use, storedFailure(failed, provisional), true);
+  /** Ends a handler or a middleware. Rejects if the attempt has failed. */
+  async settle(isHandler: boolean, thrown?: { error: unknown }): Promise<void> {
+    const isOwn = isHandler && thrown !== undefined && this.pass.isOwn(thrown.error);
+    try {
+      await this.pass.settle(thrown);
+    } catch (error) {
+      // If the note isn't stored, the next attempt gets here again.
+      if (!this.#host.job.signal.aborted) {
+        await this.#caught.onThrow(error, isOwn).catch(this.#host.onError);
       }
-    });
-    await Promise.all(stores);
+      throw error;
+    }
   }
 
-  #warnIfClassIsLost(step: string, error: unknown): void {
-    const lost = unrestorableClass(error);
-    if (lost !== undefined) {
-      this.#host.handler.warnOnce(
-        'class',
-        `catches ${lost} from the step "${step}". That class doesn't extend Error, so after the wait, ` +
-          '`instanceof` is false for it; catch it inside the step, or compare its name',
-      );
-    }
+  /** Whether a failed pass is repeated at once, because it has only replayed the failure of an earlier attempt. */
+  get needsAnotherPass(): boolean {
+    return this.#caught.needsAnotherPass;
   }
 
   close(): void {

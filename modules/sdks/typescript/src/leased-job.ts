@@ -53,7 +53,7 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   /**
    * Runs `work` unless the step is stored, and resolves to the stored value. A crash before that repeats the work. After a
    * retry or a wait, the handler runs again from its beginning. A name that is used again after it has succeeded is
-   * numbered. An error that the handler catches is stored by the next wait, and is thrown again in later passes.
+   * numbered. An error that the handler catches is stored by the next step or wait, and later passes get it again.
    */
   step<T>(name: string, work: (step: StepContext) => T): Promise<Stored<Awaited<T>>>;
   /**

@@ -14,6 +14,10 @@ export interface Call {
   readonly read: (entry: Entry) => unknown;
   /** The number of calls that had been settled when this one was made. */
   readonly madeAt: number;
+  /** The turn of the queue in which it was made. */
+  readonly turn: number;
+  /** The name of the step whose work has made it. */
+  readonly outer: string | undefined;
   use: number;
   isRunning?: boolean;
   /** Set once the call is blocked on a wait of the server. */
@@ -34,6 +38,8 @@ export interface NameState {
   use: number;
   /** The number of results that the handler has received. It numbers idempotency keys, so that retries keep theirs. */
   successes: number;
+  /** The step inside which it has succeeded. Later passes skip that use, so they couldn't number another. */
+  outer?: string;
   pending?: Call | undefined;
   /** The tries of this use that have failed in this pass, and aren't stored. */
   failed: Call[];

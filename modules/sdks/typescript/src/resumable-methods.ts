@@ -12,37 +12,46 @@ export type Resumable = Pick<
   'step' | 'sleep' | 'snooze' | 'waitForEvent' | 'children' | 'call' | 'suspended'
 >;
 
+export interface ResumableHost {
+  steps(): LeaseSteps;
+  /** Returns true if the refused call must stay pending, because the handler would only repeat it. */
+  onRefusal(name: string, error: unknown): boolean;
+}
+
 /** Returns the methods of a job. They reject instead of throwing, and the rejection can't end the process. */
-export function resumable(steps: () => LeaseSteps): Resumable {
+export function resumable(host: ResumableHost): Resumable {
   return {
-    step: (name, work) => refusing(() => steps().step(name, work)),
-    sleep: (name, duration) => refusing(() => steps().sleep(name, duration)),
-    snooze: (delay) => refusing(() => steps().snooze(delay)),
-    waitForEvent: (name, options) => refusing(() => steps().waitForEvent(name, options)),
+    step: (name, work) => refusing(host, name, () => host.steps().step(name, work)),
+    sleep: (name, duration) => refusing(host, name, () => host.steps().sleep(name, duration)),
+    snooze: (delay) => refusing(host, '', () => host.steps().snooze(delay)),
+    waitForEvent: (name, options) => refusing(host, name, () => host.steps().waitForEvent(name, options)),
     children: (name: string, source: object, ...rest: (object | undefined)[]) =>
-      refusing(() => {
+      refusing(host, name, () => {
         if (Symbol.iterator in source) {
-          return steps().children(name, source as Iterable<ChildJob>, rest[0]);
+          return host.steps().children(name, source as Iterable<ChildJob>, rest[0]);
         }
         const task = source as UntypedTask;
         checkTask(task);
-        return steps().children(name, childJobs(task, rest[0] as Iterable<TaskChild<unknown>>), rest[1], task);
+        return host.steps().children(name, childJobs(task, rest[0] as Iterable<TaskChild<unknown>>), rest[1], task);
       }),
     call: (name: string, source: object, payload?: unknown, { timeout, ...options }: CallOptions = {}) =>
-      refusing(() => {
+      refusing(host, name, () => {
         const task = source as UntypedTask;
         checkTask(task);
         const child = childJobs(task, [{ ...options, key: 'call', payload }]);
-        return steps().children(name, child, { timeout }, task, onlyResult);
+        return host.steps().children(name, child, { timeout }, task, onlyResult);
       }),
     suspended: false,
   };
 }
 
-function refusing(call: () => Promise<unknown>): Promise<never> {
+function refusing(host: ResumableHost, name: string, call: () => Promise<unknown>): Promise<never> {
   try {
     return call() as Promise<never>;
   } catch (error) {
+    if (host.onRefusal(name, error)) {
+      return new Promise(() => {});
+    }
     const refusal = Promise.reject(guard(error));
     refusal.catch(() => {});
     return refusal;

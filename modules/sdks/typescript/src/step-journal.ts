@@ -1,4 +1,5 @@
 import type * as Api from './schemas.js';
+import { WorkerNotes } from './worker-notes.js';
 
 /** A stored step, as far as a pass needs it. */
 export type Entry = Pick<Api.Step, 'name' | 'kind' | 'done'> & Partial<Api.Step>;
@@ -7,27 +8,31 @@ export type Entry = Pick<Api.Step, 'name' | 'kind' | 'done'> & Partial<Api.Step>
 export class StepJournal {
   /** False before release 1.3, whose servers have no orders, repeated names, events or concurrent waits. */
   readonly isOrdered: boolean;
+  readonly notes = new WorkerNotes();
+  /** The number of failures that earlier leases have stored. */
+  readonly failures: number;
   readonly #entries = new Map<string, Entry>();
   readonly #unclaimed = new Set<Entry>();
   /** The known orders beyond the cursor. */
   readonly #ahead = new Set<number>();
-  /** The entries that a wait of the same attempt follows. */
+  /** The entries that a wait follows. */
   readonly #beforeWait = new WeakSet<Entry>();
   #cursor: number;
 
   constructor({ steps = [], last_order }: Api.GrantedLease) {
     this.isOrdered = last_order !== undefined;
     this.#cursor = last_order ?? steps.length;
-    const attemptsWithWait = new Set<number>();
+    this.failures = steps.filter(({ kind }) => kind === 'failure').length;
+    let hasLaterWait = false;
     for (const [index, step] of [...steps.entries()].reverse()) {
       const entry = { order: index + 1, ...step };
       this.#entries.set(keyOf(step.name, step.use), entry);
-      if (step.done && step.kind !== 'event') {
+      if (!this.notes.read(entry) && step.done && step.kind !== 'event') {
         this.#unclaimed.add(entry);
       }
       if (step.until !== undefined || step.kind === 'children') {
-        attemptsWithWait.add(step.attempt);
-      } else if (attemptsWithWait.has(step.attempt)) {
+        hasLaterWait = true;
+      } else if (hasLaterWait) {
         this.#beforeWait.add(entry);
       }
     }
@@ -58,6 +63,15 @@ export class StepJournal {
     return [...this.#unclaimed].some((entry) => (entry.order ?? Infinity) < order);
   }
 
+  /** Returns the uses of a name from this one on if all are failures, and otherwise none. */
+  lastFailures(name: string, from: number): number[] {
+    const uses: number[] = [];
+    while (this.find(name, from + uses.length)?.kind === 'failure') {
+      uses.push(from + uses.length);
+    }
+    return this.find(name, from + uses.length) ? [] : uses;
+  }
+
   precedesWait(entry: Entry): boolean {
     return this.#beforeWait.has(entry);
   }
@@ -66,6 +80,7 @@ export class StepJournal {
   add(entry: Entry): void {
     const order = entry.order ?? this.#cursor + 1;
     this.#entries.set(keyOf(entry.name, entry.use), { ...entry, order });
+    this.notes.read(entry);
     if (order > this.#cursor) {
       this.#ahead.add(order);
     }

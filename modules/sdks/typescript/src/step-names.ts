@@ -11,21 +11,19 @@ export interface StoredFailure extends StoredError {
   ranks?: number[];
   /** The errors of the tries before the last. */
   earlier?: StoredError[] | undefined;
-  /** Stored by a stopping worker. The handler may have been about to rethrow it, so a retry runs the step again. */
+  /** Stored before any wait. The handler may still rethrow it, and then a note revokes it. */
   provisional?: true | undefined;
 }
 
 /** Numbers the uses of step names in one pass, and matches them with what earlier passes have stored. */
 export class StepNames {
   readonly #journal: StepJournal;
-  readonly #attempt: number;
   #states = new Map<string, NameState>();
   #beforeHandler = new Map<string, NameState>();
   #waits = 0;
 
-  constructor(journal: StepJournal, attempt: number) {
+  constructor(journal: StepJournal) {
     this.#journal = journal;
-    this.#attempt = attempt;
   }
 
   /** Middleware can run the handler again, which replays its steps instead of repeating them. */
@@ -56,7 +54,7 @@ export class StepNames {
     return { rank: ranks?.[index] ?? entry.order ?? 0, error: earlier?.[index] ?? last };
   }
 
-  /** Returns whether a stored failure also holds for later attempts. */
+  /** Returns whether a stored failure holds even if the handler throws it. */
   isPermanent(entry: Entry): boolean {
     return !Object(entry.result).provisional || this.#journal.precedesWait(entry);
   }
@@ -74,7 +72,7 @@ export class StepNames {
     if (entry?.kind !== 'failure') {
       return false;
     }
-    if (entry.attempt !== this.#attempt && !this.isPermanent(entry)) {
+    if (this.#journal.notes.isRetried(entry)) {
       return true;
     }
     const { ranks }: Partial<StoredFailure> = Object(entry.result);

@@ -1,14 +1,12 @@
 // Converts the error of a step to JSON and back, so that it matches the same `catch` clause in a later pass.
+import { fieldsOf, scalar } from './error-fields.js';
 import { cut, safely, summaryOf } from './error-text.js';
 import { messageOf } from './errors.js';
 
-/** Small enough that every step of an execution can fail within the limit for all values. */
 const MAX_MESSAGE_BYTES = 512;
 const MAX_NAME_BYTES = 128;
-const MAX_FIELDS_BYTES = 256;
 const MAX_CLASSES = 6;
-/** All that is kept of nested objects, such as `response` or `cause`. Their other fields can hold credentials. */
-const NESTED_FIELDS = ['name', 'code', 'type', 'status', 'statusCode'];
+const MAX_LISTED_FIELDS = 5;
 
 export interface StoredError {
   name: string;
@@ -32,17 +30,25 @@ export function storedError(error: unknown): StoredError {
       message: cut(String(message), MAX_MESSAGE_BYTES),
       code: typeof code === 'boolean' ? undefined : (scalar(code) as StoredError['code']),
       classes: classes.length > 0 ? classes : undefined,
-      fields: isObject ? fieldsOf(error as object) : undefined,
+      fields: isObject ? safely(() => fieldsOf(error as object).fields) : undefined,
       value: scalar(error),
     };
   });
   return stored ?? { name: 'Error', message: summaryOf(error) };
 }
 
-/** Returns the name of a class for which `instanceof` will be false in later passes, if the error has one. */
-export function unrestorableClass(error: unknown): string | undefined {
+/** Describes what a recreated error will lack. */
+export function lostParts(error: unknown): string[] {
   const isLost = (type: Class) => !Object.prototype.isPrototypeOf.call(Error, type) && !globalClass(type.name);
-  return Object(error) === error ? safely(() => classesOf(error).find(isLost)?.name) : undefined;
+  const describe = () => {
+    const type = classesOf(error).find(isLost);
+    const fields = fieldsOf(error as object).lost.slice(0, MAX_LISTED_FIELDS);
+    return [
+      ...(type ? [`its class ${type.name} (which doesn't extend Error)`] : []),
+      ...fields.map((path) => `the field ${cut(path, MAX_NAME_BYTES)}`),
+    ];
+  };
+  return (Object(error) === error && safely(describe)) || [];
 }
 
 interface Class {
@@ -65,33 +71,6 @@ function globalClass(name: string): Class | undefined {
   return type?.prototype instanceof Error ? type : undefined;
 }
 
-function scalar(value: unknown): unknown {
-  const isExact = typeof value === 'boolean' || Number.isFinite(value);
-  return typeof value === 'string' ? cut(value, MAX_NAME_BYTES) : isExact ? value : undefined;
-}
-
-/** Returns as many of the simple fields as fit, shortest first. */
-function fieldsOf(error: object): StoredError['fields'] {
-  const nested = (value: unknown) => {
-    const fields = NESTED_FIELDS.map((field) => [field, safely(() => scalar(Reflect.get(value as object, field)))]);
-    const present = fields.filter(([, each]) => each !== undefined);
-    return present.length > 0 ? Object.fromEntries(present) : undefined;
-  };
-  const entries = Object.getOwnPropertyNames(error)
-    .filter((field) => !['name', 'message', 'code', 'stack'].includes(field) && field.isWellFormed())
-    .map((field) => [field, safely(() => Reflect.get(error, field))] as const)
-    .map(([field, value]) => [field, scalar(value) ?? nested(value)] as const)
-    .filter(([, value]) => value !== undefined)
-    .map((entry) => ({ entry, bytes: Buffer.byteLength(JSON.stringify(entry)) }))
-    .sort((a, b) => a.bytes - b.bytes);
-  let total = 0;
-  const kept = entries.filter(({ bytes }) => {
-    total += bytes;
-    return total <= MAX_FIELDS_BYTES;
-  });
-  return kept.length > 0 ? Object.fromEntries(kept.map(({ entry }) => entry)) : undefined;
-}
-
 /** The recreated errors of the passes that are running, with the names of their classes. */
 const RECREATED = new Map<unknown, string[]>();
 
@@ -108,6 +87,11 @@ export function recreatedError({ name, message, code, classes = [], fields, valu
   const builtIn = classes.map(globalClass).find(Boolean);
   Object.setPrototypeOf(error, (builtIn ?? Error).prototype);
   if (classes[0] !== builtIn?.name) {
+    // Stands in for the class, so that `constructor.name` is the same.
+    const standIn = Object.defineProperty(class extends ((builtIn ?? Error) as ErrorConstructor) {}, 'name', {
+      value: classes[0],
+    });
+    Object.setPrototypeOf(error, standIn.prototype);
     RECREATED.set(error, classes);
     Reflect.defineProperty(Error, Symbol.hasInstance, { configurable: true, value: hasInstance });
   }

@@ -286,7 +286,11 @@ describe('resumable jobs', () => {
     await limit(50_000);
     const db = new ScheduledDb({ url: node().url, namespace: 'small' });
     const errors: unknown[] = [];
-    const run: Handler = async (job) => void (await job.step('big', () => 'x'.repeat(100_000)));
+    const run: Handler = async (job) => {
+      // Steps may exceed the quota by a margin, which the first one uses up.
+      await job.step('first', () => 'x'.repeat(200_000));
+      await job.step('big', () => 'x'.repeat(200_000));
+    };
     const worker = db.work('q', { run }, { onError: (error) => errors.push(error) });
     t.after(() => worker.stop());
     await db.jobs.create({ id: 'a', delay: '0s', queue: 'q', handler: 'run' });

@@ -16,6 +16,7 @@ import {
   ScheduledDb,
   type WorkerOptions,
 } from '../src/index.js';
+import { lostParts } from '../src/stored-errors.js';
 import { clampedDuration } from '../src/wait-durations.js';
 import { type Runtime, randomHandler, randomOf, runWithPlainPromises } from './support/random-handlers.js';
 import { proxy, START, suiteNode } from './support/servers.js';
@@ -227,24 +228,28 @@ describe('caught failures', () => {
         await job
           .step(`fail ${index}`, () => Promise.reject(each))
           .catch((error) => {
+            const type = error.constructor.name;
             const types = [Declined, RangeError, DOMException, JobFailure].filter((type) => error instanceof type);
-            seen.push([types.map(({ name }) => name), error.isFinal, String(error)]);
+            seen.push([types.map(({ name }) => name), error.isFinal, String(error), type]);
           });
       }
       await job.sleep('rest', '1m');
     }, '2m');
-    assert.deepEqual(seen[0], [['Declined'], true, 'Error: declined']);
+    assert.deepEqual(seen[0], [['Declined'], true, 'Error: declined', 'Declined']);
     assert.deepEqual(seen.slice(thrown.length), seen.slice(0, thrown.length));
     assert.ok(!Object.hasOwn(Error, Symbol.hasInstance));
   });
 
-  it('keep no nested text, which can hold credentials', async () => {
-    const error = Object.assign(new Error('no'), { response: { status: 503 }, headers: { authorization: 'secret' } });
+  it('keep nested data, but nothing that usually holds credentials', async () => {
+    const response = { status: 503, data: { code: 'busy', errors: [{ field: 'a' }], next: null } };
+    const secrets = { headers: { authorization: 'secret' }, config: { data: 'secret' }, user: { apiKey: 'secret' } };
+    const error = Object.assign(new Error('no'), { response }, secrets);
     const waiting = await run(async (job) => {
       await job.step('a', () => Promise.reject(error)).catch(() => job.sleep('rest', '1h'));
     }, '1s');
     const [stored] = await node().client.executions.steps(waiting);
-    assert.deepEqual(Object(stored?.result).fields, { response: { status: 503 } });
+    assert.deepEqual(Object(stored?.result).fields, { response });
+    assert.deepEqual(lostParts(error), ['the field headers', 'the field config', 'the field user.apiKey']);
   });
 
   it('can be retried after a sleep, with the same idempotency key', async () => {
@@ -281,6 +286,118 @@ describe('caught failures', () => {
     await node().advance('2m');
     assert.deepEqual((await execution()).result, [402, 402, null, 'paid']);
   });
+});
+
+describe('a caught failure that a step follows', () => {
+  /** Returns a step that fails the first time, and one that doesn't. */
+  const stepsOf = (job: LeasedJob, seen: string[]) => ({
+    flaky: (name: string) =>
+      job.step(name, () => {
+        const isRetry = seen.some((each) => each.startsWith(name));
+        seen.push(`${name} ${job.attempt}`);
+        assert.ok(isRetry);
+      }),
+    steady: (name: string) => job.step(name, () => void seen.push(`${name} ${job.attempt}`)),
+  });
+  type Steps = ReturnType<typeof stepsOf>;
+  const cases: Record<string, [(steps: Steps, job: LeasedJob) => Promise<unknown>, string]> = {
+    'stays when a later step fails': [
+      ({ flaky, steady }) => flaky('a').catch(() => steady('b').then(() => flaky('c'))),
+      'a 1, b 1, c 1, c 2',
+    ],
+    'stays when other code fails once': [
+      ({ flaky, steady }, job) => flaky('a').catch(() => steady('b').then(() => assert.equal(job.attempt, 2))),
+      'a 1, b 1',
+    ],
+    'is retried when it is rethrown': [({ flaky, steady }) => flaky('a').finally(() => steady('b')), 'a 1, b 1, a 2'],
+    'is retried in the next attempt when another error replaces it': [
+      ({ flaky, steady }) => flaky('a').catch(() => steady('b').then(() => assert.fail('1 item failed'))),
+      'a 1, b 1, a 2',
+    ],
+    'is retried after a snooze': [
+      ({ flaky, steady }, job) => flaky('a').catch(() => steady('b').then(() => job.snooze('1s'))),
+      'a 1, b 1, a 1',
+    ],
+  };
+  for (const [rule, [handler, expected]] of Object.entries(cases)) {
+    it(rule, async (t) => {
+      const [seen, warnings]: [string[], string[]] = [[], []];
+      const db = new ScheduledDb({ url: node().url, onWarning: (message) => warnings.push(message) });
+      const worker = db.work('q', { run: (job) => handler(stepsOf(job, seen), job) }, QUIET);
+      t.after(() => worker.stop());
+      await worker.ready;
+      await create('a');
+      await node().advance('1h');
+      await worker.stop();
+      assert.deepEqual([seen.join(', '), (await execution()).outcome], [expected, 'completed']);
+      assert.equal(/"a" will run again.*final: true/.test(warnings.join()), rule.startsWith('is retried'));
+    });
+  }
+
+  it('is retried only by a redelivery after a final failure, even in a later attempt', async () => {
+    const seen: string[] = [];
+    const done = await run(async (job) => {
+      const { flaky, steady } = stepsOf(job, seen);
+      await flaky('a').catch(async (cause) => {
+        await steady('b').then(() => flaky('c'));
+        throw new JobFailure('undone', { final: true, cause });
+      });
+    }, '1h');
+    assert.deepEqual([seen.join(', '), done.outcome], ['a 1, b 1, c 1, c 2', 'failed']);
+    await node().client.executions.redeliver(done);
+    await node().advance('1s');
+    assert.equal((await execution()).outcome, 'completed');
+  });
+});
+
+describe('careless handlers', () => {
+  it('a loop that catches its suspension still sleeps', async () => {
+    let [checks, caught] = [0, 0];
+    const done = await run(async (job) => {
+      while (caught < 10_000) {
+        try {
+          if (await job.step('check', () => ++checks === 3)) return 'ready';
+          await job.sleep('wait', '1h');
+        } catch {
+          caught++;
+        }
+      }
+      return 'spinning';
+    }, '3h');
+    assert.deepEqual([done.result, checks, caught < 200], ['ready', 3, true]);
+  });
+
+  it('branches that forEach starts run to their end', async () => {
+    const seen: number[] = [];
+    const done = await run((job) => {
+      [1, 2].forEach(async (each) => {
+        await job.sleep(`rest ${each}`, `${each}m`);
+        await job.step(`mail ${each}`, async () => seen.push(await minutes()));
+      });
+    }, '3m');
+    assert.deepEqual([done.outcome, seen], ['completed', [1, 2]]);
+  });
+
+  it('a branch that is dropped later is logged', async () => {
+    const done = await run(async (job) => {
+      void (async () => await job.sleep('rest', '1h'))();
+      await job.step('last', () => 1);
+    }, '1s');
+    assert.match(String(done.attempts[0]?.log), /sleep\("rest"\), so that branch is dropped/);
+  });
+
+  for (const sleeps of [false, true]) {
+    it(`the name of a nested step cannot be used again ${sleeps ? 'in a later' : 'in the same'} pass`, async () => {
+      const done = await run(async (job) => {
+        const mail = () => job.step('mail', () => 1);
+        await job.step('outer', () => job.step('middle', mail));
+        await (sleeps && job.sleep('rest', '1m'));
+        await mail();
+      }, '2m');
+      assert.deepEqual([done.outcome, done.attempts.length], ['failed', 1]);
+      assert.match(done.attempts[0]?.error_message ?? '', /"mail" is inside the step .* used twice/);
+    });
+  }
 });
 
 describe('names and durations', () => {

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The exceptions that steps have thrown in one pass. A handler that reaches a wait has acted on
  * them, so they are stored, and later passes take the same branches. They are also stored before a
- * later use of their name succeeds: a retry can't be told from the next round of a loop, so later
- * passes must repeat the same tries. It isn't thread-safe.
+ * later step's result, as {@link ProvisionalFailures}, and before a later use of their name
+ * succeeds: a retry can't be told from the next round of a loop, so later passes must repeat the
+ * same tries. It isn't thread-safe.
  */
 final class CaughtFailures {
   private final Map<StepId, Failure> unstored = new LinkedHashMap<>();
@@ -25,6 +26,9 @@ final class CaughtFailures {
    * call from any other thread shows that the handler has moved on.
    */
   private final Map<StepId, Set<Thread>> unobserved = new HashMap<>();
+
+  /** The failures of steps inside other steps, which may throw something else for them. */
+  private final Set<StepId> nested = new HashSet<>();
 
   /** The exceptions that a retry would get again, with the beginning of the error to report. */
   private final Map<Throwable, String> permanent = new LinkedHashMap<>();
@@ -64,13 +68,16 @@ final class CaughtFailures {
     if (isNumbered) {
       names.finish(id);
     }
+    if (HandlerThreads.isInsideStep()) {
+      nested.add(id);
+    }
     if (!siblings.isEmpty()) {
       unobserved.put(id, siblings);
     }
   }
 
   /** Adds a stored failure that is thrown again. */
-  void addReplay(Step stored, Throwable error, StepNames names) {
+  void addReplay(Step stored, StepNames names) {
     StepId id = StepId.of(stored);
     long left = triesLeft(stored);
     replays.merge(id, 1, Integer::sum);
@@ -79,8 +86,6 @@ final class CaughtFailures {
     } else if (left < 1) {
       uncounted.add(id);
     }
-    addPermanent(
-        error, "the failure of the step " + id + " is stored, so only a restart runs it again: ");
   }
 
   /** Returns how often a stored failure will still be thrown, or 0 if that isn't stored. */
@@ -117,6 +122,17 @@ final class CaughtFailures {
 
   List<Failure> unstored() {
     return List.copyOf(unstored.values());
+  }
+
+  /** Returns the failures that the handler's code outside steps has seen. */
+  List<Failure> observed() {
+    return unstored.values().stream()
+        .filter(each -> isObserved(each.id()) && !nested.contains(each.id()))
+        .toList();
+  }
+
+  boolean isObserved(StepId id) {
+    return !unobserved.containsKey(id);
   }
 
   Optional<Failure> firstUnobserved() {

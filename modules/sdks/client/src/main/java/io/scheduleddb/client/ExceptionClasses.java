@@ -66,14 +66,20 @@ final class ExceptionClasses {
    */
   private static @Nullable Constructor<?> bypassingConstructor(Class<?> type) {
     try {
+      return bypassingConstructor(type, Throwable.class.getConstructor(String.class));
+    } catch (NoSuchMethodException e) {
+      throw new LinkageError("Throwable has no constructor for a message", e);
+    }
+  }
+
+  /** Returns a constructor that runs only this one of a superclass, or null. */
+  static @Nullable Constructor<?> bypassingConstructor(Class<?> type, Constructor<?> inherited) {
+    try {
       Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
       return (Constructor<?>)
           factory
               .getMethod("newConstructorForSerialization", Class.class, Constructor.class)
-              .invoke(
-                  factory.getMethod("getReflectionFactory").invoke(null),
-                  type,
-                  Throwable.class.getConstructor(String.class));
+              .invoke(factory.getMethod("getReflectionFactory").invoke(null), type, inherited);
     } catch (ReflectiveOperationException | LinkageError | RuntimeException e) {
       return null;
     }

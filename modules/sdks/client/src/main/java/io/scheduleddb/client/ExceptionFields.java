@@ -29,7 +29,26 @@ final class ExceptionFields {
         // The copy lacks this field.
       }
     }
+    SqlStates.read(error, values);
     return values;
+  }
+
+  /** Returns the names of the accessible fields that have a value which a copy lacks. */
+  static List<String> lost(Throwable error) {
+    Map<String, String> kept = read(error);
+    List<String> names = new ArrayList<>();
+    for (Field field : fields(error.getClass())) {
+      try {
+        if (!field.isSynthetic()
+            && !kept.containsKey(field.getName())
+            && field.get(error) != null) {
+          names.add(field.getName());
+        }
+      } catch (IllegalAccessException e) {
+        names.add(field.getName());
+      }
+    }
+    return names;
   }
 
   private static @Nullable String text(Class<?> type, @Nullable Object value) {

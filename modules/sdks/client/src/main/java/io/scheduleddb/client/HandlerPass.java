@@ -2,8 +2,13 @@ package io.scheduleddb.client;
 
 import io.scheduleddb.client.CaughtFailures.Failure;
 import io.scheduleddb.client.PendingWaits.Suspension;
+import io.scheduleddb.client.ProvisionalFailures.Revocation;
 import io.scheduleddb.client.StoredSteps.Rank;
+import io.scheduleddb.client.WorkerNotes.Note;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +33,10 @@ final class HandlerPass {
   private final CaughtFailures caught = new CaughtFailures();
   private final PendingWaits waits = new PendingWaits();
   private final OpenCalls calls;
+  private final ProvisionalFailures provisional;
+
+  /** The exceptions that calls have thrown, as opposed to the handler's own code. */
+  private final Set<Throwable> thrownByCalls = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private boolean hasBranches;
   private boolean hasMissedBranch;
@@ -42,6 +51,7 @@ final class HandlerPass {
     stored = new StoredSteps(lease);
     order = new CallOrder(threads);
     calls = new OpenCalls(order, waits);
+    provisional = new ProvisionalFailures(stored, lease.integer("attempt").orElse(1L));
     stored.forEachDone(order::expect);
   }
 
@@ -74,7 +84,9 @@ final class HandlerPass {
       return true;
     }
     hasBranches |= !HandlerThreads.isInsideStep() && (isBranch || threads.takeFork());
-    caught.calledBy(thread);
+    if (suspension == null) {
+      caught.calledBy(thread);
+    }
     order.entered(thread);
     return false;
   }
@@ -93,10 +105,11 @@ final class HandlerPass {
       if (kind != Step.Kind.STEP) {
         caught.finishUncounted(names);
       }
-      StepId id = names.begin(name, kind, isWorking());
+      StepId id = names.begin(name, kind, isWorking(), stored.notes()::isRetried);
       StepCall call = new StepCall(id, kind, stored.get(id), order.now());
       stored.admit(call);
       caught.remove(id);
+      caught.observed().forEach(each -> call.earlierFailures.add(each.id()));
       calls.add(call);
       return call;
     } catch (JobFailedException e) {
@@ -132,7 +145,7 @@ final class HandlerPass {
   synchronized void learn(List<Step> steps) {
     for (Step step : steps) {
       Rank rank = stored.add(step);
-      if (rank == null || step.kind() == Step.Kind.FAILURE) {
+      if (rank == null || step.kind() == Step.Kind.FAILURE || WorkerNotes.isNote(StepId.of(step))) {
         continue;
       }
       order.expect(step, rank);
@@ -204,7 +217,10 @@ final class HandlerPass {
   synchronized @Nullable List<Map<String, Object>> continueWaiting() {
     if (isOpen() && (!hasBranches || state.stopReason() != null || calls.areAllBlocked(stored))) {
       suspension = waits.suspension();
-      caught.firstUnobserved().ifPresent(each -> failUnobserved(each.id(), each.error()));
+      caught
+          .firstUnobserved()
+          .filter(each -> !isOrdered() || !threads.isInvokingTasks())
+          .ifPresent(each -> failUnobserved(each.id(), each.error()));
       calls.wakeAll();
     }
     if (!isOpen()) {
@@ -227,11 +243,17 @@ final class HandlerPass {
   /** Records that a call returns its result. */
   synchronized void finished(StepCall call) {
     names.succeed(call.id);
+    if (call.stored != null) {
+      call.inside.addAll(stored.notes().inside(call.id.name()));
+      call.inside.forEach(names::skipInside);
+    }
+    calls.noteInside(call);
   }
 
   /** Records that a step throws. */
   synchronized void failed(StepCall call, Throwable error, @Nullable Failure unstored) {
     names.allowRetry(call.id);
+    thrownByCalls.add(error);
     if (isSuspension(error)) {
       if (call.enclosesWait) {
         fail(insideStep("a wait on another thread"));
@@ -247,7 +269,12 @@ final class HandlerPass {
           names,
           isOrdered());
     } else if (call.stored != null && call.stored.kind() == Step.Kind.FAILURE) {
-      caught.addReplay(call.stored, error, names);
+      caught.addReplay(call.stored, names);
+      if (!provisional.addReplay(call.stored, error)) {
+        caught.addPermanent(
+            error,
+            "the failure of the step " + call.id + " is stored, so only a restart runs it again: ");
+      }
       return;
     }
     if (!isOpen() && !isCancelled && failure == null) {
@@ -265,12 +292,53 @@ final class HandlerPass {
     return caught.unstored();
   }
 
+  synchronized boolean isObserved(Failure failure) {
+    return caught.isObserved(failure.id());
+  }
+
+  /** Returns the failures of other steps that have led to a call. The caller must store them. */
+  synchronized List<Failure> takeProvisional(StepCall call) {
+    provisional.markProgress();
+    List<Failure> taken = new ArrayList<>();
+    for (Failure each : caught.observed()) {
+      if (call.earlierFailures.contains(each.id())
+          && !names.isPending(each.id().name())
+          && StoredFailures.canRecreate(each.error())
+          && provisional.add(each)) {
+        caught.remove(each.id());
+        taken.add(each);
+      }
+    }
+    return taken;
+  }
+
+  /** Returns the note of the steps inside a call, or null if none is stored. */
+  synchronized @Nullable Note nestingOf(StepCall call) {
+    return call.inside.isEmpty() || !stored.hasRoom()
+        ? null
+        : stored.notes().ofNesting(call.id.name(), call.inside);
+  }
+
+  /** Returns the failures to revoke because the attempt fails with this exception, if any. */
+  synchronized @Nullable Revocation revokeFor(Throwable error, boolean isHandler, boolean isFinal) {
+    List<Throwable> chain = ErrorText.chain(error);
+    return provisional.onThrow(
+        chain,
+        isHandler && failure == null && chain.stream().noneMatch(thrownByCalls::contains),
+        isFinal);
+  }
+
+  synchronized @Nullable Revocation revokeForSnooze() {
+    return provisional.onSnooze();
+  }
+
   synchronized void storedFailure(Failure failure) {
     caught.remove(failure.id());
   }
 
   /** Makes the attempt's failure permanent if this exception causes it. */
   synchronized void markPermanent(Throwable error) {
+    thrownByCalls.add(error);
     caught.addPermanent(error, "");
   }
 
@@ -298,7 +366,7 @@ final class HandlerPass {
     return failure == null ? suspension : null;
   }
 
-  private boolean isOpen() {
+  synchronized boolean isOpen() {
     return failure == null && suspension == null && !isSettling;
   }
 
@@ -321,7 +389,9 @@ final class HandlerPass {
     boolean isOwnFailure =
         thrown != null
             && failure == null
-            && (suspension == null || caught.isUnstoredCauseOf(thrown));
+            && (suspension == null
+                || caught.isUnstoredCauseOf(thrown)
+                || provisional.isFreshCauseOf(ErrorText.chain(thrown)));
     boolean isInterrupted = false;
     isSettling = true;
     calls.wakeAll();

@@ -3,6 +3,7 @@ package io.scheduleddb.client;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,13 @@ final class HandlerThreads {
   Thread own() {
     Thread other = workThread;
     return other == null ? handler : other;
+  }
+
+  /** Returns whether the handler waits for several tasks in a way that outlasts a failed one. */
+  boolean isInvokingTasks() {
+    return Stream.of(own().getStackTrace())
+        .map(StackTraceElement::getMethodName)
+        .anyMatch(method -> method.equals("invokeAll") || method.equals("invokeAny"));
   }
 
   boolean isBranch(Thread thread) {

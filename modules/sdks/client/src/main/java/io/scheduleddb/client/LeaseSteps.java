@@ -1,8 +1,11 @@
 package io.scheduleddb.client;
 
 import io.scheduleddb.client.CaughtFailures.Failure;
+import io.scheduleddb.client.ProvisionalFailures.Revocation;
+import io.scheduleddb.client.WorkerNotes.Note;
 import io.scheduleddb.client.json.JsonWriter;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the steps of one lease. It is created when the handler first uses a step or a wait. */
@@ -27,6 +31,13 @@ final class LeaseSteps {
   private final LeaseWaits waits;
   private final LeaseState state;
   private final PayloadCodec codec;
+  private final RefusedCalls refused;
+
+  /** Takes a topic, and what the handler does. */
+  private final BiConsumer<String, String> warnOnce;
+
+  /** Whether the handler has failed only because of an earlier attempt's failure, now revoked. */
+  private volatile boolean needsAnotherPass;
 
   /** The size of each value that is stored, or is about to be. */
   private final Map<StepId, Integer> valueBytes = new ConcurrentHashMap<>();
@@ -40,7 +51,11 @@ final class LeaseSteps {
       throw new JobFailedException(
           "steps and waits need a release later than 1.1 on all nodes of the cluster");
     }
-    boolean hasBranches = origin.notes().hasBranches(lease.string("handler").orElse(""));
+    String handler = lease.string("handler").orElse("");
+    boolean hasBranches = origin.notes().hasBranches(handler);
+    this.warnOnce = (topic, predicate) -> origin.notes().warnOnce(handler, topic, predicate);
+    this.refused =
+        new RefusedCalls(predicate -> origin.notes().warnOnce(handler, "loop", predicate));
     this.pass = new HandlerPass(lease, state, threads, hasBranches);
     this.gate = new PassGate(pass, threads, state);
     this.requests = new StepRequests(origin, state);
@@ -74,7 +89,7 @@ final class LeaseSteps {
       if (call.stored == null) {
         gate.awaitStart(call);
         try {
-          store(call.id, run(call, type, work, scope));
+          store(call, run(call, type, work, scope));
         } catch (Exception | Error e) {
           unstored = HandlerPass.isSuspension(e) ? null : noteFailure(call, e);
           throw e;
@@ -174,16 +189,28 @@ final class LeaseSteps {
     return json;
   }
 
-  private void store(StepId id, @Nullable Object json) throws InterruptedException {
+  private void store(StepCall call, @Nullable Object json) throws InterruptedException {
+    for (Failure earlier : pass.takeProvisional(call)) {
+      store(earlier, "provisional");
+    }
     for (Failure earlier : pass.caughtFailures()) {
-      if (earlier.id().name().equals(id.name())) {
-        store(earlier);
+      if (earlier.id().name().equals(call.id.name())) {
+        store(earlier, null);
       }
     }
-    store(id, Step.Kind.STEP, json);
+    Note nesting = pass.nestingOf(call);
+    if (nesting != null) {
+      store(nesting.id(), nesting.kind(), nesting.value());
+    }
+    store(call.id, Step.Kind.STEP, json);
   }
 
-  private void store(Failure failure) throws InterruptedException {
+  /**
+   * Stores a failure.
+   *
+   * @param flag the reason why it can be revoked, or null
+   */
+  private void store(Failure failure, @Nullable String flag) throws InterruptedException {
     if (!StoredFailures.canRecreate(failure.error())) {
       throw pass.reject(
           "the step %s threw a %s, which a later pass couldn't create again; catch it inside the step, or add the module jdk.unsupported"
@@ -193,6 +220,16 @@ final class LeaseSteps {
     if (pass.isOrdered()) {
       value.put("after", failure.rank().order());
       value.put("tries", failure.tries());
+    }
+    if (flag != null) {
+      value.put(flag, true);
+    }
+    List<String> lost = ExceptionFields.lost(failure.error());
+    if (!lost.isEmpty()) {
+      warnOnce.accept(
+          "fields",
+          "catches an exception from the step %s that later passes get without the fields %s; if it depends on them, catch the exception inside the step and return a value"
+              .formatted(failure.id(), lost));
     }
     store(failure.id(), Step.Kind.FAILURE, value);
     pass.storedFailure(failure);
@@ -220,6 +257,63 @@ final class LeaseSteps {
     pass.learn(ended.stream().map(Step::new).toList());
   }
 
+  /** Slows down a handler that keeps calling after its pass has ended. */
+  void onCall() {
+    if (!pass.isOpen() && !pass.isWorking()) {
+      refused.add();
+    }
+  }
+
+  /**
+   * Ends a handler or an interceptor.
+   *
+   * @return the exception to continue with, or null after a success or a suspension
+   */
+  @Nullable Throwable settle(@Nullable Throwable thrown, boolean isHandler) {
+    Throwable error = pass.settle(thrown);
+    if (error != null && state.stopReason() == null) {
+      boolean isFinal = error instanceof JobFailedException failed && failed.isPermanent();
+      Revocation revocation = pass.revokeFor(error, isHandler, isFinal);
+      try {
+        revoke(revocation, isFinal ? null : "throws");
+        needsAnotherPass |= !isFinal && revocation != null && revocation.isOld();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (RuntimeException e) {
+        // The next attempt gets here again.
+        error.addSuppressed(e);
+      }
+    }
+    return error;
+  }
+
+  /**
+   * Stores a revocation.
+   *
+   * @param action what the handler does, for the warning, or null for none
+   */
+  private void revoke(@Nullable Revocation revocation, @Nullable String action)
+      throws InterruptedException {
+    if (revocation == null) {
+      return;
+    }
+    store(revocation.note().id(), revocation.note().kind(), revocation.note().value());
+    if (action != null) {
+      String predicate =
+          "%s after the step %s has failed and later steps have run. That step will run again, but no stored step will. If the later steps undo or replace work, throw JobFailedException.permanent, or catch the exception inside the step and return a value"
+              .formatted(action, revocation.first());
+      state.log("The handler " + predicate);
+      warnOnce.accept("retry", predicate);
+    }
+  }
+
+  /** Returns the report that repeats a failed pass at once, if it has only replayed a failure. */
+  @Nullable LeaseReport anotherPass() {
+    return needsAnotherPass
+        ? new PendingWaits.Suspension(List.of(), Duration.ZERO, false).report(state.token(), true)
+        : null;
+  }
+
   /**
    * Returns the pending suspension, if any. The lease ends with it, so the caught failures and the
    * checkpoint are stored first.
@@ -231,8 +325,10 @@ final class LeaseSteps {
     }
     if (suspension.storesFailures()) {
       for (Failure failure : pass.caughtFailures()) {
-        store(failure);
+        store(failure, pass.isObserved(failure) ? null : "unseen");
       }
+    } else if (!Duration.ZERO.equals(suspension.delay())) {
+      revoke(pass.revokeForSnooze(), "snoozes");
     }
     if (state.checkpoint() != null) {
       requests.store(

@@ -247,7 +247,13 @@ final class LeasedJob implements JobContext {
     return used != null && used.pass().suspension() != null;
   }
 
-  private synchronized LeaseSteps steps() {
+  private LeaseSteps steps() {
+    LeaseSteps used = openSteps();
+    used.onCall();
+    return used;
+  }
+
+  private synchronized LeaseSteps openSteps() {
     if (steps == null && !hasEnded) {
       steps = new LeaseSteps(lease, state, origin, threads);
     }
@@ -273,6 +279,13 @@ final class LeasedJob implements JobContext {
         origin.limits().apply(lease, this, state);
       }
       call(interceptors, handler, this);
+    } catch (Exception | Error e) {
+      LeaseSteps used = steps;
+      LeaseReport again = used == null ? null : used.anotherPass();
+      if (again == null) {
+        throw e;
+      }
+      return again;
     } finally {
       hasEnded = true;
     }
@@ -299,7 +312,7 @@ final class LeasedJob implements JobContext {
       unbind.run();
     }
     LeaseSteps used = steps;
-    Throwable failure = used == null ? thrown : used.pass().settle(thrown);
+    Throwable failure = used == null ? thrown : used.settle(thrown, interceptors.isEmpty());
     if (failure instanceof Error error) {
       throw error;
     } else if (failure instanceof Exception exception) {

@@ -36,6 +36,16 @@ final class OpenCalls {
     wakeFirst();
   }
 
+  /** Tells the step that encloses a successful one about it, and about those inside it. */
+  void noteInside(StepCall call) {
+    for (StepCall outer : calls) {
+      if (outer.encloses(call) && outer.isWorking.get()) {
+        outer.inside.add(call.id.name());
+        outer.inside.addAll(call.inside);
+      }
+    }
+  }
+
   boolean isEmpty() {
     return calls.isEmpty();
   }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * continue, and the calls return in the order in which they first finished. {@code invokeAll} and
  * {@code invokeAny} therefore work, provided that everything else that blocks is inside a step.
  *
- * <p>If the handler catches a step's exception and then waits, that step throws an exception of the
- * same class in later passes, without running.
+ * <p>If the handler catches a step's exception and then waits or finishes another step, that step
+ * throws an exception of the same class in later passes, without running.
  */
 public interface Resumable {
   /**

@@ -1,5 +1,8 @@
 package io.scheduleddb.client;
 
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,12 @@ final class StepCall {
 
   /** Whether the call has its result, and waits for its turn. Guarded by the pass. */
   boolean isQueued;
+
+  /** The names of the steps that have succeeded inside it, at any depth. Guarded by the pass. */
+  final Set<String> inside = new LinkedHashSet<>();
+
+  /** The failures that had been thrown and weren't stored when it began. Guarded by the pass. */
+  final Set<StepId> earlierFailures = new HashSet<>();
 
   StepCall(StepId id, Step.Kind kind, @Nullable Step stored, long enteredAt) {
     this.enteredAt = enteredAt;

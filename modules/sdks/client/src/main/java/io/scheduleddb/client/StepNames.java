@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Numbers the uses of each step name in one pass. It isn't thread-safe. */
 final class StepNames {
@@ -35,7 +36,7 @@ final class StepNames {
    *
    * @throws JobFailedException if a later pass could number it differently
    */
-  StepId begin(String name, Step.Kind kind, boolean isInsideStep) {
+  StepId begin(String name, Step.Kind kind, boolean isInsideStep, Predicate<StepId> isRetried) {
     checkLength("the step name", name);
     if (!pending.add(name)) {
       throw usedTwice(name, "concurrently, or after it lost a race; add an ID to the name");
@@ -44,6 +45,9 @@ final class StepNames {
       usedInsideSteps.add(name);
     }
     int use = finishedUses.getOrDefault(name, 0) + 1;
+    while (isRetried.test(new StepId(name, use))) {
+      use++;
+    }
     if (use > 1 && kind == Step.Kind.EVENT) {
       throw usedTwice(name, "but an event has one value; use a new name, such as \"reply-2\"");
     }
@@ -65,6 +69,16 @@ final class StepNames {
   void succeed(StepId id) {
     successes.merge(id.name(), 1, Integer::sum);
     finish(id);
+  }
+
+  /** Records that a step has succeeded inside one that this pass skips. */
+  void skipInside(String name) {
+    usedInsideSteps.add(name);
+    successes.putIfAbsent(name, 1);
+  }
+
+  boolean isPending(String name) {
+    return pending.contains(name);
   }
 
   /** Ends a use, so that the next one has a higher number. */

@@ -62,13 +62,14 @@ final class StoredFailures {
     Map<?, ?> value = stored instanceof Map<?, ?> map ? map : Map.of();
     String message = value.get("message") instanceof String text ? text : null;
     Throwable cause = value.get("cause") == null ? null : recreate(value.get("cause"));
+    Map<?, ?> fields = value.get("fields") instanceof Map<?, ?> map ? map : Map.of();
     for (Class<?> type = ExceptionClasses.load(String.valueOf(value.get("name")));
         type != null && Throwable.class.isAssignableFrom(type);
         type = type.getSuperclass()) {
-      Throwable created = ExceptionClasses.create(type, message, cause);
+      Throwable sql = SqlStates.create(type, message, cause, fields);
+      Throwable created = sql == null ? ExceptionClasses.create(type, message, cause) : sql;
       if (created != null) {
-        ExceptionFields.restore(
-            created, value.get("fields") instanceof Map<?, ?> map ? map : Map.of());
+        ExceptionFields.restore(created, fields);
         return created;
       }
     }

@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /** What the server has stored for an execution, and in which order. It isn't thread-safe. */
 final class StoredSteps {
-  private static final int MAX_STEPS = 1000;
+  static final int MAX_STEPS = 1000;
 
   private final Set<StepId> ids = new HashSet<>();
   private final Map<StepId, Step> steps = new HashMap<>();
   private final Map<StepId, Rank> ranks = new HashMap<>();
   private final Set<Long> ordersAfterCursor = new HashSet<>();
+  private final Set<StepId> beforeWait = new HashSet<>();
+  private final WorkerNotes notes = new WorkerNotes();
+  private final long storedFailures;
   private final boolean isOrdered;
 
   /** All orders up to this one are known. */
@@ -44,8 +47,15 @@ final class StoredSteps {
     isOrdered = lease.value("last_order") != null;
     cursor = lease.integer("last_order").orElse((long) all.size());
     failures = cursor;
-    for (int i = 0; i < all.size(); i++) {
+    storedFailures = all.stream().filter(step -> step.kind() == Step.Kind.FAILURE).count();
+    boolean hasLaterWait = false;
+    for (int i = all.size() - 1; i >= 0; i--) {
       Step step = all.get(i);
+      notes.read(step);
+      if (hasLaterWait) {
+        beforeWait.add(StepId.of(step));
+      }
+      hasLaterWait |= step.until().isPresent() || step.kind() == Step.Kind.CHILDREN;
       steps.put(StepId.of(step), step);
       ids.add(StepId.of(step));
       if (step.isDone()) {
@@ -65,6 +75,24 @@ final class StoredSteps {
   /** Returns whether the server has orders, numbered names, events and concurrent waits. */
   boolean isOrdered() {
     return isOrdered;
+  }
+
+  WorkerNotes notes() {
+    return notes;
+  }
+
+  /** Returns the number of failures that earlier leases have stored. */
+  long failures() {
+    return storedFailures;
+  }
+
+  /** Returns whether the worker may store steps that the handler could do without. */
+  boolean hasRoom() {
+    return isOrdered && ids.size() < MAX_STEPS - WorkerNotes.MAX_NOTES;
+  }
+
+  boolean precedesWait(StepId id) {
+    return beforeWait.contains(id);
   }
 
   long cursor() {
@@ -111,7 +139,11 @@ final class StoredSteps {
   }
 
   void forEachDone(BiConsumer<Step, Rank> action) {
-    ranks.forEach((id, rank) -> action.accept(Objects.requireNonNull(steps.get(id)), rank));
+    ranks.forEach((id, rank) -> {
+      if (!WorkerNotes.isNote(id) && !notes.isRetried(id)) {
+        action.accept(Objects.requireNonNull(steps.get(id)), rank);
+      }
+    });
   }
 
   /** Returns the rank of a failure that is thrown now. */
@@ -131,6 +163,7 @@ final class StoredSteps {
       cursor++;
     }
     Rank rank = rank(step, order);
+    notes.read(step);
     steps.put(id, step);
     ranks.put(id, rank);
     return rank;

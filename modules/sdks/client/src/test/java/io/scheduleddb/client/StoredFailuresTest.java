@@ -2,6 +2,7 @@ package io.scheduleddb.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.json.JsonReader;
@@ -56,6 +57,27 @@ class StoredFailuresTest {
     assertEquals(
         List.of("closed on SUNDAY", 503, DayOfWeek.SUNDAY),
         List.of(cause.getMessage(), cause.status, cause.day));
+  }
+
+  @Test
+  void aCopyOfAnSqlExceptionHasItsStateAndCode() throws ReflectiveOperationException {
+    Class<?> type = Class.forName("java.sql.SQLIntegrityConstraintViolationException");
+    Object error =
+        type.getConstructor(String.class, String.class, int.class).newInstance("dup", "23505", 7);
+    Throwable copy = copy((Throwable) error);
+    assertEquals("23505", type.getMethod("getSQLState").invoke(copy));
+    assertEquals(7, type.getMethod("getErrorCode").invoke(copy));
+  }
+
+  @Test
+  void theFieldsThatACopyLacksAreKnown() {
+    class Rejected extends Exception {
+      private static final long serialVersionUID = 1L;
+      final int[] lines = {1};
+    }
+    assertNull(((Rejected) copy(new Rejected())).lines);
+    assertEquals(List.of("lines"), ExceptionFields.lost(new Rejected()));
+    assertEquals(List.of(), ExceptionFields.lost(new Closed(503, DayOfWeek.SUNDAY)));
   }
 
   @Test

@@ -220,7 +220,8 @@ class ConcurrentStepsIT {
                     return "asked";
                   });
       try {
-        for (Future<String> each : threads.invokeAll(List.of(sleep(job, "rest", DAY), ask))) {
+        for (Future<String> each :
+            List.of(threads.submit(sleep(job, "rest", DAY)), threads.submit(ask))) {
           each.get();
         }
       } finally {
@@ -231,6 +232,38 @@ class ConcurrentStepsIT {
     assertEquals(List.of("ask 1", "ask 2"), events);
     NODE.advance(DAY);
     assertCompletedWith("ask 1", "ask 2", "cleanup");
+  }
+
+  private Callable<String> failOnce(JobContext job) {
+    return () ->
+        job.step(
+            "ask",
+            String.class,
+            () -> {
+              events.add("ask " + job.attempt());
+              if (job.attempt() == 1) {
+                throw new IOException("down");
+              }
+              return "asked";
+            });
+  }
+
+  @Test
+  void invokeAnyOutlastsAFailedStep() {
+    start(job -> note(job, threads.invokeAny(List.of(failOnce(job), sleep(job, "rest", HOUR)))));
+    NODE.advance(DAY);
+    assertCompletedWith("ask 1", "rest");
+  }
+
+  @Test
+  void invokeAllOutlastsAFailedStepWhichIsRetriedIfItIsThenThrown() {
+    start(job -> {
+      var futures = threads.invokeAll(List.of(failOnce(job), sleep(job, "rest", HOUR)));
+      note(job, "joined");
+      futures.getFirst().get();
+    });
+    NODE.advance(DAY);
+    assertCompletedWith("ask 1", "joined", "ask 2");
   }
 
   @Test

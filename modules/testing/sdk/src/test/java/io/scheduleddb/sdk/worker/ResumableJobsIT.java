@@ -12,6 +12,7 @@ import io.scheduleddb.client.EventResult;
 import io.scheduleddb.client.Execution;
 import io.scheduleddb.client.HandlerOptions;
 import io.scheduleddb.client.Job;
+import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JobFilter;
 import io.scheduleddb.client.JobHandle;
@@ -19,6 +20,7 @@ import io.scheduleddb.client.JobOutcomeException;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.JobSuspension;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.Outcome;
 import io.scheduleddb.client.QueueLimits;
 import io.scheduleddb.client.RequestOption;
 import io.scheduleddb.client.ScheduledDbClient;
@@ -42,6 +44,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -488,6 +491,122 @@ class ResumableJobsIT {
     NODE.advance(DAY.multipliedBy(2));
     assertEquals(List.of("card", "card", "invoice"), events);
     assertEquals("no funds", execution("a").result());
+  }
+
+  private void failOnce(JobContext job, String name) throws Exception {
+    job.step(
+        name,
+        () -> {
+          if (events.stream().noneMatch(each -> each.startsWith(name))) {
+            decline(name + " " + job.attempt());
+          }
+          events.add(name + " " + job.attempt());
+        });
+  }
+
+  /// Runs a handler whose step `a` fails once, and which then runs the step `b` and `rest`.
+  private void assertAfterFallback(String expected, Function<Declined, WorkHandler> rest) {
+    NODE.startWorker(
+        worker(job -> {
+          try {
+            failOnce(job, "a");
+          } catch (Declined e) {
+            job.step("b", () -> events.add("b " + job.attempt()));
+            rest.apply(e).handle(job);
+          }
+        }));
+    create("a");
+    NODE.advance(DAY);
+    assertEquals(expected, String.join(", ", events));
+    assertEquals(Optional.of(Outcome.COMPLETED), execution("a").outcome());
+  }
+
+  @Test
+  void aCaughtFailureStaysWhenALaterStepFails() {
+    assertAfterFallback("a 1, b 1, c 1, c 2", _ -> job -> failOnce(job, "c"));
+  }
+
+  @Test
+  void aCaughtFailureStaysWhenOtherCodeFailsOnce() {
+    assertAfterFallback("a 1, b 1", _ -> job -> assertEquals(2, job.attempt()));
+  }
+
+  @Test
+  void aFailureThatIsRethrownAfterAStepIsRetriedWithAWarning() {
+    assertAfterFallback(
+        "a 1, b 1, a 2",
+        e ->
+            _ -> {
+              throw e;
+            });
+    assertTrue(execution("a").toString().contains("undo or replace"), execution("a")::toString);
+  }
+
+  @Test
+  void aFailureThatAnotherExceptionReplacesIsRetriedInTheNextAttempt() {
+    assertAfterFallback(
+        "a 1, b 1, a 2",
+        _ ->
+            _ -> {
+              throw new IOException("1 item failed");
+            });
+  }
+
+  @Test
+  void aFailureThatAStepFollowsIsRetriedAfterASnooze() {
+    assertAfterFallback("a 1, b 1, a 1", _ -> job -> job.snooze(Duration.ofHours(1)));
+  }
+
+  @Test
+  void onlyARedeliveryRetriesAFailureThatALaterAttemptMakesPermanent() {
+    NODE.startWorker(
+        worker(job -> {
+          try {
+            failOnce(job, "a");
+          } catch (Declined e) {
+            job.step("b", () -> {});
+            failOnce(job, "c");
+            throw JobFailedException.permanent("undone");
+          }
+        }));
+    create("a");
+    NODE.advance(DAY);
+    assertEquals(List.of("a 1", "c 1", "c 2"), events);
+    NODE.client().executions().redeliver("a", execution("a").webhookId());
+    NODE.advance(Duration.ZERO);
+    assertEquals(Optional.of(Outcome.COMPLETED), execution("a").outcome());
+  }
+
+  @Test
+  void theNameOfANestedStepCannotBeUsedAgainInALaterPass() {
+    NODE.startWorker(
+        worker(job -> {
+          job.step("outer", () -> job.step("middle", () -> job.step("mail", () -> {})));
+          job.sleep("rest", Duration.ofHours(1));
+          job.step("mail", () -> {});
+        }));
+    create("a");
+    NODE.advance(DAY);
+    assertTrue(execution("a").toString().contains("inside another step"), execution("a")::toString);
+  }
+
+  @Test
+  void aLoopThatCatchesAMisuseEnds() {
+    NODE.startWorker(
+        worker(job -> {
+          for (int i = 0; i < 100_000; i++) {
+            try {
+              job.step("a", Object.class, Object::new);
+            } catch (RuntimeException e) {
+              // The handler tries again.
+            }
+          }
+          events.add("spun");
+        }));
+    create("a");
+    NODE.advance(DAY);
+    assertEquals(List.of(), events);
+    assertEquals(Optional.of(Outcome.FAILED), execution("a").outcome());
   }
 
   @Test
