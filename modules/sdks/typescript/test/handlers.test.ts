@@ -283,13 +283,14 @@ describe('resumable jobs', () => {
 
   it('a step that waits for a quota names it', async (t) => {
     const limit = (max_bytes: number) => node().client.request('PUT', '/namespaces/small', { body: { max_bytes } });
-    await limit(50_000);
+    await limit(5_000_000);
     const db = new ScheduledDb({ url: node().url, namespace: 'small' });
+    for (let i = 0; i < 10; i++) await db.jobs.create({ delay: '1d', queue: 'q', handler: 'run', payload: 'x'.repeat(50_000) });
     const errors: unknown[] = [];
     const run: Handler = async (job) => {
-      // Steps may exceed the quota by a margin, which the first one uses up.
-      await job.step('first', () => 'x'.repeat(200_000));
-      await job.step('big', () => 'x'.repeat(200_000));
+      // Steps may exceed the quota by a margin, so it must be lowered far below the usage.
+      await limit(50_000);
+      await job.step('big', () => 'x'.repeat(100_000));
     };
     const worker = db.work('q', { run }, { onError: (error) => errors.push(error) });
     t.after(() => worker.stop());

@@ -151,7 +151,7 @@ public final class EarlyPurger implements LeaderTask {
   }
 
   @Override
-  public Instant step(Instant now) {
+  public @Nullable Instant step(Instant now) {
     if (inFlight != null && !inFlight.reply.isDone()) {
       return now.plus(AFTER_EMPTY_WINDOW);
     }
@@ -163,7 +163,8 @@ public final class EarlyPurger implements LeaderTask {
       stepAt = now.plus(purge(now));
       report(now);
     }
-    return stepAt;
+    // Between rounds, the dispatcher's own wake-ups are frequent enough.
+    return round == null ? null : stepAt;
   }
 
   private void settle(Batch batch, Instant now) {

@@ -39,6 +39,7 @@ public final class SimulatedNode implements AutoCloseable {
   private boolean isolated;
   private Instant frozenUntil = Instant.MIN;
   private Instant wakeAt = Instant.MIN;
+  private Instant spuriousWakeAt = Instant.MIN;
   private boolean wakeRequested;
   private int process;
 
@@ -58,6 +59,15 @@ public final class SimulatedNode implements AutoCloseable {
                 cluster.randomFaults()::connection,
                 delivery -> cluster.receiver.receive(this, delivery)));
     boot();
+  }
+
+  /// Returns `wanted`, or an earlier time, because a thread can wake up without a reason.
+  private Instant withSpuriousWakeUps(Instant wanted) {
+    Instant latest = clock().plusSeconds(5);
+    if (!clock().isBefore(spuriousWakeAt) || latest.isBefore(spuriousWakeAt)) {
+      spuriousWakeAt = latest;
+    }
+    return spuriousWakeAt.isBefore(wanted) ? spuriousWakeAt : wanted;
   }
 
   private CompletableFuture<Reply> propose(Command command) {
@@ -92,6 +102,7 @@ public final class SimulatedNode implements AutoCloseable {
     scheduler.onWork(() -> wakeRequested = true);
     up = true;
     wakeAt = cluster.now();
+    spuriousWakeAt = Instant.MIN;
     cluster.observer.happened(this, "boots");
   }
 
@@ -282,7 +293,7 @@ public final class SimulatedNode implements AutoCloseable {
     boolean any = wakeRequested || !cluster.now().isBefore(wakeAt);
     if (any) {
       wakeRequested = false;
-      Instant next = scheduler.step(clock()).minus(ahead);
+      Instant next = withSpuriousWakeUps(scheduler.step(clock())).minus(ahead);
       wakeAt = next.isAfter(cluster.now()) ? next : cluster.now().plusMillis(1);
     }
     return any || replica.propose() || replica.apply() || callSender.work();
