@@ -20,6 +20,7 @@ import io.scheduleddb.api.schema.JobInterval;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.Services;
+import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.promises.StepRecorder;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// A random history of handlers with steps, sleeps, events and children, which share a small queue
 /// and a key. One worker doesn't support steps. Once the faults stop, every execution must end.
@@ -108,6 +110,9 @@ final class ResumableHistory {
         act(jobs.get(random.nextInt(jobs.size())));
       }
       sendEvents();
+      if (setup.conditions.has(Conditions.Condition.RETENTION)) {
+        cancelAcrossDeletedJob();
+      }
       if (!calm && random.nextInt(3) == 0) {
         faults.step();
       }
@@ -138,10 +143,14 @@ final class ResumableHistory {
   /// deadlock.
   private void createLastParents() {
     int stored = recorder.store().jobs(JobFilter.ALL, 0, Integer.MAX_VALUE).size();
-    setup.operator().limitJobs(stored + LAST_PARENTS);
+    int limit = stored + LAST_PARENTS;
+    setup.operator().limitJobs(limit);
     for (int i = 0; i < LAST_PARENTS; i++) {
       create();
     }
+    // Children may exceed the quota by a tenth, so lower it once the parents are stored.
+    cluster.advance(Duration.ofMillis(50));
+    setup.operator().limitJobs(limit - limit / 11);
   }
 
   private void drain() {
@@ -190,6 +199,32 @@ final class ResumableHistory {
     JobDraft draft =
         new JobDraft(setup.conditions.place(job.copy()), null, null, NamespaceName.DEFAULT);
     ask(services -> services.jobs().replace(draft, ANY));
+  }
+
+  /// Deletes a finished child whose own child is open, and then cancels the execution above both.
+  /// Random actions rarely do that.
+  private void cancelAcrossDeletedJob() {
+    JobStore.Reader store = recorder.store();
+    for (JobId id : jobs) {
+      Job job = store.job(id);
+      Job parent = job == null || job.status().isFinal() ? null : parentOf(job);
+      Job root = parent == null || !parent.status().isFinal() ? null : parentOf(parent);
+      if (parent != null && root != null && !root.status().isFinal()) {
+        ask(services -> {
+          services.jobs().delete(parent.id(), ANY);
+          return parent.id();
+        });
+        ask(services -> services.jobs().cancel(root.id(), null, ANY));
+        return;
+      }
+    }
+  }
+
+  private @Nullable Job parentOf(Job job) {
+    String execution = job.spec().labels().get(ParentLink.LABEL);
+    return execution == null
+        ? null
+        : recorder.store().job(new JobId(execution.substring(0, execution.lastIndexOf('@'))));
   }
 
   /// Sends events to open executions, which may wait for them now, later or never.
