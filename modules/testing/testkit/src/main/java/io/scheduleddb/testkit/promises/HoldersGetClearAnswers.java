@@ -33,7 +33,7 @@ public final class HoldersGetClearAnswers extends Promise {
   /// @param superseded the result of [#isSuperseded] before the report was sent
   public void answered(LeaseId id, boolean superseded, ReportResult result) {
     boolean unknown = result instanceof ReportResult.UnknownToken;
-    check(!unknown || isDeleted(id), "a real token is unknown", id);
+    check(!unknown || isGone(id), "a real token is unknown", id);
     check(
         !superseded || unknown || result instanceof ReportResult.Ended,
         "a superseded token wasn't refused",
@@ -51,8 +51,7 @@ public final class HoldersGetClearAnswers extends Promise {
     check(
         !(action instanceof LeaseReport.Complete)
             || result instanceof ReportResult.Accepted
-            || isDeleted(id)
-            || recorder.catchUp().purged.of(id.job()).contains(id.due())
+            || isGone(id)
             || recorder.catchUp().redelivered.contains(ExecutionKey.of(id)),
         "a repeated completion was refused",
         id,
@@ -69,7 +68,8 @@ public final class HoldersGetClearAnswers extends Promise {
     }
   }
 
-  private boolean isDeleted(LeaseId id) {
-    return !recorder.catchUp().jobs.containsKey(id.job());
+  private boolean isGone(LeaseId id) {
+    return !recorder.catchUp().jobs.containsKey(id.job())
+        || recorder.catchUp().purged.of(id.job()).contains(id.due());
   }
 }
