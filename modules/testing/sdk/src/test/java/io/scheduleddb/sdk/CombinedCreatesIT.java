@@ -22,6 +22,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,8 @@ class CombinedCreatesIT {
   private static void assertEnqueueLogsWarnings(Jobs jobs) throws Exception {
     CompletableFuture<String> logged = new CompletableFuture<>();
     Logger logger = Logger.getLogger("io.scheduleddb.client");
+    // Spring tests in the same JVM raise the level of the root logger.
+    logger.setLevel(Level.WARNING);
     logger.setFilter(
         line -> !(line.getMessage().contains("absent") && logged.complete(line.getMessage())));
     try {
@@ -102,6 +105,7 @@ class CombinedCreatesIT {
       assertTrue(logged.get().startsWith("A job was stored with a warning: "), logged.get());
     } finally {
       logger.setFilter(null);
+      logger.setLevel(null);
     }
   }
 

@@ -45,6 +45,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -672,6 +673,8 @@ class ResumableJobsIT {
   @Test
   void aHandlerThatWaitsWithoutAKeyPolicyGetsOneWarning() throws Exception {
     Logger logger = Logger.getLogger("io.scheduleddb.client");
+    // Spring tests in the same JVM raise the level of the root logger.
+    logger.setLevel(Level.WARNING);
     BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
     logger.setFilter(
         record -> !record.getMessage().contains("holdKey") || !warnings.add(record.getMessage()));
@@ -692,6 +695,7 @@ class ResumableJobsIT {
       assertEquals(List.of("k7", "k7", "k7", "k7"), events);
     } finally {
       logger.setFilter(null);
+      logger.setLevel(null);
     }
   }
 
