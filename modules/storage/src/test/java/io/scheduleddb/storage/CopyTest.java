@@ -127,6 +127,7 @@ class CopyTest {
       writer.calendars().setNeedsRescheduling(number, true);
       writer.put(new DeliveryState.Paused(at(1), "why", 3, at(2)));
       writer.put(new WriteBudget(WriteBudget.Stage.HELD, 1, 2, 3), new StorageHold(at(1), null));
+      writer.leases().waitDeadline(1, at(1), at(2));
       Notification.Place place = new Notification.Place("http://a", true, 7, number, at(1));
       writer
           .notifications()

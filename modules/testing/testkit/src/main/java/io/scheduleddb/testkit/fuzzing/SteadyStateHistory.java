@@ -62,7 +62,11 @@ final class SteadyStateHistory implements SimulationObserver {
     this.setup = setup;
     random = setup.random;
     trace = setup.trace;
-    storage = new StorageIsSteady(setup.conditions.purges());
+    storage =
+        new StorageIsSteady(
+            setup.conditions.purges(),
+            setup.conditions.has(Conditions.Condition.HEADROOM)
+                || setup.conditions.has(Conditions.Condition.QUOTAS));
     cluster = setup.start(false);
     cluster.observer = this;
   }

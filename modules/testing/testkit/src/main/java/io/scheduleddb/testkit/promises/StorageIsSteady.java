@@ -40,8 +40,9 @@ public final class StorageIsSteady extends Promise {
   private final Set<String> largeKeys = new HashSet<>();
 
   /// @param isShortOfSpace whether disk pressure or a quota can purge a success after a minute
-  public StorageIsSteady(boolean isShortOfSpace) {
-    Duration minAge = isShortOfSpace ? Duration.ofMinutes(1) : KEEP;
+  /// @param reachesLimit whether it can go beyond a limit, where the minute becomes five seconds
+  public StorageIsSteady(boolean isShortOfSpace, boolean reachesLimit) {
+    Duration minAge = isShortOfSpace ? Duration.ofSeconds(reachesLimit ? 5 : 60) : KEEP;
     minLoggedAge = minAge.minusMillis(2L * SimulationSettings.CLOCK_OFF_MS);
   }
 

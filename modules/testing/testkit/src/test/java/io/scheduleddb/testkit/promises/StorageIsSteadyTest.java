@@ -28,7 +28,7 @@ class StorageIsSteadyTest {
 
   private static void logPurgeEarlyBy(long millis) {
     HistoryCommand.Recorded success = new HistoryCommand.Recorded(1, COMPLETED, COMPLETED);
-    new StorageIsSteady(false)
+    new StorageIsSteady(false, false)
         .logged(
             new HistoryCommand.PurgeSuccesses(List.of(success)),
             new Reply.Purged(1),
