@@ -18,7 +18,6 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.SearchExecutor;
 import io.scheduleddb.scheduler.config.Simulator;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
-import io.scheduleddb.scheduler.coordination.DeletedTimes;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.JobLocks;
@@ -87,6 +86,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +101,7 @@ public final class Scheduler {
   private final JobStore store;
   private final Telemetry.Deliveries telemetry;
   private final InstantSource clock;
-  private final DeletedTimes deletedTimes = new DeletedTimes();
+  private BiFunction<JobId, Instant, Instant> firstFreeTime = (_, now) -> now;
   private final RandomGenerator random;
   private final @Nullable Simulator simulator;
   private final JobLocks jobLocks = new JobLocks();
@@ -142,7 +142,7 @@ public final class Scheduler {
   /// Returns `now`, or the first millisecond that a deleted job with this ID hasn't used. A test
   /// clock treats that time as due.
   public Instant firstFreeTime(JobId id, Instant now) {
-    return deletedTimes.firstFree(id, now);
+    return firstFreeTime.apply(id, now);
   }
 
   /// Sets a wrapper for the lease service. Call this before [#connect].
@@ -188,9 +188,9 @@ public final class Scheduler {
             dueTimes,
             jobLocks.calls(),
             clock,
-            deletedTimes,
             admission,
             dispatcher::vitals);
+    firstFreeTime = jobs::firstFreeTime;
     ReplicatedPauseService pauses = new ReplicatedPauseService(commandClient, dueTimes, clock);
     ReplicatedRedeliveryService redeliveries =
         new ReplicatedRedeliveryService(commandClient, dueTimes, clock);

@@ -17,7 +17,6 @@ import io.scheduleddb.api.job.Target.Completion;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule.Dialect;
-import io.scheduleddb.api.store.WriteBudget;
 import java.util.List;
 
 /// Maps enum constants to their numbers in the log. A constant's number is its index in
@@ -55,13 +54,6 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
               AuditMode.SUMMARIES,
               AuditMode.ALL_SUMMARIES_NEAR_QUOTA,
               AuditMode.ALL_SUMMARIES));
-  public static final ProtoEnums<WriteBudget.Stage> BUDGET_STAGE =
-      new ProtoEnums<>(
-          List.of(
-              WriteBudget.Stage.UNLIMITED,
-              WriteBudget.Stage.LIMITED,
-              WriteBudget.Stage.LOW,
-              WriteBudget.Stage.HELD));
   public static final ProtoEnums<PurgeStage> PURGE_STAGE =
       new ProtoEnums<>(
           List.of(

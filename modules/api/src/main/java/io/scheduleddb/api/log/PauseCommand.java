@@ -10,7 +10,6 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
-import io.scheduleddb.api.store.WriteBudget;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -148,7 +147,7 @@ public sealed interface PauseCommand extends Command {
                 .advancesNoJob(),
             CommandType.define(150, SetWriteBudget.class)
                 .write((out, it) -> {
-                  out.number(1, ProtoEnums.BUDGET_STAGE.number(it.budget().stage()));
+                  out.number(1, WriteBudget.STAGES.number(it.budget().stage()));
                   out.number(2, it.budget().startBytes());
                   out.number(3, it.budget().stepBytes());
                   out.number(4, it.budget().resumeBytes());
@@ -157,7 +156,7 @@ public sealed interface PauseCommand extends Command {
                     new SetWriteBudget(
                         new WriteBudget(
                             in.has(1)
-                                ? in.constant(1, ProtoEnums.BUDGET_STAGE)
+                                ? in.constant(1, WriteBudget.STAGES)
                                 : WriteBudget.Stage.UNLIMITED,
                             in.number(2),
                             in.number(3),

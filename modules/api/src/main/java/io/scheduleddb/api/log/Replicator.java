@@ -1,6 +1,5 @@
 package io.scheduleddb.api.log;
 
-import io.scheduleddb.api.store.Headroom;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.api.store;
 
+import io.scheduleddb.api.log.Headroom;
 import org.jspecify.annotations.Nullable;
 
 /// Port for checking whether the disk has room for more jobs.

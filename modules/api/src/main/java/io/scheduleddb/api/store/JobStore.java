@@ -15,6 +15,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.WriteBudget;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

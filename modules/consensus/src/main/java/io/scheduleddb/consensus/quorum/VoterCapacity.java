@@ -1,7 +1,7 @@
 package io.scheduleddb.consensus.quorum;
 
+import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.store.Capacity;
-import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import io.scheduleddb.consensus.quorum.MemberResponses.Response;
 import java.util.Collection;

@@ -2,8 +2,8 @@ package io.scheduleddb.consensus.quorum;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.store.Capacity;
-import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import io.scheduleddb.consensus.quorum.MemberResponses.Response;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package io.scheduleddb.scheduler.dispatch;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.api.store.WriteBudget;
+import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.scheduler.leader.BudgetPlanner;
 import io.scheduleddb.scheduler.policy.Cancellation;
 import io.scheduleddb.scheduler.policy.Reservations;

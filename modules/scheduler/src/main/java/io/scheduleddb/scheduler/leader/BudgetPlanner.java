@@ -2,11 +2,11 @@ package io.scheduleddb.scheduler.leader;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.log.PauseCommand;
-import io.scheduleddb.api.store.Headroom;
+import io.scheduleddb.api.log.WriteBudget;
+import io.scheduleddb.api.log.WriteBudget.Stage;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.store.WriteBudget;
-import io.scheduleddb.api.store.WriteBudget.Stage;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.Reservations;
 import java.time.Duration;

@@ -73,7 +73,7 @@ public final class ReplicatedJobService implements JobService {
   private final PauseSettler pauseSettler;
   private final InFlightCalls calls;
   private final InstantSource clock;
-  private final DeletedTimes deletedTimes;
+  private final DeletedTimes deletedTimes = new DeletedTimes();
   private final JobAdmission admission;
   private final ReplaceCommandFactory replaceCommands;
   private final Supplier<Telemetry.Vitals> vitals;
@@ -87,7 +87,6 @@ public final class ReplicatedJobService implements JobService {
       DueTimes dueTimes,
       InFlightCalls calls,
       InstantSource clock,
-      DeletedTimes deletedTimes,
       JobAdmission admission,
       Supplier<Telemetry.Vitals> vitals) {
     this.options = options;
@@ -98,12 +97,16 @@ public final class ReplicatedJobService implements JobService {
     this.pauseSettler = new PauseSettler(commandClient, dueTimes);
     this.calls = calls;
     this.clock = clock;
-    this.deletedTimes = deletedTimes;
     this.admission = admission;
     this.replaceCommands = new ReplaceCommandFactory(admission, dueTimes, commandClient.reader());
     this.vitals = vitals;
     this.refusals = new RecentRefusals(clock);
     this.backlog = new BacklogCounter(reader, options.slots(), clock);
+  }
+
+  /// Returns `now`, or the first millisecond that a deleted job with this ID hasn't used.
+  public Instant firstFreeTime(JobId id, Instant now) {
+    return deletedTimes.firstFree(id, now);
   }
 
   @Override

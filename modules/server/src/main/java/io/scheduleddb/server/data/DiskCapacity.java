@@ -1,7 +1,7 @@
 package io.scheduleddb.server.data;
 
+import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.store.Capacity;
-import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.server.config.StorageLimit;
 import io.scheduleddb.storage.StoreContents;
 import java.io.IOException;

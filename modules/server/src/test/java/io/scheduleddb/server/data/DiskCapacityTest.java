@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.store.Capacity;
-import io.scheduleddb.api.store.Headroom;
 import io.scheduleddb.server.config.StorageLimit;
 import io.scheduleddb.server.data.DiskCapacity.Footprint;
 import io.scheduleddb.server.data.DiskCapacity.Look;

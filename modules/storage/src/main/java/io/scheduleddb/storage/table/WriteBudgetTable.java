@@ -1,7 +1,7 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.store.StorageHold;
-import io.scheduleddb.api.store.WriteBudget;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 

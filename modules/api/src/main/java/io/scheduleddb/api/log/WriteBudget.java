@@ -1,6 +1,8 @@
-package io.scheduleddb.api.store;
+package io.scheduleddb.api.log;
 
+import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.step.StepLimits;
+import java.util.List;
 
 /// How many bytes accepted work may add to the store until the leader measures the [Headroom]
 /// again. It is replicated, so that every node applies the limits of the fullest voter. Each charge
@@ -11,6 +13,9 @@ import io.scheduleddb.api.step.StepLimits;
 /// @param resumeBytes for small steps, and the outcomes of resumed executions and of children
 public record WriteBudget(Stage stage, long startBytes, long stepBytes, long resumeBytes) {
   public static final WriteBudget UNLIMITED = new WriteBudget(Stage.UNLIMITED, 0, 0, 0);
+
+  static final ProtoEnums<Stage> STAGES =
+      new ProtoEnums<>(List.of(Stage.UNLIMITED, Stage.LIMITED, Stage.LOW, Stage.HELD));
 
   /// How scarce space is.
   public enum Stage {

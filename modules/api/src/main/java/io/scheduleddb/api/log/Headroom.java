@@ -1,4 +1,4 @@
-package io.scheduleddb.api.store;
+package io.scheduleddb.api.log;
 
 /// The disk space beyond the storage limit, which is kept for work that the cluster has accepted.
 /// As it shrinks, the work that frees the least is given up first.
