@@ -285,7 +285,8 @@ describe('resumable jobs', () => {
     const limit = (max_bytes: number) => node().client.request('PUT', '/namespaces/small', { body: { max_bytes } });
     await limit(5_000_000);
     const db = new ScheduledDb({ url: node().url, namespace: 'small' });
-    for (let i = 0; i < 10; i++) await db.jobs.create({ delay: '1d', queue: 'q', handler: 'run', payload: 'x'.repeat(50_000) });
+    for (let i = 0; i < 10; i++)
+      await db.jobs.create({ delay: '1d', queue: 'q', handler: 'run', payload: 'x'.repeat(50_000) });
     const errors: unknown[] = [];
     const run: Handler = async (job) => {
       // Steps may exceed the quota by a margin, so it must be lowered far below the usage.

@@ -7,7 +7,6 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
-import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;

@@ -2,7 +2,6 @@ package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.storage.sqlite.CheckedTable;
-import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.PageUsage;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.RowDeletion;
