@@ -300,6 +300,11 @@ paths:
         An outbox sends a job whose ID it has generated with an `Idempotency-Key` that begins with `sdb-outbox.`, and
         confirms the key after it has committed the deletion of the row. Early purging then leaves no 30-day marker
         for that ID. Unknown keys are ignored, and so are all keys unless `EARLY_HISTORY_PURGE` covers everything.
+
+        After the prefix, a key has 25 hexadecimal digits: 11 for the time of the row in milliseconds, 7 that identify the
+        writing process, and 7 that make it unique. A key is ignored if its job was created over an hour from that time.
+        From 23 hours after it, a create gets 409 if its key and ID are unknown, and its process has confirmed that row or
+        a later one of the same six hours. The row may then have returned with a restored database.
       requestBody:
         required: true
         content:
@@ -4587,7 +4592,7 @@ components:
         idempotency_keys:
           type: array
           maxItems: 1000
-          items: {type: string, maxLength: 255, pattern: '^sdb-outbox\.'}
+          items: {type: string, pattern: '^sdb-outbox\.[0-9a-f]{25}$'}
 
     EventRequest:
       type: object

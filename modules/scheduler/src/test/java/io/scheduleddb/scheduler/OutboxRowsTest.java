@@ -43,12 +43,22 @@ class OutboxRowsTest {
 
   private static JobCommand.CreateJob row(String id) {
     return new JobCommand.CreateJob(
-        JobSamples.once(id, Simulation.in(5)).spec(), Simulation.in(5), "ab12", "sdb-outbox." + id);
+        JobSamples.once(id, Simulation.in(5)).spec(), Simulation.in(5), "ab12", key(id));
+  }
+
+  /// A row's first letter names its writer, and each further letter makes it a second younger.
+  private static String key(String id) {
+    return "sdb-outbox.%011x%07x0000000"
+        .formatted(Simulation.in(id.length()).toEpochMilli(), (int) id.charAt(0));
+  }
+
+  private boolean isCreated(String id) {
+    return simulation.apply(row(id)) instanceof Reply.Stored stored && stored.created();
   }
 
   private void confirm(String id) {
     simulation.ask(jobs -> {
-      jobs.confirm(List.of("sdb-outbox." + id, "sdb-outbox.unknown"));
+      jobs.confirm(List.of(key(id), key("unknown")));
       return id;
     });
   }
@@ -83,6 +93,31 @@ class OutboxRowsTest {
     purgeAndWait(Duration.ofHours(23));
     assertFalse(exists("a") || isMarked("a"));
     assertInstanceOf(Reply.Refused.class, simulation.apply(row("a")));
+  }
+
+  @Test
+  void aConfirmedRowThatReturnsWithABackupIsRefusedForTheWholeRetention() {
+    simulation.apply(row("a"));
+    confirm("a");
+    purgeAndWait(Duration.ofDays(29));
+    assertFalse(exists("a") || isMarked("a"));
+    Problem problem = assertInstanceOf(Reply.Refused.class, simulation.apply(row("a"))).problem();
+    assertTrue(problem.detail().contains("may have run before"), problem.detail());
+    assertEquals(1, simulation.arrivals("a").size());
+  }
+
+  @Test
+  void oldRowsThatCannotHaveBeenConfirmedAreAccepted() {
+    simulation.apply(row("aa"));
+    confirm("aa");
+    assertTrue(isCreated("a"), "overtaken, but its key would still be known");
+    purgeAndWait(Duration.ofDays(3));
+    assertTrue(isCreated("b"), "of another writer");
+    assertTrue(isCreated("aaaa"), "after the watermark");
+    confirm("aaaa");
+    assertTrue(isCreated("aaa"), "overtaken within the backlog of an outage");
+    purgeAndWait(Duration.ofDays(2));
+    assertTrue(isMarked("aaaa"));
   }
 
   @Test

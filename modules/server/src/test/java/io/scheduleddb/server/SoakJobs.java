@@ -88,9 +88,9 @@ final class SoakJobs implements AutoCloseable {
     List<String> keys =
         IntStream.range(0, count)
             .mapToObj(_ ->
-                "sdb-outbox.%011x%s"
+                "sdb-outbox.%011x0000000%s"
                     .formatted(
-                        node.now().toEpochMilli(), UUID.randomUUID().toString().substring(22)))
+                        node.now().toEpochMilli(), UUID.randomUUID().toString().substring(29)))
             .toList();
     send(
         count,

@@ -106,7 +106,7 @@ class SteadyStateSoak {
     }
     Await.LONG.untilEquals("the jobs", 0L, () -> node.rows("job"));
     Await.LONG.until("the keys of one day", () -> node.rows("idempotency_key") <= 24L * rows);
-    assertEquals(0, node.rows("purge_mark"));
+    assertTrue(node.rows("purge_mark") <= hours / 6 + 1, "more than a watermark per six hours");
     assertTrue(
         node.rows("audit") - recordsBefore <= 2 * hours + 1, "the audit log grows with the rows");
     long keyBytes = tableBytes("idempotency_key") / node.rows("idempotency_key");

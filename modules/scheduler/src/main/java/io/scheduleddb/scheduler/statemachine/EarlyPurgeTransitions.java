@@ -14,14 +14,12 @@ import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.EarlyPurgeStore;
-import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 /// The three requests check the mark, which is kept until the purged history would have expired
 /// anyway. If the whole job is purged and its ID was generated, only the retries of a client
 /// library need a mark. An outbox can retry for as long as a caller, until it confirms that its row
-/// is gone.
+/// is gone; see [ConfirmedRows].
 public final class EarlyPurgeTransitions {
   /// How long after a job's creation a request can arrive with the ID that a library generated.
-  private static final Duration RETRY_WINDOW = IdempotencyKey.MAX_DELAY.plusMinutes(1);
+  static final Duration RETRY_WINDOW = IdempotencyKey.MAX_DELAY.plusMinutes(1);
 
   private EarlyPurgeTransitions() {}
 
@@ -163,29 +161,12 @@ public final class EarlyPurgeTransitions {
     return due.isAfter(execution.at()) && due.isBefore(context.now()) ? due : execution.at();
   }
 
-  /// Treats the IDs of the jobs that these keys have created like those of a client library. The
-  /// key must outlive any request that is still on its way, so a late confirmation has no effect.
-  static Reply confirm(HistoryCommand.ConfirmCreates confirm, ApplyContext context) {
-    Instant oldest = context.now().minus(IdempotencyKey.RETENTION).plus(RETRY_WINDOW);
-    for (String key : confirm.keys()) {
-      KeyUse use = context.writer().idempotencyKey(key);
-      // The use of a duplicate has a time, and names the job of another request.
-      Job job = use == null || use.due() != null ? null : context.writer().job(use.job());
-      if (job != null && job.createdAt().isAfter(oldest) && !job.spec().schedule().recurring()) {
-        String fingerprint = context.writer().fingerprint(job.number());
-        // A replacement changes the fingerprint, and makes the ID the caller's.
-        if (fingerprint != null && fingerprint.equals(Objects.requireNonNull(use).fingerprint())) {
-          context.writer().replace(job, job, IdOrigin.LIBRARY.stored(fingerprint));
-        }
-      }
-    }
-    return new Reply.Done();
-  }
-
   /// Leaves the lasting mark for an execution that is being purged.
   static void mark(Job job, HistoryCommand.Recorded execution, ApplyContext context) {
-    JobId id = job.id();
-    Instant through = through(execution, context);
+    mark(job.id(), through(execution, context), context);
+  }
+
+  static void mark(JobId id, Instant through, ApplyContext context) {
     Instant before = context.writer().earlyPurge().purgedThrough(id);
     if (!isPurged(through, before)) {
       context.writer().earlyPurge().mark(id, through);

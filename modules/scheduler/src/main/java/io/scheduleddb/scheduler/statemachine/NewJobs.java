@@ -97,6 +97,10 @@ final class NewJobs {
     if (purged != null) {
       return purged;
     }
+    Reply restored = job == null ? ConfirmedRows.rejectionReason(create, context) : null;
+    if (restored != null) {
+      return restored;
+    }
     Job holder = UniqueJobs.holder(create.spec(), context);
     if (holder != null && (job == null || job.number() == holder.number())) {
       return Reply.Stored.found(holder, Reply.Match.UNIQUE_KEY);

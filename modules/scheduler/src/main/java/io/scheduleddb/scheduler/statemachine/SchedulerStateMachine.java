@@ -318,7 +318,7 @@ public final class SchedulerStateMachine implements StateMachine {
           EarlyPurgeTransitions.purge(PurgeStage.SUCCESSES, executions, context);
       case HistoryCommand.PurgeEarly(var stage, var executions) ->
           EarlyPurgeTransitions.purge(stage, executions, context);
-      case HistoryCommand.ConfirmCreates confirm -> EarlyPurgeTransitions.confirm(confirm, context);
+      case HistoryCommand.ConfirmCreates confirm -> ConfirmedRows.confirm(confirm, context);
       case HistoryCommand.PurgeHistory purge -> purge(purge, context);
     };
   }

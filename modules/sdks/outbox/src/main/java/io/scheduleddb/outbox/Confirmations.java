@@ -3,13 +3,14 @@ package io.scheduleddb.outbox;
 import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.ScheduledDbClient;
 import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +22,12 @@ final class Confirmations {
   /**
    * Begins the key of a row whose job has a generated ID. Older nodes take it for any other key.
    */
-  private static final String PREFIX = "sdb-outbox.";
+  static final String PREFIX = "sdb-outbox.";
+
+  /** The age from which the cluster may be unable to tell whether a row has run. */
+  static final Duration DOUBTFUL_AGE = Duration.ofHours(22);
+
+  private static final int SEVEN_DIGITS = (1 << 28) - 1;
 
   private static final int KEYS_PER_REQUEST = 1_000;
   private static final int MAX_WAITING_KEYS = 10_000;
@@ -30,6 +36,8 @@ final class Confirmations {
 
   private final ScheduledDbClient client;
   private final List<String> waiting = new ArrayList<>();
+  private final int writer = new SecureRandom().nextInt() & SEVEN_DIGITS;
+  private final AtomicInteger sequence = new AtomicInteger(new SecureRandom().nextInt());
   private boolean isSending;
   private boolean hasFailed;
 
@@ -39,11 +47,16 @@ final class Confirmations {
 
   /**
    * Returns the key for a row whose job has a generated ID. It has the length of a UUID, and begins
-   * with the time, so that the cluster stores consecutive keys together.
+   * with the time, so that the cluster stores consecutive keys together. By the time and the
+   * writer, the cluster recognizes a confirmed row that has returned with a restored database.
    */
-  static String newKey(Instant now) {
-    long random = UUID.randomUUID().getLeastSignificantBits() & ((1L << 56) - 1);
-    return PREFIX + "%011x%014x".formatted(now.toEpochMilli() & ((1L << 44) - 1), random);
+  String newKey(Instant now) {
+    return PREFIX
+        + "%011x%07x%07x"
+            .formatted(
+                now.toEpochMilli() & ((1L << 44) - 1),
+                writer,
+                sequence.getAndIncrement() & SEVEN_DIGITS);
   }
 
   /** Confirms rows whose deletion has been committed. */

@@ -195,7 +195,7 @@ public final class Outbox implements AutoCloseable {
     if (operation.isHidden()) {
       hasWrittenHiddenRows = true;
     }
-    String key = job.value("id") == null ? Confirmations.newKey(now) : UUID.randomUUID().toString();
+    String key = job.value("id") == null ? confirmations.newKey(now) : UUID.randomUUID().toString();
     table.insert(connection, operation, id, fixed, key, now);
     return new WrittenRow(id, key);
   }
@@ -298,7 +298,7 @@ public final class Outbox implements AutoCloseable {
 
   /** Sends a rejected operation again, and returns whether it was found. */
   public boolean retry(long id) throws SQLException {
-    return transactions.run(connection -> table.retry(connection, id));
+    return transactions.run(connection -> table.retry(connection, id, clock.instant()));
   }
 
   /** Deletes a rejected operation, and returns whether it was found. */

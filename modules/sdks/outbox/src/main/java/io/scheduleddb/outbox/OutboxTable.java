@@ -270,7 +270,16 @@ final class OutboxTable {
     update(connection, sql, isHidden ? Operation.REJECTED + text : text, row.id());
   }
 
-  boolean retry(Connection connection, long id) throws SQLException {
+  /** Makes a rejected row pending. An old one gets a key with which the cluster won't doubt it. */
+  boolean retry(Connection connection, long id, Instant now) throws SQLException {
+    update(
+        connection,
+        "UPDATE {table} SET row_key = ? WHERE id = ? AND row_key LIKE ? AND written < ? AND NOT "
+            + IS_PENDING,
+        UUID.randomUUID().toString(),
+        id,
+        Confirmations.PREFIX + "%",
+        now.minus(Confirmations.DOUBTFUL_AGE).toEpochMilli());
     String sql =
         ("UPDATE {table} SET problem = CASE WHEN operation IN " + HIDDEN_OPERATIONS + " THEN ? END")
             + (" WHERE id = ? AND NOT " + IS_PENDING);

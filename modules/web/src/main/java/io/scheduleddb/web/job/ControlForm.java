@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.OutboxKey;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
@@ -85,9 +86,9 @@ public final class ControlForm {
 
   private static String outboxKey(JsonInput in) {
     String key = Scalars.text(in, 255);
-    if (!key.startsWith(IdempotencyKey.OUTBOX_PREFIX) || key.contains("\"")) {
+    if (OutboxKey.parse(key) == null || key.contains("\"")) {
       throw new InvalidFieldException(
-          "must begin with \"%s\" and contain no quotes, but is \"%s\""
+          "must be \"%s\" and 25 lowercase hexadecimal digits, but is \"%s\""
               .formatted(IdempotencyKey.OUTBOX_PREFIX, key));
     }
     return key;

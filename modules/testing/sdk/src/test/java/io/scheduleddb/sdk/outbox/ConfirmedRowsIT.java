@@ -2,10 +2,12 @@ package io.scheduleddb.sdk.outbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.ProblemCode;
+import io.scheduleddb.outbox.RejectedOperation;
 import io.scheduleddb.sdk.TestDatabase;
 import io.scheduleddb.testkit.cluster.Await;
 import java.sql.SQLException;
@@ -40,10 +42,23 @@ class ConfirmedRowsIT extends OutboxTestBase {
   }
 
   @Test
-  void aDeletedRowLeavesNoPurgeMarker() throws SQLException {
+  void aConfirmedRowFromABackupRunsAgainOnlyIfAPersonRetriesIt() throws SQLException {
+    String columns = "job_id, operation, body, row_key, written";
+    jdbc.execute("CREATE TABLE backup AS SELECT " + columns + " FROM scheduled_db_outbox");
     outbox.flush();
     runAndPurge();
-    assertEquals(id, NODE.client().jobs().create(job(DAY).id(id)).id());
+    jdbc.execute("INSERT INTO scheduled_db_outbox (" + columns + ") SELECT * FROM backup");
+    jdbc.execute("DROP TABLE backup");
+
+    outbox.flush();
+
+    assertEquals(List.of(), jobs());
+    RejectedOperation row = outbox.rejected(1).get(0);
+    assertTrue(row.problem().contains("may have run before"), row.problem());
+    outbox.retry(row.id());
+    outbox.flush();
+    // A purge marker would have refused the ID.
+    assertEquals(id, NODE.client().jobs().get(id).id());
   }
 
   @Test

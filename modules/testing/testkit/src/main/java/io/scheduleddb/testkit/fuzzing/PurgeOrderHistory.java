@@ -111,8 +111,10 @@ final class PurgeOrderHistory implements SimulationObserver {
             .set(JobSchema.HANDLER, "h")
             .set(JobSchema.DELAY, Duration.ofSeconds(3))
             .set(JobSchema.MAX_ATTEMPTS, 2L);
-    return new JobDraft(
-        setup.conditions.place(job), id, IdempotencyKey.OUTBOX_PREFIX + id, NamespaceName.DEFAULT);
+    String key =
+        IdempotencyKey.OUTBOX_PREFIX
+            + "%011x%014x".formatted(cluster.now().toEpochMilli(), id.hashCode() & 0xfffffff);
+    return new JobDraft(setup.conditions.place(job), id, key, NamespaceName.DEFAULT);
   }
 
   private void send(JobDraft row) {

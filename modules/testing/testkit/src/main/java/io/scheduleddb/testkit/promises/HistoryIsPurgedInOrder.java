@@ -10,13 +10,14 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
-import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class HistoryIsPurgedInOrder extends Promise {
   private final Map<JobId, Job> created = new LinkedHashMap<>();
   private final Map<Long, JobStatus> statuses = new LinkedHashMap<>();
   private final Set<String> confirmed = new HashSet<>();
+  private final Map<JobId, String> keysById = new HashMap<>();
 
   /// @param checksOrder false if a quota or `keep_completed` purges too, each in its own order
   public HistoryIsPurgedInOrder(boolean checksOrder) {
@@ -50,6 +52,8 @@ public final class HistoryIsPurgedInOrder extends Promise {
           command);
     }
     switch (command) {
+      case JobCommand.CreateJob create when create.idempotencyKey() != null ->
+          keysById.put(create.spec().id(), create.idempotencyKey());
       case HistoryCommand.ConfirmCreates(var keys) -> confirmed.addAll(keys);
       case HistoryCommand.PurgeSuccesses(var executions) ->
           checkOrder(PurgeStage.SUCCESSES, executions, store);
@@ -125,8 +129,7 @@ public final class HistoryIsPurgedInOrder extends Promise {
       Job job = store.job(id);
       if (job == null) {
         check(
-            store.earlyPurge().purgedThrough(id) != null
-                || confirmed.contains(IdempotencyKey.OUTBOX_PREFIX + id.value()),
+            store.earlyPurge().purgedThrough(id) != null || confirmed.contains(keysById.get(id)),
             "a row that can be resent has no purge mark",
             id);
       } else if (job.status().isFinal()) {
