@@ -58,7 +58,7 @@ export interface AttemptContext extends DeliveryContext {
   origin?: LeaseOrigin;
   onAbandon?(): void;
   /** Is called when the handler has ended, before its outcome is reported. */
-  onEnd?(): void;
+  onEnd?(report: Report): void;
 }
 
 /** Runs a handler under its lease: sends heartbeats while it runs, and then reports its outcome. */
@@ -219,7 +219,7 @@ export class Attempt {
     const [report, value] = await this.#outcome(handler);
     this.#end();
     await this.#saving;
-    this.#context.onEnd?.();
+    this.#context.onEnd?.(report);
     if (report.action === 'fail' && this.#stopError?.timedOut) {
       const { giveUp } = this.#context;
       this.endHeartbeats();

@@ -58,6 +58,8 @@ export class Worker {
   readonly #running = new Map<Attempt, Promise<void>>();
   /** Those of them whose handler has ended. They free their slots, so that polls and reports overlap. */
   readonly #reporting = new Set<Attempt>();
+  /** Those that report a rate limit. Nothing starts meanwhile, because the server doesn't hold the queue yet. */
+  readonly #rateLimited = new Set<Attempt>();
   readonly #stopping = new AbortController();
   readonly #giveUp = new AbortController();
   readonly #polling: Promise<void>;
@@ -143,6 +145,9 @@ export class Worker {
   }
 
   get #freeSlots(): number {
+    if (this.#rateLimited.size > 0) {
+      return 0;
+    }
     const freed = Math.min(this.#reporting.size, MAX_REPORTS_PER_SLOT * this.#concurrency);
     return this.#concurrency + freed - this.#running.size - this.#abandoned.occupiedSlots;
   }
@@ -150,7 +155,7 @@ export class Worker {
   async #pollUntilStopped(): Promise<void> {
     // The first poll doesn't wait, so that the worker is ready sooner.
     for (let failures = 0, waitMs = 0; !this.#stopping.signal.aborted; ) {
-      if (this.#freeSlots === 0) {
+      if (this.#freeSlots <= 0) {
         await new Promise<void>((resolve) => {
           this.#wake = resolve;
         });
@@ -230,6 +235,7 @@ export class Worker {
     const freeSlot = () => {
       this.#running.delete(attempt);
       this.#reporting.delete(attempt);
+      this.#rateLimited.delete(attempt);
       resolveSlot();
       this.#wake();
     };
@@ -253,10 +259,10 @@ export class Worker {
         this.#abandoned.add(attempt, lease.handler);
         freeSlot();
       },
-      onEnd: () => {
+      onEnd: (report) => {
         if (this.#running.has(attempt)) {
           this.#abandoned.delete(attempt);
-          this.#reporting.add(attempt);
+          (report.rate_limited ? this.#rateLimited : this.#reporting).add(attempt);
           this.#wake();
         }
       },
@@ -270,7 +276,8 @@ export class Worker {
       }),
     );
     return async () => {
-      await (this.#stopping.signal.aborted || attempt.isStopped ? attempt.release() : attempt.run(handler));
+      const isUnwanted = this.#stopping.signal.aborted || attempt.isStopped || this.#rateLimited.size > 0;
+      await (isUnwanted ? attempt.release() : attempt.run(handler));
       this.#abandoned.delete(attempt);
       freeSlot();
     };

@@ -162,6 +162,25 @@ describe('workers and callbacks', () => {
     assert.equal((await finished('a')).outcome, 'completed');
   });
 
+  for (const concurrency of [1, 3]) {
+    it(`with ${concurrency} slots, nothing starts after a rate limit, and the job keeps its place`, async () => {
+      const started: string[] = [];
+      const run: Handler = ({ id }) => {
+        if (started.push(id) === 1) {
+          throw new JobFailure('slow down', { rateLimited: true, retryAfter: '3s' });
+        }
+      };
+      for (const id of 'abcd') {
+        await create(id);
+      }
+      await node().work('q', { run }, { concurrency });
+      await node().advance('2s');
+      assert.deepEqual(started, ['a']);
+      await node().advance('2s');
+      assert.deepEqual(started, [...'aabcd']);
+    });
+  }
+
   it('progress is shown, and cancelling or deleting a job aborts its handler', async () => {
     const reasons: string[] = [];
     const run: Handler = (job) => {

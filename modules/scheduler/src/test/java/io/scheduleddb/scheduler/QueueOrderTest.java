@@ -16,6 +16,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogFormat;
@@ -310,6 +311,47 @@ class QueueOrderTest {
     assertEquals(2, workers.poll(5).size());
   }
 
+  @ParameterizedTest
+  @CsvSource({"none, false, 1", "none, true, 0", "a, false, 1", "a, false, 2", "a, true, 0"})
+  void aRateLimitedJobKeepsItsPlace(String key, boolean isFair, int keyConcurrency) {
+    set(new Queue.Order(isFair, false), keyConcurrency, null);
+    for (int i = 0; i < 3; i++) {
+      create(key, 5, 1);
+    }
+    for (int i = 0; i < 3; i++) {
+      GrantedLease lease = workers.poll(1).getFirst();
+      assertEquals(key + "-0", lease.job().value());
+      assertEquals(
+          new ReportResult.Accepted(true, null, simulation.now().plusSeconds(30)),
+          workers.report(lease, RATE_LIMITED));
+      simulation.advance(Duration.ofMillis(29_900));
+      assertEquals("", keys(1));
+      simulation.advance(Duration.ofMillis(200));
+    }
+  }
+
+  @Test
+  void resumingTheQueueEndsTheWaitOfARateLimitedJob() {
+    create("none", 5, 1);
+    workers.report(workers.take(), RATE_LIMITED);
+    simulation.apply(new QueueCommand.PauseQueue("work", false, null));
+    workers.advance(1);
+    assertEquals("none", keys(1));
+  }
+
+  @Test
+  void aRateLimitThatOutlastsTheHoldStillDelaysItsJob() {
+    create("none", 5, 1);
+    workers.report(
+        workers.take(),
+        new LeaseReport.Fail("429", false, Duration.ofMinutes(61), null, null, false, true, false));
+    create("b", 5, 1);
+    workers.advance(3601);
+    assertEquals("b", keys(5));
+    workers.advance(60);
+    assertEquals("none", keys(5));
+  }
+
   @Test
   void withAKeyRateItHoldsOnlyTheKeyUntilAResume() {
     set(FAIR, 0, new Queue.Rate(100, Duration.ofSeconds(1), 100));
@@ -322,7 +364,7 @@ class QueueOrderTest {
     assertTrue(explain("a-1").contains("a receiver or handler has throttled"));
     simulation.apply(new QueueCommand.PauseQueue("work", false, null));
     workers.advance(1);
-    assertEquals("a", keys(5));
+    assertEquals("a a", keys(5));
   }
 
   @Test

@@ -90,6 +90,15 @@ class ResumableRulesUpgradeTest {
     GrantedLease second = parents.take();
 
     parents.workers().report(parent, limited(false));
+    long number = simulation.job(PARENT.value()).number();
+    assertTrue(
+        simulation
+            .store()
+            .reader()
+            .entries(number)
+            .getFirst()
+            .at()
+            .isAfter(simulation.now().plusSeconds(1)));
     parents.create("third", ParentFixture.job("third"));
     assertEquals(List.of(), parents.polledIds());
     parents.workers().report(second, limited(true));

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.NoteStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,7 @@ public record ThrottledReceivers(JobStore.Reader reader) {
 
   /// Returns whether the holder of a lease has reported a rate limit. That is the user's own code
   /// asking for a retry, so neither `retry.on` nor `max_attempts: 1` prevents it.
-  static boolean isReported(Attempt.Result result) {
+  public static boolean isReported(Attempt.Result result) {
     return isThrottled(result) && result.errorType() == ErrorType.WORK_FAILED;
   }
 
@@ -46,19 +47,35 @@ public record ThrottledReceivers(JobStore.Reader reader) {
 
   /// Returns how many attempts of an execution count as failures, including the one with `result`.
   int failures(SlotEntry entry, Attempt.Result result) {
-    int before = ShutdownReturns.beforeBudget(reader.notes(), entry);
     int made = ShutdownReturns.countedAttempt(reader.notes(), entry);
     List<Attempt.Result> earlier =
         made == 1
             ? List.of()
-            : reader.attempts(entry.job(), entry.due()).stream()
-                .filter(attempt -> attempt.number() > before)
-                .map(Attempt::result)
-                .toList();
-    Instant first = earlier.isEmpty() ? result.startedAt() : earlier.getFirst().startedAt();
-    Instant end = first.plus(MAX_EXEMPTION);
+            : inBudget(reader.attempts(entry.job(), entry.due()), entry, reader.notes());
+    Instant end = endOfExemption(earlier, result);
     int exempt = isExempt(result, end) ? 1 : 0;
     return made - exempt - (int) earlier.stream().filter(each -> isExempt(each, end)).count();
+  }
+
+  /// Returns whether the attempt with `result` doesn't count as a failure.
+  ///
+  /// @param earlier the recorded attempts of the execution
+  public static boolean isExempt(
+      Attempt.Result result, SlotEntry entry, List<Attempt> earlier, NoteStore.Reader notes) {
+    return isExempt(result, endOfExemption(inBudget(earlier, entry, notes), result));
+  }
+
+  private static List<Attempt.Result> inBudget(
+      List<Attempt> attempts, SlotEntry entry, NoteStore.Reader notes) {
+    int before = ShutdownReturns.beforeBudget(notes, entry);
+    return attempts.stream()
+        .filter(attempt -> attempt.number() > before)
+        .map(Attempt::result)
+        .toList();
+  }
+
+  private static Instant endOfExemption(List<Attempt.Result> earlier, Attempt.Result result) {
+    return (earlier.isEmpty() ? result : earlier.getFirst()).startedAt().plus(MAX_EXEMPTION);
   }
 
   private static boolean isExempt(Attempt.Result result, Instant end) {

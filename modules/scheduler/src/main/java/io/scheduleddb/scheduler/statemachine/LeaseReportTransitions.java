@@ -8,13 +8,13 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -28,11 +28,10 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
-import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
-import io.scheduleddb.scheduler.statemachine.queue.QueueTransitions;
+import io.scheduleddb.scheduler.statemachine.queue.ReportedRateLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -179,31 +178,27 @@ final class LeaseReportTransitions {
             fail.error(),
             fail,
             context);
-    if (fail.isRateLimited()) {
-      hold(lease, fail, context);
-    }
+    QueueTicket place =
+        fail.isRateLimited() ? ReportedRateLimits.hold(lease, fail, attempt, context) : null;
+    boolean isImmediate = returns || (place != null && verdict instanceof Verdict.Retry);
     LeaseTransitions.end(
         lease,
         Phase.FAILED,
         attempt,
-        returns ? new Verdict.Retry(context.now()) : verdict,
+        isImmediate ? new Verdict.Retry(context.now()) : verdict,
         false,
         context);
     SlotEntry retry = context.writer().entry(lease.job(), lease.due());
-    return retry == null
-        ? new ReportResult.Accepted(true, context.writer().outcome(lease.job(), lease.due()), null)
-        : new ReportResult.Accepted(true, null, retry.at());
-  }
-
-  private static void hold(StoredLease lease, LeaseReport.Fail fail, ApplyContext context) {
-    QueuePlacement placement =
-        Objects.requireNonNull(context.writer().job(lease.job())).spec().placement();
-    if (placement.isNamed()) {
-      Duration delay = Objects.requireNonNull(fail.retryAfter());
-      QueueTransitions.hold(
-          ThrottledReceivers.hold(placement, !fail.holdsWholeQueue(), context.now(), delay),
-          context);
+    if (retry == null) {
+      return new ReportResult.Accepted(
+          true, context.writer().outcome(lease.job(), lease.due()), null);
     }
+    if (place == null) {
+      return new ReportResult.Accepted(true, null, retry.at());
+    }
+    context.writer().queues().put(place);
+    return new ReportResult.Accepted(
+        true, null, context.now().plus(Objects.requireNonNull(fail.retryAfter())));
   }
 
   /// Exempts the attempt of a lease from the retry policy, and returns false if that isn't allowed.

@@ -62,6 +62,9 @@ final class HandlerPool {
    */
   private final Set<LeaseState> held = ConcurrentHashMap.newKeySet();
 
+  /** Those of them whose handler has reported a rate limit. */
+  private final Set<LeaseState> rateLimited = ConcurrentHashMap.newKeySet();
+
   private final HeartbeatLoop heartbeats;
   private final ReportQueue reports;
 
@@ -190,8 +193,19 @@ final class HandlerPool {
   private synchronized void ended(JobContext job, LeaseState state, LeaseReport report) {
     running.remove(state);
     executions.remove(job.webhookId());
+    if (report.isRateLimit() && !state.isCompletedEarly()) {
+      rateLimited.add(state);
+    }
     updateCapacity(state, abandoned.remove(state, job.jobId()));
-    Runnable send = () -> reports.add(report, job, () -> held.remove(state));
+    Runnable send =
+        () ->
+            reports.add(
+                report,
+                job,
+                () -> {
+                  held.remove(state);
+                  rateLimited.remove(state);
+                });
     if (report.isFailure() && state.isExpiring() && !timer.isShutdown()) {
       timer.schedule(send, EXPIRY_WAIT_MS, TimeUnit.MILLISECONDS);
     } else if (!state.isCompletedEarly()) {
@@ -273,9 +287,14 @@ final class HandlerPool {
     return running.size();
   }
 
-  /** Returns whether so many reports are unanswered that no more work should start. */
+  /** Returns whether no more work should be fetched until some reports have been answered. */
   boolean isBackedUp() {
-    return reports.isFull();
+    return isReportingRateLimit() || reports.isFull();
+  }
+
+  /** Returns whether a handler has hit a rate limit that the server doesn't enforce yet. */
+  boolean isReportingRateLimit() {
+    return !rateLimited.isEmpty();
   }
 
   /**

@@ -225,7 +225,7 @@ final class LeasePoller {
 
   private void startHandler(JsonObject lease) {
     WorkHandler handler = handlers().get(lease.string("handler").orElse(""));
-    if (closed.getCount() == 0 || handler == null) {
+    if (closed.getCount() == 0 || handler == null || pool.isReportingRateLimit()) {
       pool.release(lease);
       slots.give(1);
       return;

@@ -148,6 +148,10 @@ final class LeaseReport {
     return "fail".equals(fields.get("action"));
   }
 
+  boolean isRateLimit() {
+    return fields.containsKey("rate_limited");
+  }
+
   String token() {
     return String.valueOf(fields.get("token"));
   }

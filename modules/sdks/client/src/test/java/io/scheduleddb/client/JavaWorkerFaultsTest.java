@@ -107,6 +107,37 @@ class JavaWorkerFaultsTest {
   }
 
   @Test
+  void startsNothingUntilARateLimitIsStored() throws Exception {
+    AtomicBoolean isStored = new AtomicBoolean();
+    result =
+        report ->
+            "fail".equals(report.value("action")) && !isStored.get() ? "{\"status\":503}" : OK;
+    BlockingQueue<String> started = new LinkedBlockingQueue<>();
+    pollResponses.add(leases("a"));
+    worker =
+        builder()
+            .concurrency(2)
+            .handle(
+                "h",
+                job -> {
+                  started.add(job.jobId());
+                  if (job.jobId().equals("a")) {
+                    polls.take();
+                    polls.take();
+                    throw JobFailedException.rateLimited(Duration.ofSeconds(3), "slow down");
+                  }
+                })
+            .start();
+
+    next("fail");
+    pollResponses.addAll(List.of(leases("b"), leases("c")));
+    assertEquals("sdbl_b", next("release").value("token"));
+    assertEquals(List.of(), List.copyOf(polls));
+    isStored.set(true);
+    assertEquals(List.of("a", "c"), List.of(started.take(), started.take()));
+  }
+
+  @Test
   void repeatsALostPollWithItsRequestIdAndALostReport() throws Exception {
     pollResponses.addAll(List.of(ScriptedNode.DISCONNECTS, leases("a")));
     losesNextReport.set(true);

@@ -12,6 +12,7 @@ import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -217,6 +218,16 @@ public final class KeyPromoter {
           .filter(promoted -> promoted.level() > KeyLoans.priorityLevel(next))
           .ifPresent(this::demote);
     }
+  }
+
+  /// Gives a ticket the turn of its key's promoted ticket, if that belongs behind it.
+  void overtakePromoted(QueueTicket ticket) {
+    last(Objects.requireNonNull(ticket.placement().key()), Stage.PROMOTED)
+        .filter(later -> QueueTicket.KEY_ORDER.compare(ticket, later) < 0)
+        .ifPresent(later -> {
+          demote(later);
+          var _ = promote(ticket, later.turn());
+        });
   }
 
   private void demote(QueueTicket ticket) {

@@ -70,6 +70,7 @@ public final class QueueTicketTransitions {
             ticketFor(job, entry, before, tried).with(WaitingWork.work(job, entry, context)),
             context);
     context.executions().restore(job, entry, entry.attempt(), QUEUED);
+    ReportedRateLimits.reclaimTurn(ticket, entry, context);
     if (before != null && !before.isIn(ticket.placement())) {
       context.free(before.placement());
     }

@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.dependency.JobGraph.Step;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -13,14 +13,25 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.LeaseModel;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A handler's report of a rate limit never fails its execution. No lease begins in its queue, or
-/// for its key if keys take turns, until the delay has passed or a user has changed the queue.
+/// for its key if keys take turns, until the delay has passed or a user has changed the queue. The
+/// execution keeps its position.
 final class ReportedRateLimitsHold extends OrderPromise {
   private final List<Hold> holds = new ArrayList<>();
+
+  /// The age of each job's latest ticket.
+  private final Map<Long, Instant> queuedSince = new HashMap<>();
+
+  /// The jobs that have reported a rate limit, and have no ticket since.
+  private final Set<Long> limited = new HashSet<>();
 
   private record Hold(String queue, @Nullable String key, Instant from, Instant until) {}
 
@@ -36,6 +47,9 @@ final class ReportedRateLimitsHold extends OrderPromise {
         && results.getFirst() instanceof ReportResult.Accepted accepted) {
       check(accepted.outcome() != Outcome.FAILED, "a rate limit used up an attempt", command);
       QueuePlacement placement = model.job(reports.getFirst().lease().job()).spec().placement();
+      if (accepted.outcome() == null) {
+        limited.add(reports.getFirst().lease().job());
+      }
       holds.add(
           new Hold(
               placement.name(),
@@ -50,6 +64,13 @@ final class ReportedRateLimitsHold extends OrderPromise {
   @Override
   void stepped(Step step, LeaseModel model, JobStore.Reader store) {
     holds.removeIf(hold -> !hold.until.isAfter(model.now));
+    for (QueueTicket ticket : step.tickets()) {
+      Instant before = queuedSince.put(ticket.job(), ticket.since());
+      check(
+          !limited.remove(ticket.job()) || before == null || !ticket.since().isAfter(before),
+          "a rate limit cost an execution its position",
+          ticket);
+    }
     for (Start start : step.starts()) {
       for (Hold hold : holds) {
         boolean applies =

@@ -1,0 +1,97 @@
+package io.scheduleddb.scheduler.statemachine.queue;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.log.QueueCommand;
+import io.scheduleddb.scheduler.policy.ThrottledReceivers;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.Leases;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Applies a handler's report of a rate limit to its queue.
+///
+/// A worker's execution returns to its position at once, and waits for the hold like the others.
+/// With a delay of its own, it would be queued only after they had started.
+public final class ReportedRateLimits {
+  private ReportedRateLimits() {}
+
+  /// Holds the queue or key of a lease that is about to end.
+  ///
+  /// @return the ticket with which the execution waits for the hold, or null if its retry needs a
+  ///   delay of its own
+  public static @Nullable QueueTicket hold(
+      StoredLease lease, LeaseReport.Fail fail, Attempt attempt, ApplyContext context) {
+    Job job = Objects.requireNonNull(context.writer().job(lease.job()));
+    QueuePlacement placement = job.spec().placement();
+    if (!placement.isNamed()) {
+      return null;
+    }
+    Duration delay = Objects.requireNonNull(fail.retryAfter());
+    QueueCommand.HoldQueue hold =
+        ThrottledReceivers.hold(placement, !fail.holdsWholeQueue(), context.now(), delay);
+    QueueTransitions.hold(hold, context);
+    boolean coversDelay = delay.isPositive() && hold.until().equals(context.now().plus(delay));
+    return coversDelay && lease.isOfWorker() && keepsPlaces(context)
+        ? ticket(job, lease, attempt, context)
+        : null;
+  }
+
+  /// Gives a rate limited execution that is queued again the turn of its key, which a later
+  /// execution has taken meanwhile.
+  static void reclaimTurn(QueueTicket ticket, SlotEntry entry, ApplyContext context) {
+    if (ticket.stage() != QueueTicket.Stage.TURN
+        || ticket.work() == null
+        || entry.isFirst()
+        || !keepsPlaces(context)) {
+      return;
+    }
+    List<Attempt> attempts = context.writer().attempts(entry.job(), entry.due());
+    if (!attempts.isEmpty() && ThrottledReceivers.isReported(attempts.getLast().result())) {
+      new KeyPromoter(ticket.placement().name(), context).overtakePromoted(ticket);
+    }
+  }
+
+  private static boolean keepsPlaces(ApplyContext context) {
+    return context.has(LogFeature.RESUMABLE_RULES);
+  }
+
+  private static @Nullable QueueTicket ticket(
+      Job job, StoredLease lease, Attempt attempt, ApplyContext context) {
+    SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
+    List<Attempt> earlier = context.writer().attempts(lease.job(), lease.due());
+    if (!ThrottledReceivers.isExempt(attempt.result(), entry, earlier, context.notes())) {
+      return null;
+    }
+    // A lease without a key has no ticket, and knows only how long its own attempt has waited.
+    QueueTicket ticket = Leases.ticket(lease, entry, context);
+    Instant since = ticket.since();
+    for (Attempt each : earlier.reversed()) {
+      if (!ThrottledReceivers.isReported(each.result())) {
+        break;
+      }
+      Instant queuedAt = each.result().startedAt().minus(each.waited());
+      since = queuedAt.isBefore(since) ? queuedAt : since;
+    }
+    return new QueueTicket(
+        lease.job(),
+        lease.due(),
+        ticket.placement(),
+        since,
+        ticket.asked(),
+        QueueTicket.Stage.RETRY,
+        ticket.tried(),
+        null,
+        ticket.level(),
+        ticket.turn());
+  }
+}
