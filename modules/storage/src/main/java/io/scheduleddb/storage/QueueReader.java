@@ -54,6 +54,13 @@ record QueueReader(SqliteJobStore store) implements QueueStore.Reader {
   }
 
   @Override
+  public @Nullable QueueTicket first(String queue, Stage stage) {
+    List<QueueTicket> first =
+        store.query(session -> new QueueTicketTable(session).first(queue, stage, 1));
+    return first.isEmpty() ? null : first.getFirst();
+  }
+
+  @Override
   public @Nullable QueueTicket first(String queue, String key, Stage stage) {
     List<QueueTicket> first =
         store.query(session -> new QueueTicketTable(session).first(queue, key, stage, 1));

@@ -23,8 +23,16 @@ public record Grant(
     long fence,
     @Nullable Instant uncertainUntil,
     @Nullable Instant claimsAfter) {
+  /// The fence of a decision about an entry whose slot has no grant.
+  public static final long NO_FENCE = -1;
+
   public Grant {
     owners = List.copyOf(owners);
+  }
+
+  /// Returns the placeholder for a slot that has no grant. It is never stored, and allows no call.
+  public static Grant none(long slot) {
+    return new Grant(slot, 0, List.of(), NO_FENCE, null, null);
   }
 
   /// Returns a copy without owners.

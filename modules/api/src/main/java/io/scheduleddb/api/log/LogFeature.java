@@ -119,6 +119,9 @@ public enum LogFeature {
   /// rules for resumable executions and their children.
   RESUMABLE_RULES(VERSION_1_3),
 
+  /// A new leader queues the executions of workers before it has any grant.
+  QUEUED_DURING_TAKEOVER(VERSION_1_3),
+
   /// Executions that have begun may exceed the quotas of their namespace in order to finish.
   QUOTA_OVERDRAFT(VERSION_1_3);
 

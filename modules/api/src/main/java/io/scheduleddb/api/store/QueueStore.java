@@ -88,6 +88,9 @@ public interface QueueStore {
     /// Returns the ticket of an execution and the state of the queue in `placement`.
     Standing standing(QueuePlacement placement, long job, Instant due);
 
+    /// Returns the queue's first ticket at a stage, or null.
+    @Nullable QueueTicket first(String queue, Stage stage);
+
     /// Returns the key's first ticket at a stage, or null.
     @Nullable QueueTicket first(String queue, String key, Stage stage);
 

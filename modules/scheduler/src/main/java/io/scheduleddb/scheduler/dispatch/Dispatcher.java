@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.dispatch;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Delivers due executions while this node is the leader.
@@ -36,6 +38,8 @@ public final class Dispatcher {
     FOLLOWER,
     /// It waits until earlier leaders can't start calls anymore.
     TAKING_OVER,
+    /// It is still taking over, but already does the work that needs no call.
+    PREVIEWING,
     DELIVERING,
     /// It is shutting down, and has asked the log to relinquish its grants.
     RELINQUISHING
@@ -144,9 +148,13 @@ public final class Dispatcher {
 
   private @Nullable Instant deliver(Instant now) {
     boolean paused = deliveryPause.isPaused();
-    if (role == Role.TAKING_OVER) {
+    if (role != Role.DELIVERING) {
       if (!takeover.isOver(now)) {
-        return takeover.next(now);
+        return earlier(takeover.next(now), preview(paused, now));
+      }
+      if (role == Role.PREVIEWING) {
+        granter.endPreview();
+        processor.forgetEntries();
       }
       role = Role.DELIVERING;
       begin(now);
@@ -160,8 +168,28 @@ public final class Dispatcher {
       takeover.calling(now);
       wake = granter.step(now);
     }
+    return earlier(wake, stepTasks(paused, task -> task.step(now)));
+  }
+
+  /// Does the work that needs no grant, and returns when to call again.
+  private @Nullable Instant preview(boolean paused, Instant now) {
+    if (role == Role.TAKING_OVER) {
+      role = Role.PREVIEWING;
+      granter.preview();
+      begin(now);
+    }
+    // After a restart, the format is known once the commands that `begin` sends are applied.
+    if (!context.fence().log().has(LogFeature.QUEUED_DURING_TAKEOVER)) {
+      return null;
+    }
+    Instant wake = paused ? Instant.MAX : granter.step(now);
+    return earlier(wake, stepTasks(paused, task -> task.stepDuringTakeover(now)));
+  }
+
+  private Instant stepTasks(boolean paused, Function<LeaderTask, @Nullable Instant> step) {
+    Instant wake = Instant.MAX;
     for (LeaderTask task : tasks) {
-      Instant again = !paused || task.runsWhilePaused() ? task.step(now) : null;
+      Instant again = !paused || task.runsWhilePaused() ? step.apply(task) : null;
       wake = earlier(wake, again);
       next = task.isPeriodic() ? next : earlier(next, again);
     }
@@ -176,6 +204,10 @@ public final class Dispatcher {
 
   private boolean isLeading() {
     return role != Role.FOLLOWER;
+  }
+
+  private boolean hasOpenSlots() {
+    return role == Role.PREVIEWING || role == Role.DELIVERING;
   }
 
   private void receive(Inbox.Message message, Instant now) {
@@ -219,7 +251,7 @@ public final class Dispatcher {
   }
 
   private void deliveryStateChanged(Instant now) {
-    if (isLeading() && deliveryPause.refresh(now) && role == Role.DELIVERING) {
+    if (isLeading() && deliveryPause.refresh(now) && hasOpenSlots()) {
       begin(now);
     }
   }
@@ -234,7 +266,7 @@ public final class Dispatcher {
 
   private void added(Inbox.Message.Added added, Instant now) {
     // Entries that are added before granting begins are read from the store once granting begins.
-    if (role != Role.DELIVERING || shutdown != Shutdown.NONE) {
+    if (!hasOpenSlots() || shutdown != Shutdown.NONE) {
       return;
     }
     if (!deliveryPause.isPaused()) {

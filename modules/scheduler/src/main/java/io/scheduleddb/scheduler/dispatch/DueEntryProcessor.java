@@ -118,8 +118,7 @@ public final class DueEntryProcessor implements LeaderTask {
   void clear() {
     epoch = NO_EPOCH;
     claims.clear(flight -> callLimiter.free(flight, _ -> {}));
-    entries.clear();
-    spilled.clear();
+    forgetEntries();
     context.jobLocks().clear();
     recorder.clear();
     queues.clear();
@@ -131,6 +130,17 @@ public final class DueEntryProcessor implements LeaderTask {
   /// Adds an entry that was stored behind the read cursor of its slot.
   void take(SlotEntry entry, @Nullable Job job) {
     entries.take(entry, job);
+  }
+
+  /// Forgets the entries of the previewed slots, none of which has a call.
+  void forgetEntries() {
+    entries.clear();
+    spilled.clear();
+  }
+
+  @Override
+  public @Nullable Instant stepDuringTakeover(Instant now) {
+    return step(now);
   }
 
   @Override
@@ -203,6 +213,9 @@ public final class DueEntryProcessor implements LeaderTask {
     try {
       if (job == null || grant == null) {
         settled(entry);
+      } else if (grant.epoch() != epoch && rules.needsGrant(entry, job)) {
+        // The slot is only previewed. It is read again once it has been granted.
+        entries.remove(entry);
       } else if (!storage.holds(entry, job)) {
         EntryDecider.Cleared cleared = decider.decide(entry, job, grant, now);
         admitted = cleared == null ? null : admit(cleared, now);

@@ -33,6 +33,11 @@ public final class DependentUnblocker implements LeaderTask {
   }
 
   @Override
+  public @Nullable Instant stepDuringTakeover(Instant now) {
+    return step(now);
+  }
+
+  @Override
   public void receive(Inbox.Message.ForTasks message, Instant now) {
     if (message instanceof Inbox.Message.SignalsPassed) {
       isSent = false;

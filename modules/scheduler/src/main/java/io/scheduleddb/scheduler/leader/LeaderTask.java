@@ -11,7 +11,8 @@ public interface LeaderTask {
   /// Starts a new epoch. Commands that were sent earlier may have been lost.
   default void lead(Inbox.Message.Leading epoch, Instant now) {}
 
-  /// Notes that calls can start, because the takeover delay or a delivery pause has ended.
+  /// Notes that the task must look for its work in the store again, because a takeover has begun or
+  /// ended, or a delivery pause has ended.
   default void begin(Instant now) {}
 
   /// Handles a message. Every task gets every such message, even while the node is a follower.
@@ -21,7 +22,13 @@ public interface LeaderTask {
   /// do until a message arrives.
   @Nullable Instant step(Instant now);
 
-  /// Returns whether [#step] is also called while deliveries are paused.
+  /// Like [#step], while an earlier leader may still start calls. A task may do only what the log
+  /// orders by itself.
+  default @Nullable Instant stepDuringTakeover(Instant now) {
+    return null;
+  }
+
+  /// Returns whether the task also has steps while deliveries are paused.
   default boolean runsWhilePaused() {
     return false;
   }

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,10 @@ public final class LeaseTimer implements LeaderTask {
   /// When the command for each overdue lease was sent.
   private final Map<Overdue, Instant> sent = new HashMap<>();
 
+  /// The reply to the last `ExpireWaiting`. More than one at a time would fill the log ahead of
+  /// other writes.
+  private CompletableFuture<?> expiry = CompletableFuture.completedFuture(null);
+
   private long term;
   private Instant availableSince = Instant.MIN;
   private Instant next = Instant.MIN;
@@ -93,9 +98,15 @@ public final class LeaseTimer implements LeaderTask {
   @Override
   public void lead(Inbox.Message.Leading epoch, Instant now) {
     sent.clear();
+    expiry = CompletableFuture.completedFuture(null);
     term = epoch.term();
-    // The timer doesn't run during the takeover, so it must assume that there was an outage.
+    // The takeover counts as an outage.
     expectedStep = Instant.MIN;
+    next = now;
+  }
+
+  @Override
+  public void begin(Instant now) {
     next = now;
   }
 
@@ -130,6 +141,16 @@ public final class LeaseTimer implements LeaderTask {
     }
     expectedStep = next.equals(Instant.MAX) ? null : nextStep(now);
     return expectedStep;
+  }
+
+  /// Ends waits, but no lease: its holder may still be looking for the new leader.
+  @Override
+  public @Nullable Instant stepDuringTakeover(Instant now) {
+    availableSince = now;
+    if (!now.isBefore(next)) {
+      next = expireWaiting(now);
+    }
+    return next.equals(Instant.MAX) ? null : next;
   }
 
   private Instant nextStep(Instant now) {
@@ -201,13 +222,17 @@ public final class LeaseTimer implements LeaderTask {
     if (earliest.isAfter(now)) {
       return earliest;
     }
+    if (!expiry.isDone()) {
+      return now.plus(APPLY_POLL);
+    }
     List<QueueTicket> overdue =
         reader.leases().ticketDeadlines(BATCH_SIZE).stream()
             .filter(ticket -> !now.isBefore(Objects.requireNonNull(ticket.deadline())))
             .toList();
     // The command has no effect if the log's time is still before the deadline, so it is repeated.
-    commandSender.sendOnce(
-        new LeaseCommand.ExpireWaiting(presence.absent(overdue, availableSince, now)));
+    expiry =
+        commandSender.submit(
+            new LeaseCommand.ExpireWaiting(presence.absent(overdue, availableSince, now)));
     return now.plus(APPLY_POLL);
   }
 }

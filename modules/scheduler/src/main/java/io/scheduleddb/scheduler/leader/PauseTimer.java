@@ -40,6 +40,11 @@ public final class PauseTimer implements LeaderTask {
   }
 
   @Override
+  public @Nullable Instant stepDuringTakeover(Instant now) {
+    return step(now);
+  }
+
+  @Override
   public void receive(Inbox.Message.ForTasks message, Instant now) {
     if (message instanceof Inbox.Message.Paused(Instant until) && until.isBefore(next)) {
       next = until;

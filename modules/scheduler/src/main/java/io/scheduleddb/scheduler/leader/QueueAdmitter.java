@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.leader;
 
+import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -73,5 +74,19 @@ public final class QueueAdmitter implements LeaderTask {
       }
     }
     return wake;
+  }
+
+  /// Leaves out the queues with waiting calls. They couldn't start yet, and once admitted, the next
+  /// grant would make them uncertain. [#begin] finds those queues again.
+  @Override
+  public @Nullable Instant stepDuringTakeover(Instant now) {
+    next.entrySet().removeIf(each -> !each.getValue().isAfter(now) && hasCalls(each.getKey()));
+    return step(now);
+  }
+
+  private boolean hasCalls(String queue) {
+    return Stage.WAITING.stream()
+        .map(stage -> reader.queues().first(queue, stage))
+        .anyMatch(ticket -> ticket != null && ticket.work() == null);
   }
 }

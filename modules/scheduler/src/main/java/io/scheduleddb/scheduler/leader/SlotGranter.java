@@ -16,6 +16,10 @@ import java.util.function.Supplier;
 
 /// Requests the grants for slots. It requests each slot shortly before the slot begins. After a
 /// failover or a clock jump, it also requests every past slot that still has entries. Leader only.
+///
+/// During a takeover, it requests nothing, but *previews* the same slots: it opens each under the
+/// grant that the store has, if any. The log accepts decisions under that grant until the slot is
+/// granted again.
 public final class SlotGranter {
   /// How long before its start a slot is requested, to give the log time to grant it.
   private static final Duration LEAD = Duration.ofSeconds(2);
@@ -39,6 +43,7 @@ public final class SlotGranter {
   private long reached;
   private long pastSlotsLoadedUpTo;
   private boolean hasMorePastSlots;
+  private boolean isPreviewing;
 
   /// @param owners the names of the nodes that may make calls, starting with this node
   public SlotGranter(
@@ -61,7 +66,18 @@ public final class SlotGranter {
     pastSlots.clear();
   }
 
-  /// Starts granting slots in this epoch.
+  /// Opens slots without a grant of this epoch, from [#begin] until [#endPreview].
+  public void preview() {
+    isPreviewing = true;
+  }
+
+  /// Closes the previewed slots, so that they are read again under their new grants.
+  public void endPreview() {
+    isPreviewing = false;
+    slotReader.clear();
+  }
+
+  /// Starts opening slots in this epoch.
   public void begin(Instant now) {
     reader.grants().forEach(grant -> pastSlots.add(grant.slot()));
     pastSlotsLoadedUpTo = Long.MIN_VALUE;
@@ -88,9 +104,9 @@ public final class SlotGranter {
     return epoch;
   }
 
-  /// Returns the open slots.
+  /// Returns the granted slots.
   public List<Long> slots() {
-    return slotReader.slots();
+    return isPreviewing ? List.of() : slotReader.slots();
   }
 
   /// See [SlotReader#passed].
@@ -105,7 +121,7 @@ public final class SlotGranter {
 
   /// Forgets the open slots because this node is no longer the leader.
   public void becomeFollower() {
-    slotReader.clear();
+    endPreview();
   }
 
   /// Opens a slot that the log has granted.
@@ -148,8 +164,10 @@ public final class SlotGranter {
         ask(slot);
       }
     }
-    for (Grant over : slotReader.over(now.minus(LAG), slots)) {
-      commandSender.send(new SlotCommand.CloseSlot(over.slot(), epoch));
+    if (!isPreviewing) {
+      for (Grant over : slotReader.over(now.minus(LAG), slots)) {
+        commandSender.send(new SlotCommand.CloseSlot(over.slot(), epoch));
+      }
     }
     Instant opening = slots.start(last + 1).minus(LEAD);
     Instant closing = slots.end(slots.of(now.minus(LAG))).plus(LAG);
@@ -173,7 +191,11 @@ public final class SlotGranter {
   }
 
   private void ask(long slot) {
-    if (!pendingGrants.containsKey(slot)) {
+    if (isPreviewing) {
+      slotReader.open(
+          grants().stream().filter(each -> each.slot() == slot).findAny().orElse(Grant.none(slot)),
+          null);
+    } else if (!pendingGrants.containsKey(slot)) {
       pendingGrants.put(slot, tracing.granting(slot, epoch));
       commandSender.send(new SlotCommand.GrantSlot(slot, epoch, owners.get()));
     }

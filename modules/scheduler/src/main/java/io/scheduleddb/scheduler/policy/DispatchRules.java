@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.policy;
 
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -23,6 +24,7 @@ import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It reads the store and [InFlightCalls]. Dispatcher thread only.
 public final class DispatchRules {
+  /// How many executions of a job [#needsGrant] reads at most.
+  private static final int MAX_EXAMINED = 32;
+
   private final JobStore.Reader reader;
   private final DueTimes dueTimes;
   private final MisfireRules misfires;
@@ -87,6 +92,20 @@ public final class DispatchRules {
     }
     Long claimedUnder = reader.claimFence(entry);
     return claimedUnder != null && claimedUnder < grant.fence();
+  }
+
+  /// Returns whether the decision about an entry must wait until earlier leaders can't start calls.
+  /// That of a worker job needn't, unless the job had a URL while one of its executions was open.
+  public boolean needsGrant(SlotEntry entry, Job job) {
+    if (!(job.spec().target() instanceof Target.Worker)) {
+      return true;
+    }
+    List<SlotEntry> timed =
+        OpenExecutions.of(reader, entry.job()).timedOr().stream().limit(MAX_EXAMINED).toList();
+    return timed.size() == MAX_EXAMINED
+        || timed.stream()
+            .anyMatch(
+                each -> reader.notes().note(each.job(), each.due(), ExecutionNote.CALLED) != null);
   }
 
   /// Returns the decision for a due entry.

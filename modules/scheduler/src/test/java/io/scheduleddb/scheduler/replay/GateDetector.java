@@ -45,6 +45,7 @@ public final class GateDetector implements Predicate<String> {
           "ResumableRulesUpgradeTest#aDefaultTimeoutIsFixedAndARunningParentKeepsItsChildren",
           "ResumableRulesUpgradeTest#aRestartHidesTheEarlierChildrenFromACancellationButNotFromABulkRedelivery",
           "LongCancellationTest#aChildIsLeasedDuringARollingUpgrade",
+          "WorkerTakeoverTest#aJobWaitsForItsGrantDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -185,9 +185,9 @@ public final class GrantTransitions {
     return new Reply.Done();
   }
 
-  /// Returns whether `fence` identifies the current grant of the entry's slot.
+  /// Returns whether `fence` identifies the current grant of the entry's slot, or its absence.
   public static boolean isUnder(long fence, SlotEntry entry, ApplyContext context) {
     Grant grant = context.writer().grant(entry.slot());
-    return grant != null && grant.fence() == fence;
+    return fence == (grant == null ? Grant.NO_FENCE : grant.fence());
   }
 }

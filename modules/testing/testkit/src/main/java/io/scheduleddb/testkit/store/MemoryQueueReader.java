@@ -65,6 +65,16 @@ final class MemoryQueueReader implements QueueStore.Reader {
   }
 
   @Override
+  public @Nullable QueueTicket first(String queue, Stage stage) {
+    return store
+        .committed(tables ->
+            tables.tickets.values().stream()
+                .filter(MemoryQueues.in(queue, stage))
+                .min(QueueTicket.ORDER))
+        .orElse(null);
+  }
+
+  @Override
   public @Nullable QueueTicket first(String queue, String key, Stage stage) {
     return store
         .committed(tables ->
