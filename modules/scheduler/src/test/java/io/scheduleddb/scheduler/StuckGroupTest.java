@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +100,54 @@ class StuckGroupTest {
 
     hours(6);
     assertEquals(JobStatus.PENDING, simulation.job(child.value()).status());
+  }
+
+  @Test
+  void aDeadlockOfHeldKeysEndsOneOfItsGroupsAndSparesBystanders() {
+    GrantedLease bystander = hold("c");
+    GrantedLease a = hold("a");
+    GrantedLease b = hold("b");
+    JobId spared = awaitChildWithKey(bystander, "a");
+    parents.workers().advance(5);
+    JobId first = awaitChildWithKey(a, "b");
+    parents.workers().advance(5);
+    JobId second = awaitChildWithKey(b, "a");
+
+    hours(23);
+    assertEquals(JobStatus.PENDING, simulation.job(first.value()).status());
+    hours(1);
+
+    assertEquals(
+        List.of(JobStatus.PENDING, JobStatus.TIMEOUT, JobStatus.PENDING),
+        Stream.of(spared, first, second).map(id -> simulation.job(id.value()).status()).toList());
+    parents.workers().report(parents.take(), LeaseFixture.COMPLETE);
+    assertEquals(List.of(spared), parents.polledIds());
+  }
+
+  @Test
+  void aChildBehindAHolderThatWillWakeIsNotStuck() {
+    GrantedLease a = hold("a");
+    GrantedLease b = hold("b");
+    JobId child = awaitChildWithKey(a, "b");
+    parents.createChild(b, "parts", "k", ParentFixture.job("a"));
+    parents.workers().report(b, new LeaseReport.AwaitChildren("parts", Duration.ofDays(3)));
+
+    hours(24);
+
+    assertEquals(JobStatus.PENDING, simulation.job(child.value()).status());
+  }
+
+  /// Leases a job that holds a key.
+  private GrantedLease hold(String key) {
+    parents.workers().report(parent, LeaseFixture.COMPLETE);
+    parents.create(key, ParentFixture.job(key).set(JobSchema.HOLD_KEY, true));
+    return parents.take();
+  }
+
+  private JobId awaitChildWithKey(GrantedLease holder, String key) {
+    JobId child = parents.createChild(holder, "parts", "k", ParentFixture.job(key));
+    parents.workers().report(holder, new LeaseReport.AwaitChildren("parts", null));
+    return child;
   }
 
   private List<JobId> awaitChildren(int count) {

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
@@ -30,6 +31,8 @@ final class ChildCancellation {
       "its group was stuck: no worker took any of its jobs for "
           + StepLimits.DEFAULT_GROUP_TIMEOUT.toHours()
           + " hours";
+  private static final String KEY_IS_STUCK =
+      GROUP_IS_STUCK + ", and it was still waiting for its concurrency key";
 
   private ChildCancellation() {}
 
@@ -54,8 +57,14 @@ final class ChildCancellation {
         // Nobody has asked for this loss, so it is a failure: it is listed, and sends
         // notifications.
         StepOperations.cancelChildrenOf(child, entry, context);
+        QueueTicket ticket = context.ticket(entry);
+        boolean lacksKey =
+            ticket != null
+                && ticket.stage() == QueueTicket.Stage.KEY
+                && ticket.placement().key() != null;
         context.executions().remove(entry);
-        ExecutionTransitions.end(child, entry, Outcome.TIMEOUT, GROUP_IS_STUCK, context);
+        ExecutionTransitions.end(
+            child, entry, Outcome.TIMEOUT, lacksKey ? KEY_IS_STUCK : GROUP_IS_STUCK, context);
         return;
       }
       String reason = timedOut ? GROUP_TIMED_OUT : PARENT_CANCELLED;

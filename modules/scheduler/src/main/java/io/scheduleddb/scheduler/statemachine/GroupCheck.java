@@ -8,6 +8,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.step.StepLimits;
@@ -37,6 +38,7 @@ final class GroupCheck {
   private final StepOperation operation;
   private final ApplyContext context;
   private final Map<HandlerKey, Instant> handlers = new HashMap<>();
+  private final Map<QueuePlacement, Boolean> deadlocks = new HashMap<>();
   private Instant activeAt = Instant.EPOCH;
 
   GroupCheck(StepOperation operation, ApplyContext context) {
@@ -49,7 +51,9 @@ final class GroupCheck {
     if (entry != null || !child.status().isFinal()) {
       QueueTicket ticket = entry != null && entry.state() == QUEUED ? context.ticket(entry) : null;
       QueueTicket.Work work = ticket == null ? null : ticket.work();
-      if (ticket == null || isBehindOthers(ticket, link)) {
+      if (ticket != null && isDeadlocked(ticket, link)) {
+        activeAt = Collections.max(List.of(activeAt, ticket.asked()));
+      } else if (ticket == null || isBehindOthers(ticket, link)) {
         activeAt = context.now();
       } else {
         String handler = work == null ? "" : ResumableHandlers.plain(work.handler());
@@ -63,6 +67,12 @@ final class GroupCheck {
   /// Returns whether a child is active now, so that the others don't matter.
   boolean isDecided() {
     return !activeAt.isBefore(context.now());
+  }
+
+  private boolean isDeadlocked(QueueTicket ticket, ParentLink link) {
+    return ticket.stage() == QueueTicket.Stage.KEY
+        && deadlocks.computeIfAbsent(
+            ticket.placement(), _ -> KeyDeadlock.includes(ticket, link, context));
   }
 
   /// Returns whether a ticket waits for a key or for capacity. One that is behind a sibling, or a
