@@ -3,6 +3,8 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
@@ -17,6 +19,8 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests an execution that is suspended during the upgrade from release 1.2.
 class UpgradedWaitsTest {
@@ -47,6 +51,31 @@ class UpgradedWaitsTest {
           List.of("charge 1", "trial 4", "paid 3"),
           list.steps().stream().map(step -> step.name() + " " + step.order()).toList());
       assertEquals(4, list.lastOrder());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aGroupOfRelease12EndsAfterADayOnlyIfItsHandlerSetsThatTimeout(boolean isExplicit) {
+    try (Simulation simulation = new Simulation(directory, 1)) {
+      simulation.format = LogFormat.VERSION_1_2;
+      ParentFixture parents = new ParentFixture(simulation);
+      parents.create("parent", ParentFixture.job(null));
+      GrantedLease first = parents.take();
+      JobId child = parents.createChild(first, "parts", "k", ParentFixture.job(null));
+      var wait = new LeaseReport.AwaitChildren("parts", isExplicit ? Duration.ofDays(1) : null);
+      parents.workers().report(first, wait);
+      parents.workers().report(parents.take(), new LeaseReport.Snooze(Duration.ofDays(3), null));
+
+      simulation.format = LogFormat.NEWEST;
+      simulation.sleep(Duration.ofDays(1));
+      parents.workers().report(parents.take(), wait);
+      assertEquals(isExplicit ? 1 : 0, parents.poll().size());
+      assertEquals(isExplicit, simulation.job(child.value()).status() == JobStatus.CANCELLED);
+
+      simulation.sleep(Duration.ofDays(1));
+      parents.workers().advance(400);
+      assertEquals(isExplicit, simulation.job(child.value()).status() == JobStatus.CANCELLED);
     }
   }
 

@@ -80,7 +80,13 @@ final class Waits {
       return step;
     }
     Instant until = step.until();
-    if (until != null) {
+    boolean getsNewDefault =
+        until != null
+            && wait instanceof LeaseReport.AwaitChildren(_, Duration timeout)
+            && timeout == null
+            && !steps.records().isOpenWait(step)
+            && GroupTimeouts.mayHaveOldDefault(step, steps.records().state());
+    if (until != null && !getsNewDefault) {
       return step.awaited(until);
     }
     StoredStep awaited =
@@ -116,18 +122,21 @@ final class Waits {
   }
 
   /// Ends the waits whose deadlines have passed, earliest first, and the groups that have no open
-  /// child. Returns whether there was any.
+  /// child. Returns whether there was any, or whether the handler must send a wait again.
   static boolean endDue(Job job, StepRecords records, ApplyContext context) {
     int open = 0;
     List<StoredStep> waits = records.openWaits();
     for (StoredStep wait : waits) {
       if (isCompleteGroup(wait, records, context)) {
         end(wait, records, context);
-      } else if (!Objects.requireNonNull(wait.until()).isAfter(context.now())
-          && !GroupTimeouts.postpone(job, records, wait, context)) {
-        expire(job, records, wait, context);
-      } else {
+      } else if (Objects.requireNonNull(wait.until()).isAfter(context.now())
+          || GroupTimeouts.postpone(job, records, wait, context)) {
         open++;
+      } else if (records.state().awaitsLastStep
+          && GroupTimeouts.mayHaveOldDefault(wait, records.state())) {
+        records.state().awaitsLastStep = false;
+      } else {
+        expire(job, records, wait, context);
       }
     }
     return open < waits.size();
