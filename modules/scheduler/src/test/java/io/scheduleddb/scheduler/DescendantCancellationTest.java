@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,29 @@ class DescendantCancellationTest {
     cancelRoot();
     assertEquals(
         List.of(JobStatus.CANCELLED), leaves.stream().map(this::status).distinct().toList());
+  }
+
+  @Test
+  void aPurgeLeavesADeletedRootUntilItsCancellationHasReachedAllDescendants() {
+    GrantedLease child = leaseChild(root, "parts");
+    List<JobId> leaves = new ArrayList<>();
+    for (int i = 0; i < 150; i++) {
+      leaves.add(createLaterChild(child, "k" + i));
+    }
+    completeAndDelete(child);
+    awaitGroup();
+    long number = simulation.job(ROOT.value()).number();
+
+    simulation.apply(new JobCommand.DeleteJob(ROOT));
+    assertEquals(JobStatus.PENDING, status(leaves.getLast()));
+    purgeDeleted();
+    parents.workers().advance(1);
+
+    assertEquals(
+        List.of(JobStatus.CANCELLED), leaves.stream().map(this::status).distinct().toList());
+    purgeDeleted();
+    assertEquals(
+        Map.of(), simulation.store().reader().notes().range(number, root.due(), "", "~", 100));
   }
 
   @Test
@@ -183,6 +207,10 @@ class DescendantCancellationTest {
   private void completeAndDelete(GrantedLease lease) {
     parents.workers().report(lease, LeaseFixture.COMPLETE);
     simulation.apply(new JobCommand.DeleteJob(lease.job()));
+    purgeDeleted();
+  }
+
+  private void purgeDeleted() {
     Instant never = Simulation.START.minusSeconds(1);
     simulation.apply(new HistoryCommand.PurgeHistory(never, never, 1_000, null));
   }
