@@ -16,6 +16,29 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the history of an execution whose progress keeps renewing its retry budget.
 class ProgressHistoryTest {
   @Test
+  void aStepRenewsTheBudgetForAFailureInTheSameBatch(@TempDir Path directory) {
+    try (Simulation simulation = new Simulation(directory, 1)) {
+      ParentFixture parents = new ParentFixture(simulation);
+      LeaseFixture workers = parents.workers();
+      workers.enqueue("a");
+      for (int attempt = 1; attempt < 3; attempt++) {
+        workers.report(parents.take(), LeaseFixture.FAIL);
+        workers.advance(10);
+      }
+      String token = parents.take().token();
+      List<LeaseReport> batch =
+          List.of(
+              new LeaseReport(token, new LeaseReport.SaveStep("step", "1")),
+              new LeaseReport(token, LeaseFixture.FAIL));
+
+      var _ = simulation.askServices(services -> services.leases().report(batch));
+
+      workers.advance(10);
+      assertEquals(4, parents.take().attempt());
+    }
+  }
+
+  @Test
   void itKeepsTheFirstAttemptAndAHundredBeforeTheLastProgress(@TempDir Path directory) {
     try (Simulation simulation = new Simulation(directory, 1)) {
       LeaseFixture workers = new LeaseFixture(simulation);

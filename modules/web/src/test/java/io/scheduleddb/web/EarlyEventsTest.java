@@ -70,6 +70,20 @@ final class EarlyEventsTest {
   }
 
   @Test
+  void aPausedJobThatIsDueReceivesEvents() {
+    worker.send(201, "POST", "/jobs", "{'id':'p','delay':'10s','queue':'q','handler':'h'}");
+    worker.send(200, "POST", "/jobs/p/pause", "");
+    worker.send(409, "POST", "/jobs/p/events", EVENT);
+    worker.advance(10);
+
+    worker.send(200, "POST", "/jobs/p/events", EVENT);
+
+    assertTrue(worker.isIdle());
+    worker.send(200, "POST", "/jobs/p/resume", "");
+    assertEventArrivesAfter(1);
+  }
+
+  @Test
   void anEventMovesWithADebouncedExecution() {
     String job = "{'queue':'q','handler':'h','max_delay':'1m','delay':'%s'}";
     worker.send(201, "PUT", "/jobs/p", job.formatted("1s"));

@@ -37,6 +37,23 @@ final class KeptPayloadTest {
   }
 
   @Test
+  void theCopyOfAPayloadNeedsRoomInItsNamespace() {
+    String job = "{'delay':'%s','queue':'q','handler':'h','payload':'%s'}";
+    http.send(201, "PUT", "/jobs/v1", job.formatted("0s", "a".repeat(250_000)));
+    worker.sleep(worker.take(), "1h");
+    for (int i = 0; i < 3; i++) {
+      http.send(201, "PUT", "/jobs/other" + i, job.formatted("1h", "a".repeat(250_000)));
+    }
+    http.send(201, "PUT", "/namespaces/default", "{'max_bytes':1048576}");
+
+    JsonObject problem =
+        http.send(429, "PUT", "/jobs/v1", job.formatted("2h", "b".repeat(250_000)));
+
+    assertEquals("max_bytes_reached", problem.getString("code"));
+    patch(LATER);
+  }
+
+  @Test
   void aCorrectionOfOnlyThePayloadReachesIt() {
     worker.sleep(worker.start("v1", ""), "1s");
     patch("{'payload':'v2'}");

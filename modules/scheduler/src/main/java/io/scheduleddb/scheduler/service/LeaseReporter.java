@@ -64,12 +64,23 @@ public record LeaseReporter(
       bytes += report.output().size() + steps.bytes(report);
       if (end == reports.size()
           || end - results.size() == MAX_PER_COMMAND
-          || bytes >= MAX_OUTPUT_BYTES) {
+          || bytes >= MAX_OUTPUT_BYTES
+          || failsAfterProgress(reports.get(end), reports.subList(results.size(), end))) {
         results.addAll(submit(reports.subList(results.size(), end)));
         bytes = 0;
       }
     }
     return steps.withValues(reports, results);
+  }
+
+  /// Returns whether the verdict on a report depends on earlier ones, which reset the retry budget.
+  private static boolean failsAfterProgress(LeaseReport report, List<LeaseReport> earlier) {
+    return report.action() instanceof LeaseReport.Fail
+        && earlier.stream()
+            .anyMatch(each ->
+                (each.action() instanceof LeaseReport.SaveStep
+                        || each.action() instanceof LeaseReport.BeginWaits)
+                    && each.token().equals(report.token()));
   }
 
   private boolean isValidFailure(LeaseReport report) {

@@ -15,6 +15,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseId;
@@ -48,6 +49,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -183,6 +185,7 @@ public record ReplicatedStepService(
     }
     return open.stream()
         .findFirst()
+        .or(() -> Optional.ofNullable(job.status() == JobStatus.PAUSED ? job.nextDue() : null))
         .or(() ->
             commandClient.reader().executions(job.number(), null, 1).stream()
                 .map(Execution::due)

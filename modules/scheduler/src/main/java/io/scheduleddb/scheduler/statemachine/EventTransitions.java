@@ -5,6 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.Utf8Text;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.ManualRunCommand.SendEvent;
@@ -52,7 +53,7 @@ final class EventTransitions {
     if (step != null && step.isDone()) {
       return false;
     }
-    SlotEntry entry = recipient(job, event, context);
+    int attempt = recipientAttempt(job, event, context);
     StepState state = records.state();
     if (step == null) {
       state.hasOnlyEvents = !state.hasSteps();
@@ -61,7 +62,7 @@ final class EventTransitions {
               event.name(),
               StoredStep.Kind.EVENT,
               LeasedSteps.countStep(state),
-              entry.attempt(),
+              attempt,
               context.now());
     }
     int bytes = Utf8Text.size(event.value());
@@ -87,8 +88,8 @@ final class EventTransitions {
     return true;
   }
 
-  /// Returns the entry of the execution, or throws if that can't receive an event.
-  private static SlotEntry recipient(Job job, SendEvent event, ApplyContext context) {
+  /// Returns the attempt of the execution, or throws if that can't receive an event.
+  private static int recipientAttempt(Job job, SendEvent event, ApplyContext context) {
     if (JobSchema.HANDLER.of(job.spec()) == null) {
       throw LeasedSteps.conflict(
           "job \"%s\" has no handler, and only a handler can wait for an event"
@@ -111,11 +112,12 @@ final class EventTransitions {
           "the execution isn't due until %s, and can receive events only from then on"
               .formatted(event.due()));
     }
-    if (entry == null) {
+    // The next execution of a paused job gets its entry when the job is resumed.
+    if (entry == null && !(job.status() == JobStatus.PAUSED && event.due().equals(job.nextDue()))) {
       throw new ProblemException(
           Problem.Kind.NOT_FOUND,
           "job \"%s\" has no execution scheduled at %s".formatted(job.id(), event.due()));
     }
-    return entry;
+    return entry == null ? 1 : entry.attempt();
   }
 }

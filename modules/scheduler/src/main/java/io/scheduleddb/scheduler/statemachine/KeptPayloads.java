@@ -9,6 +9,7 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
@@ -31,28 +32,49 @@ final class KeptPayloads {
   ///
   /// @param hasNewTime whether the request schedules another execution
   static void keep(Job job, JobSpec after, boolean hasNewTime, ApplyContext context) {
+    for (Instant due : needingCopy(job, after, hasNewTime, context)) {
+      context.putNote(job.number(), due, ExecutionNote.PAYLOAD, payload(job));
+      context.putNote(job.number(), due, ExecutionNote.KEPT_PAYLOAD, "");
+    }
+  }
+
+  /// Returns the size of the copies that a replacement stores.
+  static long addedBytes(JobSpec after, ApplyContext context) {
+    Job job = context.writer().job(after.id());
+    return job == null
+        ? 0
+        : needingCopy(job, after, !after.isDueAs(job.spec()), context).size()
+            * StoredSize.ofInput("", payload(job));
+  }
+
+  private static String payload(Job job) {
+    return Objects.requireNonNullElse(job.spec().target().payload(), "null");
+  }
+
+  private static List<Instant> needingCopy(
+      Job job, JobSpec after, boolean hasNewTime, ApplyContext context) {
     if (!(job.spec().target() instanceof Target.Worker before)
         || !(after.target() instanceof Target.Worker target)
         || !(hasNewTime || !target.handler().equals(before.handler()))
         || !context.has(LogFeature.RESUMABLE_RULES)) {
-      return;
+      return List.of();
     }
     boolean differs = !Objects.equals(before.payload(), target.payload());
     // From now on, the payload of a one-time job is that of its new execution.
     if (!differs && after.schedule().recurring() && target.handler().equals(before.handler())) {
-      return;
+      return List.of();
     }
-    for (Instant due : candidates(job, context)) {
-      StoredLease lease = context.writer().leases().lease(job.number(), due);
-      boolean keeps =
-          needsPayload(job.number(), due, after, context)
-              || (differs && lease != null && lease.phase().isOpen());
-      if (keeps && context.notes().payload(job.number(), due) == null) {
-        String payload = Objects.requireNonNullElse(before.payload(), "null");
-        context.putNote(job.number(), due, ExecutionNote.PAYLOAD, payload);
-        context.putNote(job.number(), due, ExecutionNote.KEPT_PAYLOAD, "");
-      }
-    }
+    return candidates(job, context).stream()
+        .filter(due ->
+            needsPayload(job.number(), due, after, context)
+                || (differs && isLeased(job, due, context)))
+        .filter(due -> context.notes().payload(job.number(), due) == null)
+        .toList();
+  }
+
+  private static boolean isLeased(Job job, Instant due, ApplyContext context) {
+    StoredLease lease = context.writer().leases().lease(job.number(), due);
+    return lease != null && lease.phase().isOpen();
   }
 
   /// Returns the executions that may have steps, without reading the job's backlog. The last one of

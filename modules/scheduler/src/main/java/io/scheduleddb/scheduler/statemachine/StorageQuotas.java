@@ -179,9 +179,14 @@ final class StorageQuotas {
 
   private static Reply.@Nullable Refused growth(
       NamespaceName name, StoringCommand command, ApplyContext context) {
-    return maxBytes(name, context) == 0
-        ? null
-        : moreBytes(name, StorageGrowth.in(context.writer()).of(command), context);
+    if (maxBytes(name, context) == 0) {
+      return null;
+    }
+    long copies =
+        command instanceof JobCommand.ReplaceJob replace
+            ? KeptPayloads.addedBytes(replace.job().spec(), context)
+            : 0;
+    return moreBytes(name, StorageGrowth.in(context.writer()).of(command) + copies, context);
   }
 
   static Reply.@Nullable Refused moreBytes(NamespaceName name, long bytes, ApplyContext context) {
