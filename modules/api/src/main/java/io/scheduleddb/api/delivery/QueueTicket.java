@@ -97,7 +97,7 @@ public record QueueTicket(
     RETRY,
     /// Holding its key and waiting for a worker. The queue's limits apply when a worker asks.
     READY,
-    /// Leased, and holding its key. Without a key, a leased execution needs no ticket.
+    /// Leased, and holding its key. Without a key, only a lease that follows another has a ticket.
     LEASED,
     /// Holding its key, and waiting for the key's next turn or for its rate limit.
     TURN,

@@ -13,6 +13,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.StoredLease.Phase;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.policy.Cancellation;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
@@ -52,7 +53,12 @@ public final class Leases {
     context.writer().leases().put(lease);
     context.events().expiresAt(lease.timing().expiresAt());
     if (ticket != null && ticket.placement().jobKey() == null) {
-      context.writer().queues().remove(ticket);
+      if (lease.isOfWorker() && ticket.since().isBefore(ticket.asked()) && keepPlaces(context)) {
+        // The lease knows only how long its own attempt has waited.
+        context.writer().queues().put(withoutKey(lease, ticket.since()));
+      } else {
+        context.writer().queues().remove(ticket);
+      }
     } else if (ticket != null) {
       context.writer().queues().put(ticket.with(null).at(Stage.LEASED));
     }
@@ -130,17 +136,26 @@ public final class Leases {
     }
   }
 
-  /// Returns the ticket of a leased execution. One without a key has none, so it is rebuilt.
+  /// Returns the ticket of a leased execution. Without a key, it usually has none, so it is
+  /// rebuilt.
   public static QueueTicket ticket(StoredLease lease, SlotEntry entry, ApplyContext context) {
     Instant since =
         Objects.requireNonNullElse(
             StepRecords.stateOf(context.notes(), entry).queuedAt,
             lease.timing().leasedAt().minus(lease.timing().waited()));
+    return Objects.requireNonNullElse(context.ticket(entry), withoutKey(lease, since));
+  }
+
+  private static QueueTicket withoutKey(StoredLease lease, Instant since) {
     QueuePlacement placement =
         new QueuePlacement(lease.holder().queue(), QueuePlacement.USUAL_PRIORITY, null);
-    return Objects.requireNonNullElse(
-        context.ticket(entry),
-        new QueueTicket(entry.job(), entry.due(), placement, since, since, Stage.LEASED, false));
+    return new QueueTicket(lease.job(), lease.due(), placement, since, since, Stage.LEASED, false);
+  }
+
+  /// Returns whether an execution keeps its position through any number of releases and rate
+  /// limits.
+  public static boolean keepPlaces(ApplyContext context) {
+    return context.has(LogFeature.RESUMABLE_RULES);
   }
 
   public static @Nullable String stopReason(StoredLease lease) {

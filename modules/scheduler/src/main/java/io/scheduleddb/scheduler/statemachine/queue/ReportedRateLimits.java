@@ -7,13 +7,11 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.StoredLease;
-import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +39,13 @@ public final class ReportedRateLimits {
         ThrottledReceivers.hold(placement, !fail.holdsWholeQueue(), context.now(), delay);
     QueueTransitions.hold(hold, context);
     boolean coversDelay = delay.isPositive() && hold.until().equals(context.now().plus(delay));
-    return coversDelay && lease.isOfWorker() && keepsPlaces(context)
-        ? ticket(job, lease, attempt, context)
+    if (!coversDelay || !lease.isOfWorker() || !Leases.keepPlaces(context)) {
+      return null;
+    }
+    SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
+    List<Attempt> earlier = context.writer().attempts(lease.job(), lease.due());
+    return ThrottledReceivers.isExempt(attempt.result(), entry, earlier, context.notes())
+        ? Leases.ticket(lease, entry, context).at(QueueTicket.Stage.RETRY)
         : null;
   }
 
@@ -52,46 +55,12 @@ public final class ReportedRateLimits {
     if (ticket.stage() != QueueTicket.Stage.TURN
         || ticket.work() == null
         || entry.isFirst()
-        || !keepsPlaces(context)) {
+        || !Leases.keepPlaces(context)) {
       return;
     }
     List<Attempt> attempts = context.writer().attempts(entry.job(), entry.due());
     if (!attempts.isEmpty() && ThrottledReceivers.isReported(attempts.getLast().result())) {
       new KeyPromoter(ticket.placement().name(), context).overtakePromoted(ticket);
     }
-  }
-
-  private static boolean keepsPlaces(ApplyContext context) {
-    return context.has(LogFeature.RESUMABLE_RULES);
-  }
-
-  private static @Nullable QueueTicket ticket(
-      Job job, StoredLease lease, Attempt attempt, ApplyContext context) {
-    SlotEntry entry = Objects.requireNonNull(context.entry(job, lease.due()));
-    List<Attempt> earlier = context.writer().attempts(lease.job(), lease.due());
-    if (!ThrottledReceivers.isExempt(attempt.result(), entry, earlier, context.notes())) {
-      return null;
-    }
-    // A lease without a key has no ticket, and knows only how long its own attempt has waited.
-    QueueTicket ticket = Leases.ticket(lease, entry, context);
-    Instant since = ticket.since();
-    for (Attempt each : earlier.reversed()) {
-      if (!ThrottledReceivers.isReported(each.result())) {
-        break;
-      }
-      Instant queuedAt = each.result().startedAt().minus(each.waited());
-      since = queuedAt.isBefore(since) ? queuedAt : since;
-    }
-    return new QueueTicket(
-        lease.job(),
-        lease.due(),
-        ticket.placement(),
-        since,
-        ticket.asked(),
-        QueueTicket.Stage.RETRY,
-        ticket.tried(),
-        null,
-        ticket.level(),
-        ticket.turn());
   }
 }
