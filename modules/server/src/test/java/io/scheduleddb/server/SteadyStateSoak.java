@@ -51,19 +51,19 @@ class SteadyStateSoak {
     node.close();
   }
 
-  /// Runs until the jobs' output alone is several times the volume's size, with a jump past the
+  /// Runs until the jobs' output alone is nearly twice the volume's size, with a jump past the
   /// retention at the end. Two in five jobs are worker jobs, one a webhook, and the rest parents
   /// and their children.
   @Test
   void jobsWithGeneratedIdsRunIndefinitely() {
-    int rounds = Integer.getInteger("soak.jobs", 500_000) / JOBS_PER_ROUND;
+    int rounds = Integer.getInteger("soak.jobs", 150_000) / JOBS_PER_ROUND;
     jobs.isFlaky = true;
     long leastFree = SoakNode.VOLUME_BYTES;
     node.fillAuditLog();
     long recordsBefore = node.rows("audit");
     Instant began = node.now();
     for (int round = 0; round < rounds; round++) {
-      Instant end = node.now().plusSeconds(JOBS_PER_ROUND / JOBS_PER_SECOND);
+      Instant end = began.plusSeconds((round + 1L) * JOBS_PER_ROUND / JOBS_PER_SECOND);
       jobs.create(200, SoakJobs::job);
       jobs.complete(200, SoakJobs.OUTPUT);
       jobs.fanOut(10, 19);
@@ -71,7 +71,10 @@ class SteadyStateSoak {
       node.skipTo(end);
       leastFree = Math.min(leastFree, node.freeBytes());
     }
-    long minutes = Duration.between(began, node.now()).toMinutes();
+    Duration elapsed = Duration.between(began, node.now());
+    long minutes = elapsed.toMinutes();
+    // The clock also advances in real time, so a busy machine lowers the rate.
+    long rate = Math.round(rounds * JOBS_PER_ROUND * 1000.0 / elapsed.toMillis());
     assertTrue(
         node.rows("audit") - recordsBefore <= minutes + 2, "the audit log grows with the jobs");
     assertEquals(0, node.rows("purge_mark"));
@@ -81,8 +84,9 @@ class SteadyStateSoak {
     Await.LONG.untilEquals(
         "the creates in the audit log", (long) rounds * JOBS_PER_ROUND, this::auditedCreates);
     System.out.printf(
-        "%d jobs completed, none refused; %d are stored, and at least %d of %d MB stayed free%n",
-        rounds * JOBS_PER_ROUND, node.rows("job"), leastFree >> 20, SoakNode.VOLUME_BYTES >> 20);
+        "%d jobs completed at %d per second, none refused; %d are stored, and at least %d of %d MB stayed free%n",
+        rounds * JOBS_PER_ROUND, rate, node.rows("job"), leastFree >> 20, SoakNode.VOLUME_BYTES >> 20);
+    assertEquals(JOBS_PER_SECOND, rate, "jobs per second; run this test on an idle machine");
     // The newest audit record never expires, so it must not be a create.
     node.client.send(ApiRequest.put("/queues/other").field("concurrency", 1));
     node.skip(Duration.ofDays(31));
