@@ -85,7 +85,11 @@ class SteadyStateSoak {
         "the creates in the audit log", (long) rounds * JOBS_PER_ROUND, this::auditedCreates);
     System.out.printf(
         "%d jobs completed at %d per second, none refused; %d are stored, and at least %d of %d MB stayed free%n",
-        rounds * JOBS_PER_ROUND, rate, node.rows("job"), leastFree >> 20, SoakNode.VOLUME_BYTES >> 20);
+        rounds * JOBS_PER_ROUND,
+        rate,
+        node.rows("job"),
+        leastFree >> 20,
+        SoakNode.VOLUME_BYTES >> 20);
     assertEquals(JOBS_PER_SECOND, rate, "jobs per second; run this test on an idle machine");
     // The newest audit record never expires, so it must not be a create.
     node.client.send(ApiRequest.put("/queues/other").field("concurrency", 1));

@@ -17,6 +17,7 @@ import io.scheduleddb.storage.sqlite.WalCheckpointer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -196,6 +197,11 @@ final class OpenDatabase {
     return size().log() > Math.min(affordableBytes, 2 * maxLogBytes);
   }
 
+  /// See [WalCheckpointer#limit].
+  void limitLog(long maxBytes) {
+    checkpointer.limit(maxBytes);
+  }
+
   long excessLogBytes() {
     return Math.max(0, size().log() - maxLogBytes);
   }
@@ -204,7 +210,7 @@ final class OpenDatabase {
   void tryEmptyLog() {
     session.enter();
     try {
-      session.tryEmptyLog();
+      session.tryEmptyLog(Duration.ZERO);
     } finally {
       session.leave();
     }

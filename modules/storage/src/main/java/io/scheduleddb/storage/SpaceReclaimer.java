@@ -29,6 +29,9 @@ public final class SpaceReclaimer {
   /// log is therefore truncated once it exceeds this fraction of the free space.
   private static final int FREE_PER_WAL_BYTE = 16;
 
+  /// Writes between two calls can outrun that, so the writer stops at this multiple.
+  private static final int WAL_LIMIT_FACTOR = 2;
+
   private static final long MIN_WAL_BYTES = 512 << 10;
 
   private final SqliteJobStore store;
@@ -74,6 +77,8 @@ public final class SpaceReclaimer {
   }
 
   private void reclaim(long maxRewriteBytes) {
+    long walBytes = Math.max(MIN_WAL_BYTES, usableBytes.getAsLong() / FREE_PER_WAL_BYTE);
+    store.limitLog(WAL_LIMIT_FACTOR * walBytes);
     PageUsage usage = store.usage();
     if (usage.freeBytes() > SLACK_BYTES) {
       if (usage.shrinkable()) {
@@ -82,7 +87,7 @@ public final class SpaceReclaimer {
         store.rewrite(rewritten);
       }
     }
-    store.trimLog(Math.max(MIN_WAL_BYTES, usableBytes.getAsLong() / FREE_PER_WAL_BYTE));
+    store.trimLog(walBytes);
   }
 
   private void shrink(long freePages) {

@@ -183,6 +183,15 @@ public final class SqliteJobStore implements JobStore {
     });
   }
 
+  /// Makes commits wait for a checkpoint once the write-ahead log exceeds `maxBytes`.
+  void limitLog(long maxBytes) {
+    var _ =
+        read(open -> {
+          open.limitLog(maxBytes);
+          return true;
+        });
+  }
+
   /// Truncates a write-ahead log that grew during a copy or a digest, or beyond `affordableBytes`.
   void trimLog(long affordableBytes) {
     if (read(open -> open.hasOversizedLog(affordableBytes))) {

@@ -72,6 +72,23 @@ class SpaceReclaimerTest {
   }
 
   @Test
+  void writesBetweenTwoCallsCannotFillTheDiskWithTheWriteAheadLog() {
+    try (SqliteJobStore store = open()) {
+      SpaceReclaimer reclaimer = new SpaceReclaimer(store, directory, () -> 8 << 20);
+      reclaimer.reclaim();
+      for (int i = 0; i < JOBS / 2; i++) {
+        boolean _ =
+            store.write(writer -> {
+              writer.insert(
+                  StoreSamples.carrying(writer.nextNumber(NamespaceName.DEFAULT), PAYLOAD), null);
+              return true;
+            });
+        assertTrue(reclaimer.space().walBytes() <= 1 << 20, reclaimer.space().toString());
+      }
+    }
+  }
+
+  @Test
   void aNewStoreShrinksInPlace() {
     try (SqliteJobStore store = open()) {
       assertTrue(store.usage().shrinkable());

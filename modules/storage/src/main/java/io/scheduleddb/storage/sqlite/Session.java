@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -273,10 +274,11 @@ public final class Session implements AutoCloseable {
     });
   }
 
-  /// Like [#emptyLog], but gives up immediately if another session is reading or checkpointing.
-  public void tryEmptyLog() {
+  /// Like [#emptyLog], but gives up if another session is checkpointing, or reads for longer than
+  /// `timeout`.
+  public void tryEmptyLog(Duration timeout) {
     outsideTransactions(() -> {
-      ask("PRAGMA busy_timeout = 0");
+      ask("PRAGMA busy_timeout = " + timeout.toMillis());
       ask("PRAGMA wal_checkpoint(TRUNCATE)");
       ask("PRAGMA busy_timeout = " + BUSY_TIMEOUT_MS);
     });

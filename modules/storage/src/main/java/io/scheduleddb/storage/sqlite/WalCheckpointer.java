@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.sqlite;
 
 import io.scheduleddb.api.FailStop;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,6 +17,9 @@ import java.util.concurrent.Executors;
 /// A checkpoint begins by syncing the log. Writing all of it at once would occupy the disk for tens
 /// of milliseconds, and delay the syncs of the replicated log by as much. The background thread
 /// therefore also syncs the log while it grows.
+///
+/// Overlapping reads can keep even a checkpointed log from restarting. If the log outgrows the room
+/// that the disk has for it, the writer therefore waits for those reads, and empties it.
 public final class WalCheckpointer implements AutoCloseable {
   /// The largest number of remaining pages that the writer checkpoints itself. Such a checkpoint
   /// takes a few milliseconds, mostly for the syncs.
@@ -27,6 +31,9 @@ public final class WalCheckpointer implements AutoCloseable {
 
   /// The number of new pages after which the log is synced.
   private static final int SYNC_PAGES = 256;
+
+  /// How long each commit waits while the log is over its limit. Longer reads slow the writer down.
+  private static final Duration MAX_WAIT_FOR_READS = Duration.ofMillis(250);
 
   private final int pages;
   private final Runnable syncLog;
@@ -42,6 +49,8 @@ public final class WalCheckpointer implements AutoCloseable {
   /// The size of the log when it was last synced. Accessed only by the writer's thread.
   private long synced;
 
+  private volatile long maxPages = Long.MAX_VALUE;
+
   /// @param pages the size of the log that triggers a checkpoint
   /// @param syncLog syncs the log's file
   /// @param session a dedicated session, which is closed with this object
@@ -56,9 +65,19 @@ public final class WalCheckpointer implements AutoCloseable {
     this.checkpoints = checkpoints;
   }
 
+  /// Sets the size at which the writer empties the log before it continues. Thread-safe.
+  public void limit(long maxBytes) {
+    maxPages = maxBytes / 4096;
+  }
+
   /// Starts a checkpoint if one is needed. Called on the writer's thread after each commit.
   public void committed(Session writer) {
     Session.Log log = writer.log();
+    if (log.written() >= maxPages) {
+      background.join();
+      checkpoints.time(() -> writer.tryEmptyLog(MAX_WAIT_FOR_READS));
+      return;
+    }
     if (log.written() < pages) {
       syncIfGrown(log.written());
       return;
