@@ -102,7 +102,7 @@ final class BenchCluster implements AutoCloseable {
             limit == null ? Network.loopback() : new LimitedNetwork(limit),
             nodes);
     ServerProcess leader = cluster.form(START);
-    String key = secured ? key(leader.api()) : "";
+    String key = secured ? createKey(leader.api()) : "";
     if (quota != null) {
       quota.enforce(options.has("cold"));
     }
@@ -110,11 +110,16 @@ final class BenchCluster implements AutoCloseable {
   }
 
   /// Creates a signing secret and an API key, and returns the key.
-  private static String key(ApiClient api) throws IOException, InterruptedException {
+  private static String createKey(ApiClient api) throws IOException, InterruptedException {
     Map<String, String> admin = Map.of("Authorization", "Bearer " + ADMIN);
     api.send("PUT", "/secrets/signing", "{\"value\":\"whsec_MfKQ9r8GKYqrTwjU\"}", admin);
-    String wanted = "{\"name\":\"bench\",\"scopes\":[\"read\",\"write\"]}";
+    String wanted = "{\"name\":\"bench\",\"scopes\":[\"read\",\"write\",\"work\"]}";
     return String.valueOf(api.send("POST", "/keys", wanted, admin).json().get("key"));
+  }
+
+  /// Returns the API key, or an empty string if none is needed.
+  String key() {
+    return key;
   }
 
   /// Returns the value of the `Authorization` header, or an empty string if none is needed.

@@ -43,6 +43,7 @@ public final class BenchMain {
           options.has("capacity")
               ? new WorkerCapacityScenario(options).measure()
               : new VersusScenario(options).javaAndBullMq();
+      case "everyday" -> new EverydayScenario(options).measure();
       case "order" -> new FairQueueScenario(options).measure();
       case "dependencies" -> new DependenciesScenario(options).measure();
       case "batches" -> scenarios.batches().toString();

@@ -53,6 +53,17 @@ final class PeerProcess implements AutoCloseable {
     return new PeerProcess(List.of("node", "modules/testing/bench/node/workloads.mjs", url));
   }
 
+  /// Starts the Node.js client of [EverydayScenario].
+  static PeerProcess everyday(String system, List<String> urls, String... arguments)
+      throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "node", "modules/testing/bench/node/everyday.mjs", system, String.join(",", urls)));
+    command.addAll(List.of(arguments));
+    return new PeerProcess(command);
+  }
+
   /// Sends a command, and waits for its response.
   String ask(String name, int... numbers) throws IOException {
     Writer input = process.outputWriter(StandardCharsets.UTF_8).append(name);

@@ -14,6 +14,10 @@ final class RedisServer implements AutoCloseable {
   private final Process process;
 
   RedisServer() throws IOException, InterruptedException {
+    this("", "Ready to accept");
+  }
+
+  private RedisServer(String role, String readyMessage) throws IOException, InterruptedException {
     directory = Files.createTempDirectory("redis");
     // A rewrite of the log would run in the background, during the other side's turn.
     String lines =
@@ -24,8 +28,10 @@ final class RedisServer implements AutoCloseable {
         appendfsync always
         auto-aof-rewrite-percentage 0
         save ""
+        repl-diskless-sync-delay 0
+        %s
         """
-            .formatted(port);
+            .formatted(port, role);
     Path settings = Files.writeString(directory.resolve("redis.conf"), lines);
     Path log = directory.resolve("log");
     process =
@@ -36,9 +42,16 @@ final class RedisServer implements AutoCloseable {
             .start();
     Await.within(Duration.ofMinutes(1))
         .untilValue(
-            "Redis is ready",
-            () -> Files.readString(log),
-            text -> text.contains("Ready to accept"));
+            "Redis is ready", () -> Files.readString(log), text -> text.contains(readyMessage));
+  }
+
+  /// Starts a server that replicates this one asynchronously.
+  RedisServer addReplica() throws IOException, InterruptedException {
+    return new RedisServer("replicaof 127.0.0.1 " + port, "Finished with success");
+  }
+
+  long pid() {
+    return process.pid();
   }
 
   String url() {

@@ -1,0 +1,126 @@
+// The systems that everyday.mjs measures, behind one interface.
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { json } from 'node:stream/consumers';
+import { pathToFileURL } from 'node:url';
+import { Queue, QueueEvents, Worker } from 'bullmq';
+
+/**
+ * @typedef {{ sentAt: number, email: string, template: string }} Payload
+ * @typedef {(payload: Payload) => void} Handler
+ * @typedef {(index: number, payload: Payload) => Promise<unknown>} Enqueue
+ * @typedef {object} System
+ * @property {Record<string, Enqueue>} enqueue creates a job of each kind that the system supports
+ * @property {(concurrency: number) => () => Promise<unknown>} work starts a worker for each node, and returns a
+ *   function that stops them and waits for their reports
+ */
+
+/**
+ * Spreads the requests over the nodes, as a Kubernetes Service does.
+ *
+ * @param {string[]} urls
+ * @param {Handler} handle
+ * @param {string} sdk the directory of the built SDK
+ * @param {string} apiKey
+ * @returns {Promise<System>}
+ */
+export async function scheduledDb(urls, handle, sdk, apiKey) {
+  /** @type {typeof import('../../../sdks/typescript/src/index.js')} */
+  const { ScheduledDb, defineTask } = await import(pathToFileURL(`${sdk}/index.mjs`).href);
+  const clients = urls.map((url) => new ScheduledDb({ url, apiKey, namespace: 'default', timeoutMs: 60_000 }));
+  const client = (/** @type {number} */ index) => clients[index % clients.length];
+  /** @type {import('../../../sdks/typescript/src/index.js').Task<Payload>} */
+  const plain = defineTask({ name: 'plain', queue: 'bench' });
+  /** @type {typeof plain} */
+  const steps = defineTask({ name: 'steps', queue: 'bench' });
+  const handlers = [
+    plain.handler(async (job) => handle(job.data)),
+    steps.handler(async (job) => {
+      for (const name of ['reserve', 'charge', 'ship']) {
+        await job.step(name, () => name);
+      }
+      handle(job.data);
+    }),
+  ];
+  const webhook = await receiver(handle);
+  return {
+    enqueue: {
+      plain: (index, payload) => client(index).enqueue(plain, payload),
+      steps: (index, payload) => client(index).enqueue(steps, payload),
+      webhook: (index, payload) => client(index).jobs.enqueue({ webhook_url: webhook, payload }),
+      result: async (index, payload) => (await client(index).enqueue(plain, payload)).result(),
+    },
+    work(concurrency) {
+      const workers = clients.map((db) => db.work(handlers, { concurrency }));
+      return () => Promise.all(workers.map((worker) => worker.stop()));
+    },
+  };
+}
+
+/**
+ * Starts a server for webhook calls, and returns its URL.
+ *
+ * @param {Handler} handle
+ */
+async function receiver(handle) {
+  const server = createServer(async (request, response) => {
+    handle(/** @type {{ data: Payload }} */ (await json(request)).data);
+    response.end();
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}/`;
+}
+
+/**
+ * @param {string[]} urls the primary, then its replicas
+ * @param {Handler} handle
+ * @returns {System}
+ */
+export function bullMq(urls, handle) {
+  const { hostname, port } = new URL(urls[0]);
+  const connection = { host: hostname, port: Number(port) };
+  const queue = new Queue('bench', { connection });
+  /** @type {QueueEvents | undefined} Subscribing costs Redis time for every job, so only `result` does it. */
+  let events;
+  return {
+    enqueue: {
+      plain: (_, payload) => queue.add('plain', payload),
+      async result(_, payload) {
+        events ??= new QueueEvents('bench', { connection });
+        await events.waitUntilReady();
+        return (await queue.add('plain', payload)).waitUntilFinished(events);
+      },
+    },
+    work(concurrency) {
+      const workers = urls.map(() => new Worker('bench', async (job) => handle(job.data), { connection, concurrency }));
+      return async () => {
+        await Promise.all([events, ...workers].map((each) => each?.close()));
+        events = undefined;
+      };
+    },
+  };
+}
+
+/**
+ * etcd isn't a job queue. One put for each job shows what a single commit costs in a mature implementation of Raft.
+ *
+ * @param {string[]} urls
+ * @param {Handler} handle
+ * @returns {System}
+ */
+export function etcd(urls, handle) {
+  return {
+    enqueue: {
+      async plain(index, payload) {
+        const body = JSON.stringify({ key: btoa(`job-${index}`), value: btoa(JSON.stringify(payload)) });
+        const response = await fetch(`${urls[index % urls.length]}/v3/kv/put`, { method: 'POST', body });
+        const text = await response.text();
+        if (!response.ok) {
+          throw new Error(`etcd responded with ${response.status}: ${text}`);
+        }
+        handle(payload);
+      },
+    },
+    work: () => async () => {},
+  };
+}
