@@ -334,7 +334,9 @@ export class Attempt {
     try {
       return shortenedResult(value);
     } catch (cause) {
-      this.#context.onError(new TypeError(`The result was not stored: ${messageOf(cause)}`, { cause }), this.#job);
+      const error = new TypeError(`The result was not stored: ${messageOf(cause)}`, { cause });
+      this.#log?.add(error.message);
+      this.#context.onError(error, this.#job);
       return undefined;
     }
   }

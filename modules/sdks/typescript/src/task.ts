@@ -3,6 +3,7 @@ import { checkedName, type TaskHandler } from './handlers.js';
 import { JobFailure, type LeasedJob } from './leased-job.js';
 import type { Stored } from './resumable.js';
 import type { JobRequest } from './schemas.js';
+import { isSuspended } from './suspended-flag.js';
 import type { TaskDefinition } from './task-definition.js';
 import { checkOptions, requestOf, type TaskArguments, type TaskDefaults, type TaskJobOptions } from './task-options.js';
 import { parse, storable, ValidationError, validated } from './validation.js';
@@ -11,7 +12,7 @@ import { parse, storable, ValidationError, validated } from './validation.js';
 export interface Task<Payload = void, Result = void, ParsedPayload = Stored<Payload>, ParsedResult = Stored<Result>>
   extends TaskDefinition<Payload, Result, ParsedPayload, ParsedResult> {
   readonly defaults: TaskDefaults;
-  /** Returns a handler for `db.work`. An invalid payload fails the attempt, and an invalid result the execution. */
+  /** Returns a handler for `db.work`. An invalid payload fails the attempt, and a result that its schema rejects the execution. */
   readonly handler: <Checkpoint = unknown>(
     run: (job: LeasedJob<ParsedPayload, Checkpoint>) => Result | PromiseLike<Result>,
   ) => TaskHandler;
@@ -79,18 +80,22 @@ async function handle(task: UntypedTask, job: LeasedJob, run: TaskHandler['run']
   Object.assign(job, { data: await parse(task, 'payload', stored) });
   try {
     const value = await run(job);
-    return job.suspended ? undefined : await withoutRetry(() => validated(task, 'result', value));
+    return isSuspended(job) ? undefined : await resultOf(task, value);
   } finally {
     // Middleware can run the handler again.
     Object.assign(job, { data: stored });
   }
 }
 
-/** A retry would repeat finished work. A validator's own exception is retried. */
-async function withoutRetry(validate: () => unknown): Promise<unknown> {
+/** An invalid result is final, because a retry would repeat finished work. A validator's own exception is retried. */
+async function resultOf(task: UntypedTask, value: unknown): Promise<unknown> {
   try {
-    return await validate();
+    return await validated(task, 'result', value);
   } catch (cause) {
+    if (!task.result) {
+      // The value may be incidental, as in `() => fetch(url)`. The attempt omits it, as it does for a plain handler.
+      return value;
+    }
     throw cause instanceof ValidationError ? new JobFailure(cause.message, { final: true, cause }) : cause;
   }
 }

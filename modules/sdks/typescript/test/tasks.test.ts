@@ -123,10 +123,19 @@ describe('tasks', () => {
   });
 
   it('do not retry an invalid result', async () => {
-    // @ts-expect-error
-    await node().work([splitting, double.handler(() => new Map())]);
+    await node().work([splitting]);
     await assert.rejects((await db().enqueue(split, { words: 'a b c d' })).result(), /failed: The result of/);
-    await assert.rejects((await db().enqueue(double, 1)).result(), /is a Map/);
+  });
+
+  it('complete without a result that is not JSON, unless they have a schema for it', async () => {
+    const errors: unknown[] = [];
+    // @ts-expect-error
+    await node().work([double.handler(() => new Map())], { onError: (error) => errors.push(error) });
+    assert.equal((await (await db().enqueue(double, 1)).result()) ?? null, null);
+    assert.match(String(errors), /not stored: .* is a Map/);
+    const checked = defineTask({ name: 'checked', queue: 'other', result: z.any() });
+    await node().work([checked.handler(() => new Map())]);
+    await assert.rejects((await db().enqueue(checked)).result(), /is a Map/);
   });
 
   it('keep the order of a concurrency key if validations end out of order', async () => {
