@@ -12,6 +12,8 @@ export interface Trace {
   blocksHandler: boolean;
   /** Whether the path leads through `Promise.all`, `allSettled` or `any`. */
   isBranch: boolean;
+  /** Whether it leads through `Promise.allSettled`, which hides a rejection. */
+  isSettledBranch: boolean;
 }
 
 export type Settlement = { value: unknown } | { error: unknown };
@@ -82,8 +84,10 @@ function currentTrace(): Trace {
   Reflect.set(Error, 'prepareStackTrace', prepareStackTrace);
   Reflect.set(Error, 'stackTraceLimit', stackTraceLimit);
   const frames: NodeJS.CallSite[] = Array.isArray(stack) ? stack : [];
+  const combinators = frames.filter((frame) => frame.isAsync?.() && typeof frame.getPromiseIndex?.() === 'number');
   return {
     blocksHandler: frames.some((frame) => frame.getFunctionName() === HANDLER_FRAME),
-    isBranch: frames.some((frame) => frame.isAsync?.() && typeof frame.getPromiseIndex?.() === 'number'),
+    isBranch: combinators.length > 0,
+    isSettledBranch: combinators.some((frame) => frame.getFunctionName() === 'allSettled'),
   };
 }

@@ -21,6 +21,8 @@ export class CallQueue {
   /** Set if the handler has returned right after starting branches. The calls made from then on are still served. */
   detachedAt: number | undefined;
   turns = 0;
+  /** The last turn in which a call was settled. */
+  settledInTurn = 0;
   readonly #journal: StepJournal;
   readonly #onTurn: () => void;
   /** A result that `read` has fetched, which is settled next. */
@@ -137,6 +139,7 @@ export class CallQueue {
   #settle(call: Call, settlement: Settlement): void {
     this.#remove(call);
     this.settled++;
+    this.settledInTurn = this.turns;
     if ('error' in settlement) {
       const { error } = settlement;
       const isLate = this.isEnding || this.detachedAt !== undefined || this.blocked.length > 0;

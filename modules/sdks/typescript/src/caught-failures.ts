@@ -115,8 +115,8 @@ export class CaughtFailures {
     if (call) {
       const predicate =
         `${action} after the step "${call.name}" has failed and later steps have run. "${call.name}" will run again, ` +
-        'but no stored step will. If the later steps undo or replace work, throw a JobFailure with final: true, or ' +
-        'catch the error inside the step and return a value';
+        'but no stored step will. If the later steps undo or replace work, throw a JobFailure with final: true after ' +
+        'them. If they release a lock, take and release it inside the step that needs it';
       this.#host.job.log(`The handler ${predicate}`);
       this.#host.handler.warnOnce('retry', predicate);
     }

@@ -14,6 +14,7 @@ import { keyOf, StepJournal } from './step-journal.js';
 import { advance, StepNames } from './step-names.js';
 import { enclosingStep } from './step-work.js';
 import { forgetErrors, recreatedError } from './stored-errors.js';
+import { TimerRaces } from './timer-races.js';
 import { MAX_STEPS } from './worker-notes.js';
 
 const MAX_NAME_LENGTH = 128;
@@ -25,6 +26,8 @@ export interface PassListener {
   onSuspended(isSuspended: boolean): void;
   /** The handler was suspended although one of its branches could continue. */
   onLateActivity(activity: string): void;
+  /** The handler has continued past a race that this running step will win in the next pass. */
+  onUnstoredRace(call: Call): void;
   /** A call will throw a stored failure. */
   onReplay(call: Call): void;
   /** The handler has returned while a function was awaiting this wait. */
@@ -45,6 +48,7 @@ export class HandlerPass {
   readonly queue: CallQueue;
   readonly #listener: PassListener;
   readonly #idle: IdleDetector;
+  readonly #races: TimerRaces;
   readonly #keys: Set<string>;
   readonly #recreated: unknown[] = [];
   /** The handlers and middleware that have ended, and wait for the running steps. */
@@ -60,6 +64,7 @@ export class HandlerPass {
     this.names = new StepNames(this.journal);
     this.queue = new CallQueue(this.journal, () => this.#turn());
     this.#idle = new IdleDetector(grace, () => this.queue.schedule());
+    this.#races = new TimerRaces(this.queue);
     this.#keys = new Set(this.journal.keys());
     this.#listener = listener;
   }
@@ -86,6 +91,9 @@ export class HandlerPass {
     this.queue.pending.add(call);
     this.queue.schedule();
     this.#idle.onCall();
+    if (call.outer === undefined) {
+      this.#races.onCall();
+    }
     if (stored?.kind === 'failure') {
       const { rank, error } = this.names.replay(state, stored);
       call.failure = { rank, error: recreatedError(error), stored };
@@ -184,6 +192,10 @@ export class HandlerPass {
 
   #turn(): void {
     const { queue } = this;
+    const loser = this.#races.takeLoser();
+    if (loser) {
+      this.#listener.onUnstoredRace(loser);
+    }
     const next = this.#failure ? undefined : queue.next();
     const refused = this.#failure ? [...queue.pending].filter((call) => !call.isRunning) : [];
     if (next) {

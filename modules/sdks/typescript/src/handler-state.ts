@@ -12,7 +12,10 @@ export class HandlerState {
     this.#warn = warn;
   }
 
-  warnOnce(topic: 'key' | 'branch' | 'class' | 'retry' | 'loop' | 'dropped', predicate: string): void {
+  warnOnce(
+    topic: 'key' | 'branch' | 'class' | 'retry' | 'loop' | 'dropped' | 'race' | 'settled',
+    predicate: string,
+  ): void {
     if (!this.#topics.has(topic)) {
       this.#topics.add(topic);
       this.#warn(`The handler "${this.#name}" ${predicate}`);

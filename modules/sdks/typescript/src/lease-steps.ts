@@ -14,6 +14,7 @@ import type * as Api from './schemas.js';
 import { type Entry, keyOf } from './step-journal.js';
 import { LARGE_VALUE_ADVICE, type StepHost, StepRequests } from './step-requests.js';
 import { enclosingStep, insideStep } from './step-work.js';
+import { isUnread, setSuspended, watchSuspended } from './suspended-flag.js';
 import type { UntypedTask } from './task.js';
 import { withParsedResults } from './task-children.js';
 import { clampedDuration } from './wait-durations.js';
@@ -45,8 +46,13 @@ export class LeaseSteps {
     this.#host = host;
     this.pass = new HandlerPass(lease, handler.grace, {
       onWaiting: (calls) => this.#waits.watch(calls),
-      // A getter would make every job slower to create.
-      onSuspended: (suspended) => Object.assign(host.job, { suspended }),
+      onSuspended: (suspended) => this.#onSuspended(suspended),
+      onUnstoredRace: ({ name }) =>
+        handler.warnOnce(
+          'race',
+          `continued while the step "${name}" was still running in a race. If a timer or other work outside steps ` +
+            'has won, the step wins instead in the next pass; race it against job.sleep, or move the race into the step',
+        ),
       onLateActivity: (activity) =>
         handler.warnOnce(
           'branch',
@@ -71,6 +77,23 @@ export class LeaseSteps {
         "a job with delivery at_most_once can't use steps or waits, because resuming runs its handler again",
       );
     }
+  }
+
+  #onSuspended(isSuspended: boolean): void {
+    const { job, handler } = this.#host;
+    const isHidden = (call: Call) => call.promise.trace?.isSettledBranch;
+    if (isSuspended && this.pass.queue.blocked.some(isHidden)) {
+      watchSuspended(job);
+      return;
+    }
+    if (isUnread(job)) {
+      handler.warnOnce(
+        'settled',
+        'continues after Promise.allSettled, which reports pending waits as rejected when the execution is ' +
+          'suspended; follow it with "if (job.suspended) return"',
+      );
+    }
+    setSuspended(job, isSuspended);
   }
 
   step(name: string, work: (step: StepContext) => unknown): Promise<unknown> {

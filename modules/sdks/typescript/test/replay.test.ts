@@ -400,6 +400,52 @@ describe('careless handlers', () => {
   }
 });
 
+describe('promises whose results can differ between passes', () => {
+  /** Starts a step that runs until the handler has made its next call. */
+  const slowly = (job: LeasedJob, combine: (slow: Promise<unknown>, next: () => Promise<unknown>) => unknown) => {
+    const [opened, open] = gate();
+    return combine(
+      job.step('slow', () => opened),
+      () => job.step('next', open),
+    );
+  };
+  const settle = (job: LeasedJob) => Promise.allSettled([job.sleep('a', '1m'), job.step('b', () => 1)]);
+  const cases: Record<string, [Handler, RegExp]> = {
+    'a timer that beats a step warns': [
+      (job) => slowly(job, async (slow, next) => await Promise.race([slow, pause(20)]).then(next)),
+      /^The handler "run" continued while the step "slow"/,
+    ],
+    'a step that beats another does not': [
+      (job) =>
+        slowly(job, (slow, next) => Promise.race([slow, job.step('quick', () => 1)]).then(() => pause(20).then(next))),
+      /^$/,
+    ],
+    'a timer in a parallel branch does not': [
+      (job) => slowly(job, (slow, next) => Promise.all([slow, pause(20).then(next)])),
+      /^$/,
+    ],
+    'allSettled with a pending wait warns': [
+      (job) => settle(job),
+      /^The handler "run" continues after Promise.allSettled/,
+    ],
+    'allSettled with a check of job.suspended does not': [(job) => settle(job).then(() => job.suspended), /^$/],
+  };
+  for (const [rule, [handler, expected]] of Object.entries(cases)) {
+    it(rule, async (t) => {
+      const warnings: string[] = [];
+      const db = new ScheduledDb({ url: node().url, onWarning: (message) => warnings.push(message) });
+      const worker = db.work([defineTask<void, unknown>({ name: 'run', queue: 'q' }).handler(handler)], QUIET);
+      t.after(() => worker.stop());
+      await worker.ready;
+      await create('a');
+      await node().advance('2m');
+      await worker.stop();
+      assert.equal((await execution()).outcome, 'completed');
+      assert.match(warnings.join(), expected);
+    });
+  }
+});
+
 describe('names and durations', () => {
   it('middleware that runs the handler again does not repeat its steps', async () => {
     const seen: string[] = [];

@@ -87,7 +87,7 @@ final class GroupTimeouts {
 
   /// Returns whether a wait has a fixed deadline that the default timeout of release 1.2 would have
   /// given it. That release stored a `timeout` of 24 hours in the same way, so only the handler can
-  /// tell them apart, by sending the wait again.
+  /// distinguish them, by sending the wait again.
   static boolean mayHaveOldDefault(StoredStep wait, StepState state) {
     if (!state.isOrdered
         || wait.kind() != StoredStep.Kind.CHILDREN

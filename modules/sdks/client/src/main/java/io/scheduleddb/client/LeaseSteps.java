@@ -300,7 +300,7 @@ final class LeaseSteps {
     store(revocation.note().id(), revocation.note().kind(), revocation.note().value());
     if (action != null) {
       String predicate =
-          "%s after the step %s has failed and later steps have run. That step will run again, but no stored step will. If the later steps undo or replace work, throw JobFailedException.permanent, or catch the exception inside the step and return a value"
+          "%s after the step %s has failed and later steps have run. That step will run again, but no stored step will. If the later steps undo or replace work, throw JobFailedException.permanent after them. If they release a lock, take and release it inside the step that needs it"
               .formatted(action, revocation.first());
       state.log("The handler " + predicate);
       warnOnce.accept("retry", predicate);
