@@ -184,7 +184,7 @@ public final class Scheduler {
         new ReplicatedJobService(
             options,
             commandClient,
-            new JobCapacity(options, capacity, store.reader(), inbox),
+            new JobCapacity(options, capacity, store.reader(), replicator),
             dueTimes,
             jobLocks.calls(),
             clock,

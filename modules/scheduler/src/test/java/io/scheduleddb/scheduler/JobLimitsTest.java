@@ -9,6 +9,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.namespace.Quota;
@@ -108,6 +109,20 @@ class JobLimitsTest {
     simulation.advance(Duration.ofSeconds(1));
     assertEquals(8, jobs());
     assertEquals(12, simulation.ask(jobs -> jobs.createAll(batch, null)).size());
+  }
+
+  @Test
+  void aBatchThatTheClusterRefusesGetsRoomThroughTheLog() {
+    simulation.restart(20, EarlyPurge.AUTO, AuditSummaries.AUTO);
+    run("a", 18);
+    List<JobDraft> batch = IntStream.range(0, 12).mapToObj(i -> draft("b" + i)).toList();
+    assertEquals(Problem.Kind.CAPACITY, refusal(batch).kind());
+    simulation.advance(Duration.ofSeconds(2));
+    assertEquals(8, jobs());
+    // This is all that the leader sees of a follower's refusal.
+    simulation.apply(new HistoryCommand.RequestRoom(15));
+    simulation.advance(Duration.ofSeconds(2));
+    assertEquals(5, jobs());
   }
 
   @Test

@@ -163,6 +163,19 @@ class OverdraftTest {
   }
 
   @Test
+  void aSmallQuotaHasRoomForTheChildrenOfManyParents() {
+    GrantedLease parent = lease("parent", null);
+    simulation.apply(
+        new NamespaceCommand.PutNamespace(NamespaceName.DEFAULT, new Quota(30, null, null, 0)));
+    for (int jobs = 1; jobs < 230; jobs++) {
+      parents.createChild(parent, "parts", "k" + jobs, ParentFixture.job(null));
+    }
+    assertThrows(
+        ProblemException.class,
+        () -> parents.createChild(parent, "parts", "last", ParentFixture.job(null)));
+  }
+
+  @Test
   void aCompletedChildMakesRoomForTheNextWithinSeconds() {
     GrantedLease parent = lease("parent", null);
     simulation.apply(

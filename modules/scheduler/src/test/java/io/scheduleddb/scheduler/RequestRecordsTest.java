@@ -291,10 +291,6 @@ class RequestRecordsTest {
         machine.demand(
             new ManualRunCommand.TriggerJob(
                 id, simulation.now(), null, null, null, List.of(), null)));
-    Command cancel = Envelope.audited(SHOP, new JobCommand.CancelJob(id, null, List.of()));
-    assertEquals(StorageDemand.NONE, machine.demand(cancel));
-    simulation.apply(cancel);
-    assertEquals(StorageDemand.RECORD, machine.demand(cancel));
   }
 
   @Test

@@ -2,21 +2,23 @@ package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.audit.AuditFilter;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
@@ -32,6 +34,7 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What runs, and what is stored, as a voter's headroom shrinks.
 class StorageHoldTest {
@@ -100,6 +104,78 @@ class StorageHoldTest {
     assertEquals(3, leased);
     simulation.apply(new JobCommand.DeleteJob(new JobId("job19")));
     assertEquals(4, parents.poll().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFailingHandlerLeavesTheStartsOfAHoldToOthers(boolean sharesWorker) {
+    for (String handler : List.of("bad", "good")) {
+      for (int i = 0; i < 20; i++) {
+        parents.create(handler + i, ParentFixture.job(null).set(JobSchema.HANDLER, handler));
+      }
+    }
+    leave(HELD);
+    List<List<String>> handlers =
+        sharesWorker ? List.of(List.of("bad", "good")) : List.of(List.of("bad"), List.of("good"));
+    List<String> started = new ArrayList<>();
+    for (int second = 0; second < 120; second++) {
+      workers.advance(1);
+      for (List<String> own : handlers) {
+        for (GrantedLease lease : workers.poll(new LeaseRequest("work", own, "w1", 10, null))) {
+          boolean fails = lease.job().value().startsWith("bad");
+          started.add(fails ? "bad" : "good");
+          workers.report(
+              lease,
+              fails ? new LeaseReport.Fail("no", false, null, null, null) : LeaseFixture.COMPLETE);
+        }
+      }
+    }
+    assertTrue(Collections.frequency(started, "bad") <= 3, started::toString);
+    assertTrue(Collections.frequency(started, "good") >= 9, started::toString);
+  }
+
+  @Test
+  void aFailingWebhookLeavesTheStartsOfAHoldToOthersUntilItIsFixed() {
+    simulation.receiver =
+        call -> new Response(call.job().value().startsWith("bad") ? 500 : 200, Duration.ZERO);
+    leave(HELD);
+    for (String name : List.of("bad", "good")) {
+      for (int i = 0; i < 20; i++) {
+        parents.create(
+            name + i,
+            new JobValues()
+                .set(JobSchema.DELAY, Duration.ofSeconds(1))
+                .set(JobSchema.WEBHOOK_URL, "http://127.0.0.1/" + name));
+      }
+    }
+    workers.advance(120);
+    assertTrue(calls("bad") <= 3 && calls("good") >= 9, () -> calls("bad") + " " + calls("good"));
+    simulation.receiver = _ -> new Response(200, Duration.ZERO);
+    workers.advance(90);
+    assertTrue(calls("bad") > 5);
+    leave(Headroom.UNUSED);
+    workers.advance(5);
+    assertEquals(40L, simulation.store().reader().counts().get(JobStatus.COMPLETED));
+  }
+
+  private long calls(String prefix) {
+    return simulation.deliveries().stream()
+        .filter(it -> it.job().value().startsWith(prefix))
+        .count();
+  }
+
+  @Test
+  void anExecutionIsNotSkippedBecauseAHoldHasDelayedThePreviousOne() {
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(6));
+    leave(SPENT);
+    Instant anchor = simulation.now();
+    simulation.apply(
+        JobSamples.every(
+            "job", Duration.ofSeconds(10), anchor, policies(Misfire.SKIP), Bounds.NONE));
+    workers.advance(16);
+    leave(Headroom.UNUSED);
+    workers.advance(20);
+    assertEquals(Collections.nCopies(3, Outcome.COMPLETED), simulation.outcomes("job"));
   }
 
   @Test
@@ -263,7 +339,8 @@ class StorageHoldTest {
             .getFirst()
             .result());
     assertEquals("e".repeat(128), workers.attempts("other").getFirst().result().errorMessage());
-    assertNull(
+    assertEquals(
+        "[dropped: the disk or max_bytes was nearly full]",
         simulation
             .store()
             .reader()
@@ -301,22 +378,36 @@ class StorageHoldTest {
   }
 
   @Test
-  void onAFullDiskAPauseWorksButCantBeRepeated() {
-    workers.enqueue("a");
-    for (Command pause :
+  void onAFullDiskStoppingAlwaysWorksAndARepetitionLeavesNoRecord() {
+    workers.enqueue("a", "b");
+    leave(SPENT);
+    StateMachine machine =
+        SchedulerStateMachine.alone(
+            Simulation.options("n", new Simulation.Limits(Duration.ofSeconds(10), 4, 4, 100, 8)),
+            simulation.store());
+    for (Command stop :
         List.of(
             new QueueCommand.PauseQueue("work", true, null),
-            new PauseCommand.PauseJob(new JobId("a"), null, List.of()))) {
+            new PauseCommand.PauseJob(new JobId("a"), null, List.of()),
+            new JobCommand.CancelJob(new JobId("b"), null, List.of(), List.of()),
+            new PauseCommand.PauseJob(new JobId("b"), null, List.of()),
+            new PauseCommand.PauseJob(new JobId("missing"), null, List.of()))) {
       Command audited =
-          Envelope.audited(new AuditedRequest("admin", "k1", "127.0.0.1", "POST /pause"), pause);
-      StateMachine machine =
-          SchedulerStateMachine.alone(
-              Simulation.options("n", new Simulation.Limits(Duration.ofSeconds(10), 4, 4, 100, 8)),
-              simulation.store());
-      assertEquals(StorageDemand.NONE, machine.demand(audited));
-      simulation.apply(pause);
-      assertEquals(StorageDemand.RECORD, machine.demand(audited));
+          Envelope.audited(new AuditedRequest("admin", "k1", "127.0.0.1", "POST /stop"), stop);
+      for (int time = 0; time < 2; time++) {
+        assertEquals(StorageDemand.NONE, machine.demand(audited), stop::toString);
+        simulation.apply(audited);
+      }
     }
+    assertEquals(
+        3,
+        simulation
+            .store()
+            .reader()
+            .audit()
+            .records(AuditFilter.NONE, Long.MAX_VALUE, 100)
+            .records()
+            .size());
   }
 
   private static Headroom headroom(long freeMegabytes) {

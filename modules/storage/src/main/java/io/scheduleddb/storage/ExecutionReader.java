@@ -2,8 +2,10 @@ package io.scheduleddb.storage;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.ExecutionSeries;
+import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.store.HandlerStatistics;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
@@ -79,6 +81,11 @@ record ExecutionReader(SqliteJobStore store)
     return store.search(
         NamespaceName.of(selection.queue()),
         session -> QueueBacklogQuery.batch(session, selection, now, limit));
+  }
+
+  @Override
+  public ExecutionTotals ofMinute(long job, HandlerKey handler, Instant at) {
+    return store.ask(session -> new HandlerRollupTable(session).ofMinute(job, handler, at));
   }
 
   @Override

@@ -48,6 +48,10 @@ public sealed interface HistoryCommand extends Command {
     }
   }
 
+  /// Asks the leader to purge early until a refused batch of `jobs` fits under the cluster's limit.
+  /// Changes nothing.
+  record RequestRoom(int jobs) implements HistoryCommand, ClientCommand<Reply.Done> {}
+
   /// An execution whose outcome was recorded at `at`. For [PurgeStage#EARLIER_OUTPUT], it may be
   /// open, and `at` has no meaning.
   ///
@@ -110,6 +114,14 @@ public sealed interface HistoryCommand extends Command {
             CommandType.define(161, ConfirmCreates.class)
                 .write((out, it) -> it.keys().forEach(key -> out.maybeText(1, key)))
                 .read(in -> new ConfirmCreates(in.all(1, ProtoReader::text)))
+                .since(LogFormat.VERSION_1_3)
+                .notAudited()
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(162, RequestRoom.class)
+                .write((out, it) -> out.number(1, it.jobs()))
+                .read(in -> new RequestRoom(in.small(1)))
                 .since(LogFormat.VERSION_1_3)
                 .notAudited()
                 .takesNoLock()

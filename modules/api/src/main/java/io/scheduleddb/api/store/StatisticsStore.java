@@ -21,8 +21,17 @@ public interface StatisticsStore {
   /// The maximum number of outcomes, and of attempts, that the statistics of one job cover.
   int MAX_ROWS_PER_JOB = 10_000;
 
+  /// What both [Reader] and [Writer] can read.
+  interface View {
+    /// Returns a handler's totals in the minute of the last hour that contains `at`. The caller
+    /// must not change them.
+    ///
+    /// @param job any job of the namespace
+    ExecutionTotals ofMinute(long job, HandlerKey handler, Instant at);
+  }
+
   /// Write operations, valid only inside [JobStore#write].
-  interface Writer {
+  interface Writer extends View {
     /// Counts a call of a job in the minute that contains `at`.
     void count(long job, Instant at, Attempt attempt);
 
@@ -47,7 +56,7 @@ public interface StatisticsStore {
   }
 
   /// Read operations. Thread-safe.
-  interface Reader {
+  interface Reader extends View {
     /// Adds the rollups of a namespace, or of all namespaces if it is null, to `series`.
     void addNamespace(@Nullable NamespaceName namespace, ExecutionSeries series);
 

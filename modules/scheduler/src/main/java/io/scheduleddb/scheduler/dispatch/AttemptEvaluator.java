@@ -68,6 +68,7 @@ public record AttemptEvaluator(
       verdict = new Verdict.Final(Outcome.CANCELLED, abortReason);
     }
     failures.ended(flight.job(), flight.entry(), attempt, verdict, now);
+    planner.called(flight.job(), result.errorType() != null);
     throttleQueue(flight.job().spec(), result);
     return new ExecutionCommand.RecordAttempt(
         flight.entry(),

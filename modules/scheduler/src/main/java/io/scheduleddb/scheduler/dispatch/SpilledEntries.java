@@ -185,7 +185,7 @@ final class SpilledEntries {
   /// ignores the current quotas, because the one that held the entries back may have been removed.
   private String scopeOf(Job job) {
     NamespaceName namespace = job.id().namespace();
-    for (String hold : List.of(StorageGate.PREFERRED, StorageGate.OTHERS)) {
+    for (String hold : StorageGate.SCOPES) {
       if (wanted.containsKey(hold)) {
         return hold;
       }

@@ -7,14 +7,17 @@ import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.scheduler.leader.BudgetPlanner;
 import io.scheduleddb.scheduler.policy.Cancellation;
 import io.scheduleddb.scheduler.policy.Reservations;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Holds due entries while the write budget has no room for their outcomes. A held entry is not
 /// evaluated, so nothing is recorded for it and a recurring job doesn't advance. It waits like an
 /// entry at the quota of a namespace, in a scope that no namespace has.
 final class StorageGate {
-  static final String PREFERRED = NamespaceLimiter.PREFIX + "(held, preferred)";
-  static final String OTHERS = NamespaceLimiter.PREFIX + "(held)";
+  private static final String PREFERRED = NamespaceLimiter.PREFIX + "(held, preferred)";
+  private static final String OTHERS = NamespaceLimiter.PREFIX + "(held)";
+  private static final String FAILING = NamespaceLimiter.PREFIX + "(held, failing)";
+  static final List<String> SCOPES = List.of(PREFERRED, OTHERS, FAILING);
 
   /// How many held entries of each scope a step releases at most.
   private static final int MAX_RELEASED = 128;
@@ -41,16 +44,21 @@ final class StorageGate {
   /// Makes an entry wait if there is no room for it, and returns whether it did.
   boolean holds(SlotEntry entry, Job job) {
     WriteBudget budget = planner.left();
-    if (budget.allowsStart(false) || Cancellation.of(job, entry, reservations.notes()) != null) {
+    boolean yields = budget.allowsStart(false) && planner.rests(job);
+    if ((budget.allowsStart(false) && !yields)
+        || Cancellation.of(job, entry, reservations.notes()) != null) {
       return false;
     }
     boolean isPreferred = reservations.isPreferred(job, entry);
-    if (budget.allowsStart(isPreferred)) {
+    if (isPreferred && budget.allowsStart(true)) {
       return false;
     }
-    String scope = isPreferred ? PREFERRED : OTHERS;
+    String scope = isPreferred ? PREFERRED : yields ? FAILING : OTHERS;
     if (spilled.keeps(entry, scope, job.id().namespace())) {
       entries.awaitPermit(entry, scope);
+    }
+    if (yields) {
+      entries.offerPermit(OTHERS);
     }
     return true;
   }
@@ -71,7 +79,10 @@ final class StorageGate {
     WriteBudget budget = planner.left();
     boolean hasMore =
         release(PREFERRED, budget.isLimited() ? budget.resumeBytes() : Long.MAX_VALUE);
-    return release(OTHERS, budget.isLimited() ? budget.startBytes() : Long.MAX_VALUE) || hasMore;
+    long startBytes = budget.isLimited() ? budget.startBytes() : Long.MAX_VALUE;
+    // During a hold, most of these return at once, so they are no reason for another step.
+    hasMore |= release(FAILING, startBytes) && !budget.isHeld();
+    return release(OTHERS, startBytes) || hasMore;
   }
 
   private boolean release(String scope, long bytes) {
@@ -83,6 +94,6 @@ final class StorageGate {
   }
 
   static boolean isHold(@Nullable String scope) {
-    return PREFERRED.equals(scope) || OTHERS.equals(scope);
+    return scope != null && SCOPES.contains(scope);
   }
 }

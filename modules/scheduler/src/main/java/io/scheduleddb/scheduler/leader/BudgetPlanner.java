@@ -1,6 +1,9 @@
 package io.scheduleddb.scheduler.leader;
 
 import io.scheduleddb.api.Event;
+import io.scheduleddb.api.job.HandlerKey;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.log.PauseCommand;
@@ -8,10 +11,13 @@ import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.log.WriteBudget.Stage;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.HoldProbes;
 import io.scheduleddb.scheduler.policy.Reservations;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +64,9 @@ public final class BudgetPlanner implements LeaderTask {
   private boolean isHoldLogged;
   private long jobs;
 
+  /// Whether each URL that a hold has called in this minute has only failed.
+  private final Map<String, Boolean> hasOnlyFailed = new HashMap<>();
+
   public BudgetPlanner(LeaderContext context, Supplier<Headroom> headroom) {
     this.reader = context.reader();
     this.commandSender = context.commandSender();
@@ -74,6 +83,27 @@ public final class BudgetPlanner implements LeaderTask {
     left = left.minus(bytes);
   }
 
+  /// Notes the result of a call, for [#rests].
+  public void called(Job job, boolean hasFailed) {
+    if (planned.isHeld() && job.spec().target() instanceof Target.Http http) {
+      hasOnlyFailed.merge(http.url(), hasFailed, Boolean::logicalAnd);
+    }
+  }
+
+  /// Returns whether a job's URL or handler must leave the starts of a hold to other work; see
+  /// [HoldProbes].
+  public boolean rests(Job job) {
+    if (!planned.isHeld()) {
+      return false;
+    }
+    if (job.spec().target() instanceof Target.Http http) {
+      return hasOnlyFailed.getOrDefault(http.url(), false);
+    }
+    HandlerKey handler = HandlerKey.of(job.spec());
+    return handler != null
+        && HoldProbes.rests(reader.statistics(), job.number(), handler, plannedAt);
+  }
+
   @Override
   public void lead(Inbox.Message.Leading epoch, Instant now) {
     planned = reader.writeBudget();
@@ -87,6 +117,9 @@ public final class BudgetPlanner implements LeaderTask {
   @Override
   public @Nullable Instant step(Instant now) {
     if (!isWithin(INTERVAL, plannedAt, now)) {
+      if (now.getEpochSecond() / 60 != plannedAt.getEpochSecond() / 60) {
+        hasOnlyFailed.clear();
+      }
       plannedAt = now;
       Headroom room = headroom.get();
       if (room.isInUse() || !isWithin(FIRST_REPORTS, ledAt, now)) {

@@ -67,11 +67,11 @@ final class SpaceShortages {
         && reader.namespaces().usage(namespace.name()).total() >= maxBytes * NEAR_QUOTA;
   }
 
-  /// Returns whether a namespace has used up the margin for children, so that their parents wait.
+  /// Returns whether a namespace is a tenth beyond a quota, so that parents wait or soon will.
   boolean isBeyondQuota(NamespaceName name) {
     Quota quota = quota(reader.namespaces().namespace(name));
     long jobs = reader.namespaces().counts(name).values().stream().mapToLong(Long::longValue).sum();
-    return (quota.maxJobs() > 0 && jobs >= Overdraft.CHILDREN.jobs(quota.maxJobs()))
+    return (quota.maxJobs() > 0 && jobs - quota.maxJobs() >= Math.ceilDiv(quota.maxJobs(), 10))
         || (quota.maxBytes() > 0
             && reader.namespaces().usage(name).total()
                 >= Overdraft.CHILDREN.bytes(quota.maxBytes()));

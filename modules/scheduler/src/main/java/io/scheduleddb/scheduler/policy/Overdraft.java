@@ -21,6 +21,12 @@ public enum Overdraft {
   /// Room for the children of one execution to have results of the maximum total size.
   private static final long MIN_RESULT_BYTES = 4L * StepLimits.MAX_TOTAL_CHILD_RESULT_BYTES;
 
+  /// A refused parent snoozes for 30 seconds, so a tenth of a small quota would make parents crawl.
+  private static final long MIN_CHILDREN = 200;
+
+  /// A lower quota is meant to keep a namespace nearly empty, and allows only one more job.
+  private static final long TINY_QUOTA_JOBS = 10;
+
   /// Returns the usage that is allowed under `max_bytes`.
   public long bytes(long maxBytes) {
     long forSteps = Math.max(maxBytes / 5, StepLimits.MAX_VALUE_BYTES);
@@ -48,7 +54,8 @@ public enum Overdraft {
 
   /// Returns the number of jobs that is allowed under `max_jobs`.
   public long jobs(long maxJobs) {
-    return saturated(maxJobs, this == NONE ? 0 : Math.ceilDiv(maxJobs, 10));
+    long least = maxJobs < TINY_QUOTA_JOBS ? 1 : MIN_CHILDREN;
+    return saturated(maxJobs, this == NONE ? 0 : Math.max(least, Math.ceilDiv(maxJobs, 10)));
   }
 
   private static long saturated(long quota, long more) {

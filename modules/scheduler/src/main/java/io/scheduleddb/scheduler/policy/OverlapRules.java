@@ -75,7 +75,7 @@ public final class OverlapRules {
     Overlap overlap = entry.cause().overlapOr(policies.overlap());
     boolean once = !job.spec().schedule().recurring() && wanted == null;
     if (once || overlap == Overlap.ALLOW) {
-      return withinLimit(entry, job, now);
+      return withinLimit(entry, job);
     }
     if (entry.cause().origin().isRedeliveryOrBackfill()) {
       return reader.hasPrecedence(job.number(), entry.due(), now)
@@ -98,7 +98,7 @@ public final class OverlapRules {
   /// Decides on an execution that may overlap others. Only a schedule is limited here; the state
   /// machine limits triggers, replacements and dependent jobs. An execution that must be delivered
   /// however late it is waits, which keeps its job from advancing.
-  private DispatchDecision withinLimit(SlotEntry entry, Job job, Instant now) {
+  private DispatchDecision withinLimit(SlotEntry entry, Job job) {
     Schedule schedule = job.spec().schedule();
     if (!schedule.recurring()
         || !schedule.hasInstants()
@@ -108,18 +108,17 @@ public final class OverlapRules {
     }
     return job.spec().policies().misfire() == Misfire.FIRE_ALL
             || job.missedAt(entry.due()) != null
-            || isLateAfterHold(entry, job, now)
+            || overlapsAfterHold(entry, job)
         ? new DispatchDecision.Wait()
         : DispatchDecision.Skip.one(
             Outcome.SKIPPED, TOO_MANY_OPEN, dueTimes.after(job, entry.due(), 0));
   }
 
-  /// Returns whether an execution overlaps another only because a storage hold has delayed them.
-  private boolean isLateAfterHold(SlotEntry entry, Job job, Instant now) {
-    Instant start = job.spec().startOf(entry.due());
+  /// Returns whether an execution may overlap another only because of a storage hold. That includes
+  /// one that is on time, because the hold may have delayed the earlier one until just now.
+  private boolean overlapsAfterHold(SlotEntry entry, Job job) {
     return entry.cause().origin() == Origin.SCHEDULED
-        && start.plusSeconds(1).isBefore(now)
-        && reader.storageHold().lastsThrough(start);
+        && reader.storageHold().lastsThrough(job.spec().startOf(entry.due()));
   }
 
   /// Makes an execution wait while one with a later scheduled time is running. That happens if
@@ -175,7 +174,7 @@ public final class OverlapRules {
         entry.cause().origin() == Origin.SCHEDULED && job.missedAt(entry.due()) != null;
     if (waits
         || paused
-        || isLateAfterHold(entry, job, now)
+        || overlapsAfterHold(entry, job)
         || (all && (isBacklog(entry, job, overlap, now) || awaitsWorker(entry, job)))) {
       return new DispatchDecision.Wait();
     }

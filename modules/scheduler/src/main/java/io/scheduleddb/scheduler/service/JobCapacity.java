@@ -3,17 +3,18 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
-import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import java.util.Map;
 
 /// Refuses new jobs at the limits of the cluster, and tells the client what frees them.
 public record JobCapacity(
-    SchedulerOptions options, Capacity capacity, JobStore.Reader reader, Inbox inbox) {
+    SchedulerOptions options, Capacity capacity, JobStore.Reader reader, Replicator replicator) {
 
   /// Throws unless the cluster has room for `more` jobs.
   void check(int more) {
@@ -40,11 +41,22 @@ public record JobCapacity(
       jobs += count;
     }
     if (jobs + more > overdraft.jobs(options.jobLimit())) {
-      inbox.put(new Inbox.Message.RoomWanted(null, more));
+      requestRoom(more, counts);
       throw new ProblemException(
           Problem.Kind.CAPACITY,
           "limit: %d jobs, current: %d; %s"
               .formatted(options.jobLimit(), jobs, advice(counts, jobs)));
+    }
+  }
+
+  /// Tells the leader about a request that needs more than the tenth that it keeps free anyway.
+  private void requestRoom(int more, Map<JobStatus, Long> counts) {
+    if (more > Math.ceilDiv(options.jobLimit(), 10)
+        && counts.getOrDefault(JobStatus.COMPLETED, 0L)
+                + counts.getOrDefault(JobStatus.CANCELLED, 0L)
+            > 0) {
+      // If this is lost, the client's retry sends it again.
+      var _ = replicator.submit(new HistoryCommand.RequestRoom(more));
     }
   }
 

@@ -23,6 +23,8 @@ final class OutputLimiter {
   /// The size of an error that is followed by a retry, while optional output is dropped.
   private static final int BRIEF_ERROR_BYTES = 128;
 
+  private static final String DROPPED = "[dropped: the disk or max_bytes was nearly full]";
+
   private enum Room {
     AMPLE,
     /// Output is shortened.
@@ -58,11 +60,29 @@ final class OutputLimiter {
               .limitedTo(AttemptOutput.SHORT_TEXT_BYTES);
       return new LeaseCommand.Report(report.lease(), report.action(), report.retry(), shortened);
     }
-    if (isRetried && report.action() instanceof LeaseReport.Fail fail) {
-      return new LeaseCommand.Report(report.lease(), fail.brief(BRIEF_ERROR_BYTES), report.retry());
-    }
-    return new LeaseCommand.Report(
-        report.lease(), report.action(), report.retry(), new AttemptOutput(null, null, result));
+    return switch (report.action()) {
+      case LeaseReport.Fail fail when isRetried ->
+          new LeaseCommand.Report(
+              report.lease(), fail.brief(BRIEF_ERROR_BYTES), report.retry(), noted(output, null));
+      case LeaseReport.Fail _, LeaseReport.Complete _ ->
+          new LeaseCommand.Report(
+              report.lease(), report.action(), report.retry(), noted(output, result));
+      // A note would replace or interrupt the log that the attempt has stored so far.
+      default ->
+          new LeaseCommand.Report(
+              report.lease(),
+              report.action(),
+              report.retry(),
+              new AttemptOutput(null, null, result));
+    };
+  }
+
+  /// Replaces a log and a stack trace by a note, so that nobody concludes that there was none.
+  private static AttemptOutput noted(AttemptOutput output, @Nullable String result) {
+    return new AttemptOutput(
+        output.log() == null ? null : DROPPED,
+        output.stackTrace() == null ? null : DROPPED,
+        result);
   }
 
   private Room room(NamespaceName namespace, int bytes) {

@@ -34,6 +34,7 @@ import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.WorkSignal;
+import io.scheduleddb.scheduler.policy.HoldProbes;
 import io.scheduleddb.scheduler.policy.Reservations;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
@@ -107,17 +108,25 @@ public final class ReplicatedLeaseService implements LeaseService {
   }
 
   private boolean fitsBudget(LeaseRequest request) {
-    if (reader.writeBudget().allowsStart(false)) {
+    if (allowsOrdinaryStart(reader.writeBudget(), request)) {
       return true;
     }
     signal.awaitBudget(request.queue());
     WriteBudget budget = reader.writeBudget();
-    return budget.allowsStart(false)
+    return allowsOrdinaryStart(budget, request)
         || (budget.allowsStart(true)
             && Reservations.in(reader)
                 .preferred(request, LeaseRequest.MAX_LEASES, reader.leases(), reader::job)
                 .findAny()
                 .isPresent());
+  }
+
+  private boolean allowsOrdinaryStart(WriteBudget budget, LeaseRequest request) {
+    return budget.allowsStart(false)
+        && (!budget.isHeld()
+            || !new HoldProbes(reader.leases(), reader.statistics())
+                .front(request, 1, clock.instant())
+                .isEmpty());
   }
 
   private boolean allowsLease(String queue) {

@@ -6,6 +6,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -14,6 +15,15 @@ import org.jspecify.annotations.Nullable;
 /// Writes the audit records of commands.
 final class AuditTransitions {
   private AuditTransitions() {}
+
+  /// Returns whether a command that is about to be applied gets no record. Repeated pauses and
+  /// cancellations are never refused, so their records could use up a full disk's last space.
+  static boolean isOmitted(Command command, ApplyContext context) {
+    WriteBudget budget = context.writer().writeBudget();
+    return budget.isLimited()
+        && budget.stepBytes() <= 0
+        && StorageGrowth.in(context.writer()).repeatsStop(command);
+  }
 
   /// Records what a user's command changed, if anything.
   static void note(AuditedRequest request, Command command, Reply reply, ApplyContext context) {

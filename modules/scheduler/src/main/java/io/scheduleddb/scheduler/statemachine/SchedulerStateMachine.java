@@ -310,6 +310,10 @@ public final class SchedulerStateMachine implements StateMachine {
       case NotificationCommand.SetDefaultNotifications set ->
           NotificationTransitions.defaults(set, context);
       case HistoryCommand.CheckContent _ -> new Reply.Done();
+      case HistoryCommand.RequestRoom(int jobs) -> {
+        context.effects().add(new Inbox.Message.RoomWanted(null, jobs));
+        yield new Reply.Done();
+      }
       case CalendarCommand.NoteZoneData(String version) -> {
         context.writer().setZoneData(version);
         yield new Reply.Done();
@@ -326,10 +330,11 @@ public final class SchedulerStateMachine implements StateMachine {
   /// Applies and audits a command. No record is written while nodes of release 0.1 remain: they
   /// have no audit log and all replicas must have the same content.
   private Reply audited(Envelope envelope, ApplyContext context) {
+    boolean isRecorded = !AuditTransitions.isOmitted(envelope.command(), context);
     Reply reply =
         CalendarTransitions.applyChecked(envelope, context, () -> conditional(envelope, context));
     AuditedRequest request = envelope.request();
-    if (request != null && context.has(LogFeature.AUDIT_LOG)) {
+    if (request != null && isRecorded && context.has(LogFeature.AUDIT_LOG)) {
       AuditTransitions.note(request, envelope.command(), reply, context);
     }
     return reply;

@@ -28,6 +28,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.StoredSize;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -110,22 +111,40 @@ record StorageGrowth(
     return demand != StorageDemand.RECORD || leavesRecord(sent) ? demand : StorageDemand.NONE;
   }
 
-  /// Returns how a command uses a disk that is beyond its limit. A pause always works, and can't be
-  /// repeated at will, because resuming doesn't. The write budget limits children and events.
+  /// Returns how a command uses a disk that is beyond its limit. Pausing and cancelling always
+  /// work; on a full disk, a [repetition][#repeatsStop] leaves no record. Only a new end for a
+  /// pause counts like resuming. The write budget limits children and events.
   StorageDemand diskDemand(Command sent) {
     return switch (sent.unwrapped()) {
-      case JobCommand.CreateChildren _ -> StorageDemand.NONE;
-      case PauseCommand.PauseJob pause when isActive(jobs.apply(pause.id())) -> StorageDemand.NONE;
-      case QueueCommand.PauseQueue pause
-          when pause.paused() && !isPaused(queues.apply(pause.name())) ->
+      case JobCommand.CreateChildren _,
+          JobCommand.CancelJob _,
+          ManualRunCommand.CancelExecution _ ->
           StorageDemand.NONE;
+      case PauseCommand.PauseJob pause when !isPaused(pause.id()) || repeatsStop(pause) ->
+          StorageDemand.NONE;
+      case QueueCommand.PauseQueue pause when pause.paused() -> StorageDemand.NONE;
       case PauseCommand.EndPause _, ManualRunCommand.SendEvent _ -> recordIf(leavesRecord(sent));
       default -> demand(sent);
     };
   }
 
-  private static boolean isActive(@Nullable Job job) {
-    return job != null && job.status() != JobStatus.PAUSED && !job.status().isFinal();
+  /// Returns whether a command pauses or cancels something that already is.
+  boolean repeatsStop(Command command) {
+    return switch (command) {
+      case PauseCommand.PauseJob pause -> {
+        Job job = jobs.apply(pause.id());
+        yield job != null && isPaused(job.id()) && Objects.equals(job.pause(), pause.pause());
+      }
+      case QueueCommand.PauseQueue pause -> pause.paused() && isPaused(queues.apply(pause.name()));
+      case JobCommand.CancelJob _, ManualRunCommand.CancelExecution _ ->
+          demandIfRecorded(command) == StorageDemand.RECORD;
+      default -> false;
+    };
+  }
+
+  private boolean isPaused(JobId id) {
+    Job job = jobs.apply(id);
+    return job != null && job.status() == JobStatus.PAUSED;
   }
 
   private static boolean isPaused(@Nullable Queue queue) {
@@ -160,6 +179,7 @@ record StorageGrowth(
           PauseCommand.ResumeDeliveries _,
           HistoryCommand.CheckContent _,
           HistoryCommand.ConfirmCreates _,
+          HistoryCommand.RequestRoom _,
           LeaseCommand _ ->
           StorageDemand.NONE;
       case JobCommand.CancelJob cancel -> {

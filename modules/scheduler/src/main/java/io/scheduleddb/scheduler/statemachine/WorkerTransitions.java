@@ -21,6 +21,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.HoldProbes;
 import io.scheduleddb.scheduler.policy.Reservations;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
@@ -156,8 +157,14 @@ public final class WorkerTransitions {
   private static Collection<QueueTicket> candidates(
       LeaseRequest request, int limit, ApplyContext context) {
     JobStore.Writer writer = context.writer();
-    List<QueueTicket> front = writer.leases().ready(request.queue(), request.handlers(), limit);
-    if (writer.writeBudget().minus((long) limit * Reservations.ATTEMPT_BYTES).allowsStart(false)) {
+    WriteBudget budget = writer.writeBudget();
+    List<QueueTicket> front =
+        budget.isHeld()
+            ? new HoldProbes(writer.leases(), writer.statistics())
+                .front(request, limit, context.now())
+            : writer.leases().ready(request.queue(), request.handlers(), limit);
+    if (!budget.isHeld()
+        && budget.minus((long) limit * Reservations.ATTEMPT_BYTES).allowsStart(false)) {
       return front;
     }
     Stream<QueueTicket> preferred =

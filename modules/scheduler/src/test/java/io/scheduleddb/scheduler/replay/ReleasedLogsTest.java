@@ -87,6 +87,7 @@ class ReleasedLogsTest {
         Set.of(
             HistoryCommand.PurgeEarly.class,
             HistoryCommand.ConfirmCreates.class,
+            HistoryCommand.RequestRoom.class,
             ManualRunCommand.SendEvent.class,
             PauseCommand.SetWriteBudget.class);
 

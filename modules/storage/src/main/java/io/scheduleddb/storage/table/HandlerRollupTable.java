@@ -58,15 +58,25 @@ public final class HandlerRollupTable {
     }
   }
 
-  HandlerRollupTable(Session session) {
+  public HandlerRollupTable(Session session) {
     this.session = session;
   }
 
   /// Returns the totals of a minute. The caller may change them until its next call.
   ExecutionTotals minute(long job, HandlerKey handler, Instant at) {
-    return change(
-        new HandlerRollupKey(
-            JobNumbers.namespace(job), StatisticsRange.HOUR, at.toEpochMilli(), handler));
+    return change(minuteKey(job, handler, at));
+  }
+
+  private static HandlerRollupKey minuteKey(long job, HandlerKey handler, Instant at) {
+    return new HandlerRollupKey(
+        JobNumbers.namespace(job), StatisticsRange.HOUR, at.toEpochMilli(), handler);
+  }
+
+  /// See [io.scheduleddb.api.store.StatisticsStore.View#ofMinute].
+  public ExecutionTotals ofMinute(long job, HandlerKey handler, Instant at) {
+    store();
+    byte[] body = body(minuteKey(job, handler, at));
+    return body == null ? new ExecutionTotals() : ExecutionTotals.read(body);
   }
 
   private ExecutionTotals change(HandlerRollupKey key) {

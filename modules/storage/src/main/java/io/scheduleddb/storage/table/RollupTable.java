@@ -87,6 +87,11 @@ public final class RollupTable implements StatisticsStore.Writer {
     return handlers.lastAttemptPeriod(job, handler, since);
   }
 
+  @Override
+  public ExecutionTotals ofMinute(long job, HandlerKey handler, Instant at) {
+    return handlers.ofMinute(job, handler, at);
+  }
+
   private ExecutionTotals minute(long job, Instant at) {
     Key key = Key.of(JobNumbers.namespace(job), MINUTE_MILLIS, at.toEpochMilli());
     return changes.computeIfAbsent(key, _ -> new ExecutionTotals());

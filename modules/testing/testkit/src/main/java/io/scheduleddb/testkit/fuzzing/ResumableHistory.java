@@ -148,9 +148,9 @@ final class ResumableHistory {
     for (int i = 0; i < LAST_PARENTS; i++) {
       create();
     }
-    // Children may exceed the quota by a tenth, so lower it once the parents are stored.
+    // Children may exceed the quota by 200 unless it is below 10, so lower it now.
     cluster.advance(Duration.ofMillis(50));
-    setup.operator().limitJobs(limit - limit / 11);
+    setup.operator().limitJobs(Math.min(limit, 7));
   }
 
   private void drain() {

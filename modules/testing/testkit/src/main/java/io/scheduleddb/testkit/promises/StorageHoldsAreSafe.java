@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
@@ -104,13 +105,21 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
 
   private void checkNotMissed(ExecutionCommand.SkipExecutions skip, SimulatedNode node) {
     Job job = node.reader().job(skip.entry().job());
-    if (skip.outcome() == Outcome.MISSED && !Pause.REASON.equals(skip.reason()) && job != null) {
+    boolean isLost =
+        skip.outcome() == Outcome.MISSED
+            ? !Pause.REASON.equals(skip.reason())
+            : skip.outcome() == Outcome.SKIPPED
+                && skip.entry().cause().origin() == SlotEntry.Origin.SCHEDULED
+                && String.valueOf(skip.reason()).startsWith("an earlier execution")
+                && job != null
+                && job.spec().schedule().recurring();
+    if (isLost && job != null) {
       Instant start = job.spec().startOf(skip.entry().due());
       check(
           !start.isAfter(heldSince)
               || !start.isBefore(heldUntil)
               || start.isBefore(job.createdAt()),
-          "an execution that was due during a storage hold was missed",
+          "an execution that was due during a storage hold was missed or skipped",
           skip);
     }
   }

@@ -20,10 +20,16 @@ record MemoryHandlerRollups(Tables tables, MemoryWriter writer) {
           .thenComparing(key -> key.handler().handler());
 
   void change(long job, HandlerKey handler, Instant at, Consumer<ExecutionTotals> change) {
-    change(
-        new HandlerRollupKey(
-            job >> MemoryNamespaces.BITS, StatisticsRange.HOUR, at.toEpochMilli(), handler),
-        change);
+    change(minuteKey(job, handler, at), change);
+  }
+
+  static ExecutionTotals ofMinute(Tables tables, long job, HandlerKey handler, Instant at) {
+    return tables.handlerRollups.getOrDefault(minuteKey(job, handler, at), new ExecutionTotals());
+  }
+
+  private static HandlerRollupKey minuteKey(long job, HandlerKey handler, Instant at) {
+    return new HandlerRollupKey(
+        job >> MemoryNamespaces.BITS, StatisticsRange.HOUR, at.toEpochMilli(), handler);
   }
 
   private void change(HandlerRollupKey wanted, Consumer<ExecutionTotals> change) {

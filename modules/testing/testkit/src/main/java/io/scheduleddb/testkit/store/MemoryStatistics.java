@@ -55,6 +55,11 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
     }
 
     @Override
+    public ExecutionTotals ofMinute(long job, HandlerKey handler, Instant at) {
+      return store.committed(tables -> MemoryHandlerRollups.ofMinute(tables, job, handler, at));
+    }
+
+    @Override
     public void addHandlers(HandlerStatistics statistics) {
       NamespaceName namespace = statistics.filter().namespace();
       var _ =
@@ -170,6 +175,11 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
         .filter(period -> period.unit == unit && period.start.isBefore(before))
         .limit(Math.max(0, limit))
         .toList();
+  }
+
+  @Override
+  public ExecutionTotals ofMinute(long job, HandlerKey handler, Instant at) {
+    return MemoryHandlerRollups.ofMinute(tables, job, handler, at);
   }
 
   @Override
