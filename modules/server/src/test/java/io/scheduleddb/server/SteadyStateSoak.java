@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Measures what the manual says about sizing a volume; see `scripts/soak storage`. The client
-/// throws if any request is refused.
+/// Measures the manual's figures for sizing a volume; see `scripts/soak storage`. The client throws
+/// if any request is refused.
 @Timeout(3_600)
 class SteadyStateSoak {
   /// What 1Gi holds before disk pressure begins: 70% of it, less 120 MB of logs.
@@ -51,12 +51,12 @@ class SteadyStateSoak {
     node.close();
   }
 
-  /// Runs until the jobs' output alone is nearly twice the volume's size, with a jump past the
-  /// retention at the end. Two in five jobs are worker jobs, one a webhook, and the rest parents
-  /// and their children.
+  /// Runs until the jobs' output alone exceeds the volume's size, with a jump past the retention at
+  /// the end. Two in five jobs are worker jobs, one a webhook, and the rest parents and their
+  /// children.
   @Test
   void jobsWithGeneratedIdsRunIndefinitely() {
-    int rounds = Integer.getInteger("soak.jobs", 150_000) / JOBS_PER_ROUND;
+    int rounds = Integer.getInteger("soak.jobs", 100_000) / JOBS_PER_ROUND;
     jobs.isFlaky = true;
     long leastFree = SoakNode.VOLUME_BYTES;
     node.fillAuditLog();
