@@ -17,6 +17,8 @@
     <!-- Applications may run an older Java release than the server. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <test.modules>--add-modules=java.net.http,jdk.httpserver,java.logging</test.modules>
+    <test.reads>--add-reads=${module.name}=java.net.http,jdk.httpserver,java.logging</test.reads>
   </properties>
 
   <dependencies>

@@ -1,6 +1,7 @@
 package io.scheduleddb.cli.connection;
 
 import io.scheduleddb.cli.terminal.CliException;
+import io.scheduleddb.client.http.ConnectionPool;
 import io.scheduleddb.client.http.HttpCall;
 import io.scheduleddb.client.http.HttpProxy;
 import io.scheduleddb.client.http.HttpResult;
@@ -53,7 +54,12 @@ final class ServerTransport implements AutoCloseable {
     SSLContext tls = url.getScheme().equals("https") ? network.tls(settings.authorities()) : null;
     HttpProxy proxy = network.httpProxy();
     http = NodeClient.newHttpClient(urls, tls, proxy, CONNECT_TIMEOUT);
-    nodes = new NodeClient(http, urls, proxy == null ? Map.of() : proxy.headers(urls), RETRIES);
+    nodes =
+        new NodeClient(
+            new ConnectionPool(() -> http),
+            urls,
+            proxy == null ? Map.of() : proxy.headers(urls),
+            RETRIES);
   }
 
   /// Returns the successful response, whose body is streamed. If the token is rejected, renews it

@@ -266,6 +266,11 @@ public final class ApiRequest {
     return method;
   }
 
+  boolean isLongPoll() {
+    return target().replace('?', '&').contains("&wait=")
+        || (body instanceof Map<?, ?> given ? given : fields).containsKey("wait");
+  }
+
   String target() {
     return path + query;
   }

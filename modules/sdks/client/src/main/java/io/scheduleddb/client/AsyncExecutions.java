@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -52,7 +53,7 @@ public final class AsyncExecutions {
   public CompletableFuture<Execution> await(String jobId, String webhookId, Duration timeout) {
     CompletableFuture<Execution> result = new CompletableFuture<>();
     long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
-    poll(requests.independent(), jobId, webhookId, deadline, result);
+    poll(requests.independent(), jobId, webhookId, deadline, false, result);
     return result;
   }
 
@@ -63,6 +64,7 @@ public final class AsyncExecutions {
       String jobId,
       String webhookId,
       long deadline,
+      boolean followsSilence,
       CompletableFuture<Execution> result) {
     long leftMs = Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
     Duration wait = Duration.ofMillis(Math.min(leftMs, LONGEST_POLL.toMillis()));
@@ -73,12 +75,17 @@ public final class AsyncExecutions {
                 .timeLimit(requests.timeLimitForWaiting(wait)),
             response -> new Execution(response.json(), jobId))
         .whenComplete((execution, thrown) -> {
-          if (thrown != null) {
+          if (!followsSilence
+              && thrown instanceof NoAnswerException
+              && thrown.getCause() instanceof HttpTimeoutException) {
+            // With one URL, the whole time limit has gone to one connection.
+            poll(requests, jobId, webhookId, deadline, true, result);
+          } else if (thrown != null) {
             result.completeExceptionally(thrown);
           } else if (execution.outcome().isPresent() || deadline - System.nanoTime() <= 0) {
             result.complete(execution);
           } else if (!result.isCancelled()) {
-            poll(requests, jobId, webhookId, deadline, result);
+            poll(requests, jobId, webhookId, deadline, false, result);
           }
         });
   }

@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.http.DedicatedThreads;
 import io.scheduleddb.client.http.HttpResult;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -150,7 +151,8 @@ final class CreateOrder {
     if (earlier.isEmpty()) {
       run.run();
     } else {
-      CompletableFuture.allOf(earlier.toArray(CompletableFuture[]::new)).thenRunAsync(run);
+      CompletableFuture.allOf(earlier.toArray(CompletableFuture[]::new))
+          .thenRunAsync(run, DedicatedThreads.executor());
     }
   }
 
@@ -176,13 +178,15 @@ final class CreateOrder {
   /** Completes {@code to} on another thread, because its callbacks may wait for the same key. */
   private static <T> CompletableFuture<T> forward(
       CompletableFuture<T> from, CompletableFuture<T> to) {
-    from.whenCompleteAsync((value, thrown) -> {
-      if (thrown == null) {
-        to.complete(value);
-      } else {
-        to.completeExceptionally(thrown);
-      }
-    });
+    from.whenCompleteAsync(
+        (value, thrown) -> {
+          if (thrown == null) {
+            to.complete(value);
+          } else {
+            to.completeExceptionally(thrown);
+          }
+        },
+        DedicatedThreads.executor());
     to.whenComplete((value, thrown) -> {
       if (to.isCancelled()) {
         from.cancel(true);

@@ -142,7 +142,15 @@ public interface JobContext extends Resumable {
    */
   void result(Object value);
 
-  /** Sets a result that is given as JSON text; see {@link #result}. */
+  /**
+   * Sets a result with the type that its readers use, which the {@link PayloadCodec} may need. The
+   * worker warns once if that type can't read it back. The handlers of tasks call this.
+   */
+  default void result(Object value, Type type) {
+    result(value);
+  }
+
+  /** Sets a result that is given as JSON text; see {@link #result(Object)}. */
   void resultJson(String json);
 
   /**

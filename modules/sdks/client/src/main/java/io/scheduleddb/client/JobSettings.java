@@ -2,6 +2,7 @@ package io.scheduleddb.client;
 
 import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -28,6 +29,9 @@ public abstract class JobSettings<T extends JobSettings<T>> {
   /** Whether the payload was given as JSON, in which case no codec may change it. */
   private boolean isPayloadJson;
 
+  /** The type that a task declares for the payload. */
+  private @Nullable Type payloadType;
+
   JobSettings() {}
 
   abstract T self();
@@ -42,6 +46,7 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     fields.put(name, value instanceof JsonObject json ? json.asMap() : value);
     if (name.equals("payload")) {
       isPayloadJson = value instanceof JsonObject;
+      payloadType = null;
     }
     return self();
   }
@@ -63,12 +68,22 @@ public abstract class JobSettings<T extends JobSettings<T>> {
   /** Returns the fields, with the payload converted by a codec. */
   Map<String, @Nullable Object> fields(PayloadCodec codec) {
     Object payload = fields.get("payload");
-    if (payload == null || isPayloadJson || codec instanceof PlainCodec) {
+    if (payload == null || isPayloadJson || (codec instanceof PlainCodec && payloadType == null)) {
       return fields;
     }
     Map<String, @Nullable Object> converted = new LinkedHashMap<>(fields);
-    converted.put("payload", Payloads.encode(payload, codec));
+    converted.put(
+        "payload",
+        payloadType == null
+            ? Payloads.encode(payload, codec)
+            : Payloads.encodeChecked(payload, payloadType, codec));
     return converted;
+  }
+
+  T payload(Object value, Type type) {
+    payload(value);
+    payloadType = type;
+    return self();
   }
 
   static String text(ZoneId zone) {

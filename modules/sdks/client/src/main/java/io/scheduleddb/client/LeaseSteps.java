@@ -168,7 +168,7 @@ final class LeaseSteps {
   private @Nullable Object encode(StepId id, Type type, @Nullable Object value) {
     Object json;
     try {
-      json = Payloads.encode(value, codec);
+      json = Payloads.encode(value, type, codec);
       Payloads.decode(json, type, codec);
     } catch (IllegalArgumentException e) {
       throw pass.reject("the value of the step " + id + " can't be stored: " + e.getMessage());

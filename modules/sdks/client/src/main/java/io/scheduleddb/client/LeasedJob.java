@@ -168,6 +168,11 @@ final class LeasedJob implements JobContext {
   }
 
   @Override
+  public void result(Object value, Type type) {
+    state.result(LeaseReport.shortenedResult(Payloads.encodeChecked(value, type, codec)));
+  }
+
+  @Override
   public void resultJson(String json) {
     state.result(LeaseReport.shortenedResult(JsonReader.read(json)));
   }

@@ -17,6 +17,18 @@ public interface PayloadCodec {
   String toJson(Object value) throws Exception;
 
   /**
+   * Returns a value as JSON text that {@link #fromJson} can convert to {@code type}. Override this
+   * if your library needs the declared type, for example to write the type IDs of a list's
+   * elements. The fields of subclasses must be written, too.
+   *
+   * @param type the declared type of a task's payload or result, or of a step's value
+   * @throws Exception if the value cannot be converted
+   */
+  default String toJson(Object value, Type type) throws Exception {
+    return toJson(value);
+  }
+
+  /**
    * Converts JSON text to an instance of {@code type}.
    *
    * @throws Exception if the text does not fit the type

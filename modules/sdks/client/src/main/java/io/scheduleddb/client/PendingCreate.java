@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.http.DedicatedThreads;
 import io.scheduleddb.client.http.HttpResult;
 import java.time.Duration;
 import java.util.Objects;
@@ -123,7 +124,7 @@ final class PendingCreate {
     if (isAwaited) {
       completion.run();
     } else {
-      result.defaultExecutor().execute(completion);
+      DedicatedThreads.executor().execute(completion);
     }
   }
 }

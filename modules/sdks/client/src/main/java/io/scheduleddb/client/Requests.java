@@ -120,6 +120,7 @@ final class Requests {
             request.headers(),
             request.content(),
             request.isRepeatable(),
+            request.isLongPoll(),
             /* isStreamed= */ false,
             request.timeLimitOr(standard),
             isOpen));

@@ -1,12 +1,12 @@
 package io.scheduleddb.client;
 
 import io.scheduleddb.client.http.ClientCertificate;
+import io.scheduleddb.client.http.ConnectionPool;
 import io.scheduleddb.client.http.HttpProxy;
 import io.scheduleddb.client.http.NodeClient;
 import io.scheduleddb.client.http.RetryLimits;
 import io.scheduleddb.client.http.ServerTrust;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -341,13 +341,19 @@ public final class ScheduledDbClient {
 
     /** Creates the client. */
     public ScheduledDbClient build() {
-      HttpClient http = NodeClient.newHttpClient(nodes, tls, proxy, CONNECT_TIMEOUT);
+      ConnectionPool http = connections(nodes, tls, proxy);
       String path = namespace.equals(DEFAULT) ? "" : "/namespaces/" + namespace;
       List<URI> urls = nodes.stream().map(each -> URI.create(each + path)).toList();
       return new ScheduledDbClient(requests(http, urls), requests(http, nodes), combinesCreates);
     }
 
-    private Requests requests(HttpClient http, List<URI> urls) {
+    /** Is static, so that later changes to the builder don't reach the client. */
+    private static ConnectionPool connections(
+        List<URI> nodes, @Nullable SSLContext tls, @Nullable HttpProxy proxy) {
+      return new ConnectionPool(() -> NodeClient.newHttpClient(nodes, tls, proxy, CONNECT_TIMEOUT));
+    }
+
+    private Requests requests(ConnectionPool http, List<URI> urls) {
       Map<String, String> all = new LinkedHashMap<>(headers);
       if (proxy != null) {
         all.putAll(proxy.headers(urls));

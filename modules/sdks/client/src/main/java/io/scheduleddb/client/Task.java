@@ -131,7 +131,7 @@ public final class Task<P extends @Nullable Object, R extends @Nullable Object> 
             job.set(field, value);
           }
         });
-    return payload == null ? job : job.payload(payload);
+    return payload == null ? job : job.payload(payload, payloadType);
   }
 
   private void forbid(NewJob job, String source, String... fields) {
@@ -175,7 +175,7 @@ public final class Task<P extends @Nullable Object, R extends @Nullable Object> 
       R result = function.handle(payloadOf(job), job);
       try {
         if (result != null) {
-          job.result(result);
+          job.result(result, resultType);
         }
       } catch (IllegalArgumentException e) {
         // A retry would repeat the finished work, and a completion would give the caller null.

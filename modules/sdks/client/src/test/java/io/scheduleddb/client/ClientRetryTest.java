@@ -3,19 +3,33 @@ package io.scheduleddb.client;
 import static io.scheduleddb.client.ScriptedNode.DISCONNECTS;
 import static io.scheduleddb.client.ScriptedNode.HANGS;
 import static io.scheduleddb.client.ScriptedNode.response;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which requests are retried, on which node, and when. */
 @Tag("extended")
@@ -172,6 +186,86 @@ class ClientRetryTest {
         client(Duration.ofMillis(900), stuck.url(), well.url()).jobs().create(ANY);
       }
       assertEquals(4, well.requests().size());
+    }
+  }
+
+  /** A NAT or a load balancer has forgotten all idle connections, but accepts new ones. */
+  @Test
+  void replacesSilentConnectionsToTheOnlyUrl() throws Exception {
+    CountDownLatch allOpen = new CountDownLatch(5);
+    Set<Thread> silent = ConcurrentHashMap.newKeySet();
+    try (ScriptedNode node =
+        new ScriptedNode(request -> {
+          if (request.line().startsWith("GET")) {
+            silent.add(Thread.currentThread());
+            allOpen.countDown();
+            assertDoesNotThrow(() -> allOpen.await());
+            return JOB;
+          }
+          return silent.contains(Thread.currentThread()) ? HANGS : JOB;
+        })) {
+      Jobs jobs = client(node.url()).jobs();
+      Stream.generate(() -> jobs.async().get("a"))
+          .limit(5)
+          .toList()
+          .forEach(CompletableFuture::join);
+      for (int i = 0; i < 3; i++) {
+        jobs.create(ANY, RequestOption.timeLimit(Duration.ofMillis(1500)));
+      }
+      assertEquals(5 + 1 + 3, node.requests().size());
+    }
+  }
+
+  @Test
+  void doesNotCutALongPollOfTheOnlyUrlShort() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(HANGS, JOB)) {
+      ApiRequest poll =
+          ApiRequest.get("/jobs", "a").parameter("wait", "1s").timeLimit(Duration.ofMillis(300));
+      assertThrows(NoAnswerException.class, () -> client(node.url()).send(poll));
+      assertTrue(node.requests().size() <= 1, "requests: " + node.requests());
+    }
+  }
+
+  /** A TCP load balancer without a backend accepts connections, and closes or resets them. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void retriesATlsHandshakeThatWasClosed(boolean resets) throws Exception {
+    try (ServerSocket balancer = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      balancer.setSoTimeout(10_000);
+      var created =
+          client("https://127.0.0.1:" + balancer.getLocalPort()).jobs().async().create(ANY);
+      for (int i = 0; i < 3; i++) {
+        try (Socket connection = balancer.accept()) {
+          assertTrue(connection.getInputStream().read(new byte[16_384]) > 0);
+          connection.setSoLinger(resets, 0);
+        }
+      }
+      assertTrue(created.cancel(true));
+    }
+  }
+
+  @Test
+  @Timeout(20)
+  void needsNoThreadOfTheCommonPool() throws Exception {
+    CountDownLatch finish = new CountDownLatch(1);
+    for (int i = 0; i <= ForkJoinPool.getCommonPoolParallelism(); i++) {
+      ForkJoinPool.commonPool()
+          .execute(ForkJoinTask.adapt(() -> finish.await(1, TimeUnit.MINUTES)));
+    }
+    try (ScriptedNode node = new ScriptedNode(UNAVAILABLE, JOB);
+        ScriptedNode stuck = new ScriptedNode(HANGS)) {
+      Jobs jobs = ScheduledDbClient.builder(node.url()).combineCreates(false).build().jobs();
+      NewJob keyed = NewJob.now().concurrencyKey("k");
+      var first =
+          jobs.async().create(keyed).thenRun(() -> assertDoesNotThrow(() -> finish.await()));
+      var second = jobs.async().create(keyed);
+      assertEquals("a", jobs.create(keyed).id());
+      assertEquals("a", second.get().id());
+      assertFalse(first.isDone());
+      Jobs silent = client(Duration.ofMillis(200), stuck.url()).jobs();
+      assertThrows(NoAnswerException.class, () -> silent.create(ANY));
+    } finally {
+      finish.countDown();
     }
   }
 

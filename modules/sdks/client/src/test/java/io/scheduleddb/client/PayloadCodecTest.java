@@ -1,16 +1,23 @@
 package io.scheduleddb.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.Test;
 
 class PayloadCodecTest {
@@ -69,6 +76,50 @@ class PayloadCodecTest {
     assertThrows(
         IllegalArgumentException.class,
         () -> Payloads.decode(1L << 40, Integer.class, PayloadCodec.plain()));
+  }
+
+  sealed interface Message {}
+
+  record Mail(String to) implements Message {}
+
+  @Test
+  void aPayloadThatItsTaskCannotReadIsStoredWithOneWarning() throws Exception {
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    StreamHandler handler = new StreamHandler(log, new SimpleFormatter());
+    Logger logger = Logger.getLogger("io.scheduleddb.client");
+    logger.setLevel(Level.WARNING);
+    logger.addHandler(handler);
+    try {
+      Task.of("read", Mail.class).job(new Mail("ada")).toJson(PayloadCodec.plain());
+      for (int i = 0; i < 2; i++) {
+        JsonObject json =
+            Task.of("send", Message.class).job(new Mail("ada")).toJson(PayloadCodec.plain());
+        assertEquals(Map.of("to", "ada"), json.value("payload"));
+      }
+      assertTrue(BackgroundLog.flush());
+      handler.flush();
+    } finally {
+      logger.removeHandler(handler);
+      logger.setLevel(null);
+    }
+    List<String> warnings =
+        log.toString(UTF_8).lines().filter(line -> line.contains("read back")).toList();
+    assertEquals(1, warnings.size(), warnings::toString);
+    assertTrue(warnings.get(0).contains(Message.class.getName()), warnings::toString);
+  }
+
+  record Orders(List<Order> items, int total) implements Iterable<Order> {
+    @Override
+    public Iterator<Order> iterator() {
+      return items.iterator();
+    }
+  }
+
+  @Test
+  void anIterableRecordKeepsItsComponents() throws Exception {
+    assertEquals(
+        "{\"items\":[{\"id\":1}],\"total\":9}",
+        PayloadCodec.plain().toJson(new Orders(List.of(new Order(1)), 9)));
   }
 
   enum Size {

@@ -119,7 +119,8 @@ final class Confirmations {
     } else {
       // A node before release 1.3 refuses every confirmation.
       OutboxRelay.LOG.log(Level.DEBUG, "Could not confirm outbox rows", failure);
-      CompletableFuture.delayedExecutor(PAUSE_AFTER_FAILURE.toMillis(), TimeUnit.MILLISECONDS)
+      CompletableFuture.delayedExecutor(
+              PAUSE_AFTER_FAILURE.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
           .execute(this::sendNext);
     }
   }

@@ -1,9 +1,11 @@
 package io.scheduleddb.spring;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
 import io.scheduleddb.client.PayloadCodec;
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
@@ -12,6 +14,11 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Adapts the application's JSON mapper: Jackson 3 in Spring Boot 4, and Jackson 2 in Spring Boot 3.
  * Each adapter is a separate class, so that it is loaded only if its library is present.
+ *
+ * <p>A value of a generic type is written inside an {@code AtomicReference}, which adds nothing to
+ * the JSON. Jackson then treats it like a property: the declared type supplies the type IDs, and
+ * the actual class the fields. As a root type, it would drop the fields of subclasses. Other values
+ * need that only with default typing.
  */
 final class MapperCodecs {
   private MapperCodecs() {}
@@ -43,6 +50,23 @@ final class MapperCodecs {
     }
 
     @Override
+    public String toJson(Object value, Type type) {
+      var declared = mapper.constructType(type);
+      boolean needsType =
+          declared.hasGenericTypes()
+              || mapper.serializationConfig().getDefaultTyper(declared) != null;
+      if (!needsType
+          || !declared.getRawClass().isInstance(value)
+          || mapper.isEnabled(tools.jackson.databind.SerializationFeature.WRAP_ROOT_VALUE)) {
+        return toJson(value);
+      }
+      return mapper
+          .writer()
+          .forType(mapper.getTypeFactory().constructReferenceType(AtomicReference.class, declared))
+          .writeValueAsString(new AtomicReference<>(value));
+    }
+
+    @Override
     public @Nullable Object fromJson(String json, Type type) {
       return mapper.readValue(json, mapper.constructType(type));
     }
@@ -57,6 +81,23 @@ final class MapperCodecs {
     @Override
     public String toJson(Object value) throws IOException {
       return mapper.writeValueAsString(value);
+    }
+
+    @Override
+    public String toJson(Object value, Type type) throws IOException {
+      var declared = mapper.constructType(type);
+      boolean needsType =
+          declared.hasGenericTypes()
+              || mapper.getSerializationConfig().getDefaultTyper(declared) != null;
+      if (!needsType
+          || !declared.getRawClass().isInstance(value)
+          || mapper.isEnabled(SerializationFeature.WRAP_ROOT_VALUE)) {
+        return toJson(value);
+      }
+      return mapper
+          .writer()
+          .forType(mapper.getTypeFactory().constructReferenceType(AtomicReference.class, declared))
+          .writeValueAsString(new AtomicReference<>(value));
     }
 
     @Override

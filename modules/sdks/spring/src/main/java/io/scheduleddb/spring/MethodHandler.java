@@ -122,7 +122,11 @@ final class MethodHandler implements WorkHandler {
   /** The method's transaction has committed, so failing the attempt would repeat its work. */
   private void keep(Object result, JobContext job) {
     try {
-      job.result(result);
+      if (task == null || task.resultType() == Void.class) {
+        job.result(result);
+      } else {
+        job.result(result, task.resultType());
+      }
     } catch (IllegalArgumentException e) {
       if (task != null) {
         // The caller would take a missing result for null.

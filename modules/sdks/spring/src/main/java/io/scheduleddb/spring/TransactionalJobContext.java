@@ -230,6 +230,11 @@ final class TransactionalJobContext implements JobContext {
   }
 
   @Override
+  public void result(Object value, Type type) {
+    job.result(value, type);
+  }
+
+  @Override
   public void resultJson(String json) {
     job.resultJson(json);
   }

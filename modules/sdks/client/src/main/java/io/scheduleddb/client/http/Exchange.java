@@ -47,6 +47,7 @@ final class Exchange {
   private int node;
   private int tries;
   private boolean mayHaveArrived;
+  private boolean hasTimedOut;
   private final Set<URI> permanentlyFailed = new HashSet<>();
   private long retryAfterMs;
   private @Nullable Throwable cause;
@@ -129,7 +130,7 @@ final class Exchange {
             sent.cancel(true);
             // Continue on another thread, to avoid blocking the timer thread that all timeouts
             // share.
-            client.executor().execute(() -> ended(asked, received, thrown, before));
+            DedicatedThreads.executor().execute(() -> ended(asked, received, thrown, before));
           }
         });
   }
@@ -153,13 +154,15 @@ final class Exchange {
   }
 
   /**
-   * Returns the timeout of the next attempt. If the request can fail over to another node, the
-   * timeout is at most a third of the request's time limit, so that a hung node cannot use up the
-   * whole limit.
+   * Returns the timeout of the next attempt. If the request can fail over to another node or to a
+   * new connection, that is at most a third of its time limit, so that silence cannot use it all
+   * up. With one URL, the retry gets the rest, because the node may only be slow.
    */
   private Duration attemptTimeout() {
     long left = Math.max(1, deadline - System.nanoTime());
-    boolean canFailOver = call.isRepeatable() && client.nodes().size() > 1;
+    boolean canReconnect =
+        !hasTimedOut && !call.isLongPoll() && client.retryLimits().retriesWithoutResponse();
+    boolean canFailOver = call.isRepeatable() && (client.nodes().size() > 1 || canReconnect);
     return Duration.ofNanos(
         canFailOver
             ? Math.min(left, call.timeLimit().toNanos() / ATTEMPTS_PER_TIME_LIMIT + 1)
@@ -207,6 +210,7 @@ final class Exchange {
 
   private void failed(URI asked, FailedAttempt failure) {
     if (failure.isResponseTimeout()) {
+      hasTimedOut = true;
       // An earlier error from this node is more informative than a timeout.
       failures.putIfAbsent(asked, failure.reason());
     } else {
@@ -239,7 +243,8 @@ final class Exchange {
     } else if (backoffMs == 0) {
       ask();
     } else {
-      CompletableFuture.delayedExecutor(backoffMs, TimeUnit.MILLISECONDS, client.executor())
+      CompletableFuture.delayedExecutor(
+              backoffMs, TimeUnit.MILLISECONDS, DedicatedThreads.executor())
           .execute(this::ask);
     }
   }

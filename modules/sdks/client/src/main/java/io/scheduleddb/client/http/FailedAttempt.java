@@ -6,8 +6,10 @@ import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.security.GeneralSecurityException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
@@ -31,13 +33,32 @@ public record FailedAttempt(
       return new FailedAttempt(refusal(cause), false, false, cause);
     }
     if (cause instanceof SSLHandshakeException) {
-      return new FailedAttempt("TLS handshake failed: " + deepest(cause), false, true, cause);
+      return new FailedAttempt(
+          "TLS handshake failed: " + deepest(cause), false, !wasClosed(cause), cause);
     }
     if (cause instanceof HttpTimeoutException || cause instanceof TimeoutException) {
       return new FailedAttempt("response timed out", true, false, cause);
     }
     boolean isExpected = cause instanceof IOException;
     return new FailedAttempt("the connection failed: " + deepest(cause), true, !isExpected, cause);
+  }
+
+  /**
+   * Returns whether a handshake ended with its connection, as at a load balancer without a backend,
+   * and wasn't refused by either side. Only the JDK's message identifies an orderly close.
+   */
+  private static boolean wasClosed(Throwable handshake) {
+    for (Throwable each = handshake; each != null; each = each.getCause()) {
+      if (each instanceof GeneralSecurityException) {
+        return false;
+      }
+      if (each instanceof SSLException
+          ? String.valueOf(each.getMessage()).startsWith("Remote host ")
+          : each instanceof IOException) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether the request was sent and then timed out. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param target the path and query, which are appended to a node's URL
  * @param body null if there is none
  * @param isRepeatable whether the request is safe to send more than once
+ * @param isLongPoll whether the request asks the server to delay its response
  * @param isStreamed whether a successful response is returned before its body has arrived; the time
  *     limit then doesn't cover the body
  * @param timeLimit the limit for all attempts together
@@ -23,6 +24,7 @@ public record HttpCall(
     Map<String, String> headers,
     byte @Nullable [] body,
     boolean isRepeatable,
+    boolean isLongPoll,
     boolean isStreamed,
     Duration timeLimit,
     Predicate<HttpResult.Response> isOpen) {
@@ -36,6 +38,6 @@ public record HttpCall(
       boolean isRepeatable,
       Duration timeLimit) {
     return new HttpCall(
-        method, target, headers, body, isRepeatable, true, timeLimit, response -> false);
+        method, target, headers, body, isRepeatable, false, true, timeLimit, response -> false);
   }
 }

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +20,10 @@ public final class NodeClient {
    */
   private static final int MAX_IN_FLIGHT = 64;
 
-  private final HttpClient http;
+  private final ConnectionPool http;
   private final List<URI> nodes;
   private final Map<String, String> headers;
   private final RetryLimits retryLimits;
-  private final boolean hasDedicatedThreads;
   private final LogIndex index = new LogIndex();
   private final PermitQueue turns = new PermitQueue(MAX_IN_FLIGHT);
 
@@ -39,17 +37,7 @@ public final class NodeClient {
    * @param headers sent with every request
    */
   public NodeClient(
-      HttpClient http, List<URI> nodes, Map<String, String> headers, RetryLimits retryLimits) {
-    this(http, nodes, headers, retryLimits, /* hasDedicatedThreads= */ false);
-  }
-
-  private NodeClient(
-      HttpClient http,
-      List<URI> nodes,
-      Map<String, String> headers,
-      RetryLimits retryLimits,
-      boolean hasDedicatedThreads) {
-    this.hasDedicatedThreads = hasDedicatedThreads;
+      ConnectionPool http, List<URI> nodes, Map<String, String> headers, RetryLimits retryLimits) {
     this.http = http;
     this.nodes = List.copyOf(nodes);
     this.headers = Map.copyOf(headers);
@@ -100,24 +88,14 @@ public final class NodeClient {
     return exchange.result();
   }
 
-  /**
-   * Returns a client for the same nodes that has its own limit on requests in flight, and does not
-   * use the common pool.
-   */
+  /** Returns a client for the same nodes that has its own limit on requests in flight. */
   public NodeClient independent() {
-    return new NodeClient(http, nodes, headers, retryLimits, /* hasDedicatedThreads= */ true);
+    return new NodeClient(http, nodes, headers, retryLimits);
   }
 
-  /** Returns the time limit with which each attempt of a repeatable request may take this long. */
+  /** Returns the time limit with which each attempt of a long poll may take this long. */
   public Duration timeLimitForAttempts(Duration attempt) {
     return nodes.size() > 1 ? attempt.multipliedBy(Exchange.ATTEMPTS_PER_TIME_LIMIT) : attempt;
-  }
-
-  /** Returns the executor on which an exchange continues after a timeout or a backoff. */
-  Executor executor() {
-    return hasDedicatedThreads
-        ? DedicatedThreads.executor()
-        : new CompletableFuture<>().defaultExecutor();
   }
 
   /** Returns the base URLs. */
@@ -158,8 +136,6 @@ public final class NodeClient {
     call.headers().forEach(request::setHeader);
     index.send(call, request);
     HttpRequest built = request.build();
-    return hasDedicatedThreads
-        ? DedicatedThreads.run(() -> http.send(built, ResponseBody.handler(call.isStreamed())))
-        : http.sendAsync(built, ResponseBody.handler(call.isStreamed()));
+    return DedicatedThreads.run(() -> http.send(built, ResponseBody.handler(call.isStreamed())));
   }
 }

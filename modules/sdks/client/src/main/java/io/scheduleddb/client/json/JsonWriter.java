@@ -1,6 +1,7 @@
 package io.scheduleddb.client.json;
 
 import java.math.BigDecimal;
+import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public final class JsonWriter {
       string(value.toString());
     } else if (value instanceof Number number) {
       number(number);
-    } else if (value instanceof Map<?, ?> || value instanceof Iterable<?>) {
+    } else if (value instanceof Map<?, ?> || isSequence(value)) {
       nested(value);
     } else if (value instanceof Record fields) {
       nested(JsonBinding.fields(fields));
@@ -44,6 +45,11 @@ public final class JsonWriter {
               + value.getClass().getName()
               + "; convert it to one of these, or give the client a PayloadCodec");
     }
+  }
+
+  /** A record that is only iterable may have more components than its elements. */
+  private static boolean isSequence(Object value) {
+    return value instanceof Record ? value instanceof Collection<?> : value instanceof Iterable<?>;
   }
 
   private void nested(Object value) {
