@@ -24,6 +24,9 @@ public enum HistoryKind {
   REPAIRS(40, 17, setup -> new RepairsHistory(setup).play()),
   RESUMABLE(20, 14, setup -> new ResumableHistory(setup).play()),
   PARENTS(40, 22, setup -> new ParentsHistory(setup).play()),
+  GROUP_REPAIRS(160, 18, setup -> new GroupRepairsHistory(setup).play()),
+  EARLY_EVENTS(80, 38, setup -> new EarlyEventsHistory(setup).play()),
+  STUCK_GROUPS(400, 58, setup -> new StuckGroupsHistory(setup).play()),
   STEADY_STATE(40, 5, setup -> new SteadyStateHistory(setup).play()),
 
   /// The order of early purging, and outbox rows that are resent after it.

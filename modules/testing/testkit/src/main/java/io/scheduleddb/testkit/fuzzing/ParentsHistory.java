@@ -1,6 +1,5 @@
 package io.scheduleddb.testkit.fuzzing;
 
-import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.GrantedLease;
@@ -11,7 +10,6 @@ import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
-import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.testkit.promises.ParentsFollowControls;
@@ -27,7 +25,6 @@ import java.util.Random;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// A random history of parents that may hold one key, and that users pause, cancel and replace.
@@ -45,6 +42,7 @@ final class ParentsHistory {
   private final HistorySetup setup;
   private final Random random;
   private final SimulatedCluster cluster;
+  private final ResumableClient client;
   private final boolean calm;
   private final ParentsFollowControls promise;
   private final Map<JobId, JobValues> parents = new LinkedHashMap<>();
@@ -58,6 +56,7 @@ final class ParentsHistory {
     calm = random.nextBoolean();
     mayFanOut = random.nextInt(4) == 0;
     cluster = setup.start(calm ? 1 : 3, !calm, false);
+    client = new ResumableClient(cluster);
     int limit = random.nextInt(4) == 0 ? 2 : 1;
     promise =
         new ParentsFollowControls(cluster, setup.conditions.isEmpty() ? limit : 0, setup.trace);
@@ -98,8 +97,8 @@ final class ParentsHistory {
     Instant until = cluster.now().plus(millis(12_000)).plusSeconds(1);
     switch (action) {
       case 0, 1 -> put(id);
-      case 2 -> ask(services -> services.jobs().cancel(id, null, ANY));
-      case 3, 4, 5 -> ask(services -> services.pauses().pause(id, until, null, null, ANY));
+      case 2 -> client.ask(services -> services.jobs().cancel(id, null, ANY));
+      case 3, 4, 5 -> client.ask(services -> services.pauses().pause(id, until, null, null, ANY));
       default -> {}
     }
   }
@@ -115,8 +114,8 @@ final class ParentsHistory {
                     .set(JobSchema.PRIORITY, (long) random.nextInt(10)));
     job.set(JobSchema.PAYLOAD, Integer.toString(++version * 10))
         .set(JobSchema.TIMESTAMP, cluster.now().plusMillis(version));
-    JobDraft draft = draft(job.copy());
-    ask(services -> services.jobs().replace(draft, ANY));
+    JobDraft draft = ResumableClient.draft(job.copy());
+    client.ask(services -> services.jobs().replace(draft, ANY));
   }
 
   private JobValues job() {
@@ -127,10 +126,6 @@ final class ParentsHistory {
         .set(JobSchema.MAX_ATTEMPTS, 3L)
         .set(JobSchema.CONCURRENCY_KEY, random.nextInt(3) == 0 ? null : "key")
         .set(JobSchema.HOLD_KEY, random.nextInt(3) != 0);
-  }
-
-  private static JobDraft draft(JobValues job) {
-    return new JobDraft(job, null, null, NamespaceName.DEFAULT);
   }
 
   private void begin(GrantedLease lease) {
@@ -150,18 +145,19 @@ final class ParentsHistory {
             .map(StoredStep::name)
             .collect(Collectors.toSet());
     if (depth == MAX_DEPTH || done.contains("group")) {
-      report(lease, new LeaseReport.Complete(null));
+      client.report(lease, new LeaseReport.Complete(null));
       return;
     }
-    report(lease, new LeaseReport.SaveStep(ParentsFollowControls.PAYLOAD_STEP, payload));
+    client.report(lease, new LeaseReport.SaveStep(ParentsFollowControls.PAYLOAD_STEP, payload));
     if (random.nextInt(8) == 0) {
-      report(lease, new LeaseReport.Fail("failed", random.nextInt(3) == 0, null, null, null));
+      client.report(
+          lease, new LeaseReport.Fail("failed", random.nextInt(3) == 0, null, null, null));
       return;
     }
     if (random.nextInt(4) != 0) {
       createChildren(lease, depth + 1);
     }
-    report(
+    client.report(
         lease,
         done.contains("sleep") || random.nextBoolean()
             ? new LeaseReport.AwaitChildren(
@@ -177,28 +173,12 @@ final class ParentsHistory {
           job()
               .set(JobSchema.DELAY, Duration.ZERO)
               .set(JobSchema.PAYLOAD, Integer.toString(mayFanOut ? MAX_DEPTH : depth));
-      drafts.put("k" + i, draft(mayFanOut ? child.set(JobSchema.CONCURRENCY_KEY, null) : child));
+      drafts.put(
+          "k" + i,
+          ResumableClient.draft(mayFanOut ? child.set(JobSchema.CONCURRENCY_KEY, null) : child));
     }
     mayFanOut = false;
-    var _ =
-        cluster
-            .someNode()
-            .await(services ->
-                services
-                    .steps()
-                    .createChildren(lease.token(), NamespaceName.DEFAULT, "group", drafts));
-  }
-
-  private void report(GrantedLease lease, LeaseReport.Action action) {
-    var _ =
-        cluster
-            .someNode()
-            .await(services ->
-                services.leases().report(List.of(new LeaseReport(lease.token(), action))));
-  }
-
-  private void ask(Function<Services, Object> request) {
-    cluster.after(Duration.ZERO, () -> cluster.someNode().await(request));
+    var _ = client.createChildren(lease, "group", drafts);
   }
 
   private Duration millis(int below) {
