@@ -93,6 +93,20 @@ final class GroupRepairTest {
   }
 
   @Test
+  void aGroupThatFailsBeforeTheWaitForItsSiblingBeginsIsRepairedToo() {
+    JsonObject parent = start();
+    createChild(parent, "a", "a1");
+    createChild(parent, "b", "b1");
+    worker.report(200, parent, "wait", "{'waits':[{'children':'a'}]}");
+    failChild("a1");
+    worker.report(200, parent, "suspend", BOTH);
+    failChild("b1");
+    fail(worker.resume());
+
+    assertEquals(List.of("a1", "b1"), repair(parent));
+  }
+
+  @Test
   void aFailureThatTheHandlerHasDealtWithStays() {
     JsonObject parent = awaitTwoGroups();
     failChild("b1");

@@ -75,7 +75,7 @@ record LeasedSteps(
     if (!isFailure) {
       resetRetryBudget(records, lease.attempt(), context);
     }
-    actedOn(step);
+    actedOn(step, true);
     save();
     return new Saved(true, order);
   }
@@ -140,17 +140,22 @@ record LeasedSteps(
   }
 
   /// Notes that the handler has created or awaited a step.
-  void actedOn(StoredStep step) {
+  ///
+  /// @param isNew whether it has created it. Continuing with an older step is no reaction to the
+  ///   results that have come in since
+  void actedOn(StoredStep step, boolean isNew) {
     StepState state = records.state();
     state.lastStep = step.name();
     state.hasOnlyEvents = false;
-    state.actedOnOrder = state.isOrdered ? state.lastOrder() : 0;
+    if (isNew && state.isOrdered) {
+      state.actedOnOrder = state.lastOrder();
+    }
   }
 
   /// Stores the state with a step.
   void save(StoredStep step) {
+    actedOn(step, records.step(step.name()) == null);
     records.putStep(context.notes(), step);
-    actedOn(step);
     save();
   }
 

@@ -57,10 +57,10 @@ final class Waits {
     for (StoredStep step : checked) {
       if (!step.isDone() && !records.isOpenWait(step)) {
         records.putStep(steps.context().notes(), step);
-        steps.actedOn(step);
+        steps.actedOn(step, step.number() > before);
         records.open(steps.context().notes(), step);
       } else if (!records.state().isOrdered) {
-        steps.actedOn(step);
+        steps.actedOn(step, false);
       }
       records.state().hasOnlyEvents = false;
     }

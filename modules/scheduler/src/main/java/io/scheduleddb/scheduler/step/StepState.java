@@ -53,7 +53,7 @@ public final class StepState {
   /// No wait has ended with a higher order than this.
   public int lastWaitOrder;
 
-  /// The highest order when its handler last stored a step or began a wait. The handler has left no
+  /// The highest order when its handler last created a step, wait or group. The handler has left no
   /// trace of what it did about later results.
   public int actedOnOrder;
 

@@ -130,7 +130,12 @@ final class GroupRepairsHistory {
         return;
       }
     }
-    if (!waits.isEmpty()) {
+    if (waits.size() > 1 && random.nextBoolean()) {
+      // The first group can end before the wait for the second has begun.
+      client.report(lease, new LeaseReport.BeginWaits(waits.subList(0, 1)));
+      cluster.after(
+          Duration.ofSeconds(2), () -> client.report(lease, new LeaseReport.AwaitAny(waits, null)));
+    } else if (!waits.isEmpty()) {
       client.report(lease, new LeaseReport.AwaitAny(waits, null));
     } else if (fails) {
       client.report(lease, new LeaseReport.Fail("failed", true, null, null, null));
