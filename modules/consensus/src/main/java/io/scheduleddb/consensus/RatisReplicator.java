@@ -43,6 +43,7 @@ import io.scheduleddb.consensus.quorum.QuorumCheck;
 import io.scheduleddb.consensus.quorum.ReadIndex;
 import io.scheduleddb.consensus.quorum.VoterCapacity;
 import io.scheduleddb.consensus.quorum.VoterClocks;
+import io.scheduleddb.consensus.quorum.WaitAnnouncer;
 import io.scheduleddb.consensus.ratis.AddressAnnouncer;
 import io.scheduleddb.consensus.ratis.ClusterViews;
 import io.scheduleddb.consensus.ratis.FollowerWatch;
@@ -96,6 +97,7 @@ public final class RatisReplicator implements Replicator {
   private final Proposer proposer;
   private final CommandForwarder forwarder;
   private final ConsistentReads reads;
+  private final WaitAnnouncer waits;
   private final PeerRequestHandler requestHandler;
   private final MemberPollLoop pollLoop;
   private final LeadershipTransfer handover;
@@ -221,6 +223,8 @@ public final class RatisReplicator implements Replicator {
     forwarder =
         new CommandForwarder(
             options, requests, leadership, proposer, routes, formats, link, fatalErrors);
+    forwarder.piggybackFrom(stateMachine);
+    waits = new WaitAnnouncer(options.cluster().toString(), proposer, routes, link);
     forwarder.rejectWhile(reads::isFarBehind);
     applier.onTerm(forwarder::reached);
     requestHandler =
@@ -359,7 +363,17 @@ public final class RatisReplicator implements Replicator {
 
   @Override
   public CompletableFuture<Reply> submit(Command command) {
-    return forwarder.submit(command);
+    return forwarder.submit(command, false);
+  }
+
+  @Override
+  public CompletableFuture<Reply> submitDeferred(Command command) {
+    return forwarder.submit(command, true);
+  }
+
+  @Override
+  public void expedite(Duration wait) {
+    waits.announce(wait);
   }
 
   @Override
@@ -380,6 +394,11 @@ public final class RatisReplicator implements Replicator {
   @Override
   public boolean mayDeliver() {
     return raft.isAlone() ? leadership.leads() : fenceWindow.isOpen();
+  }
+
+  @Override
+  public boolean hasLeader() {
+    return raft.division().getInfo().getLeaderId() != null;
   }
 
   @Override

@@ -13,9 +13,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /// Records applied commands in memory. Reusing it for a restart simulates a durable store.
 public class CountingStateMachine implements StateMachine {
@@ -25,6 +27,11 @@ public class CountingStateMachine implements StateMachine {
   final BlockingQueue<Long> terms = new LinkedBlockingQueue<>();
   final Queue<Command> abandoned = new ConcurrentLinkedQueue<>();
   final AtomicInteger checkpoints = new AtomicInteger();
+
+  /// The commands to append to this node's next batch, and their replies.
+  final Queue<Command> toPiggyback = new ConcurrentLinkedQueue<>();
+
+  final Queue<CompletableFuture<Reply>> piggybacked = new ConcurrentLinkedQueue<>();
   private volatile LogPosition applied = LogPosition.START;
 
   @Override
@@ -40,6 +47,13 @@ public class CountingStateMachine implements StateMachine {
   @Override
   public Command prepare(Command command) {
     return command;
+  }
+
+  @Override
+  public void piggyback(List<Command> batch, Function<Command, CompletableFuture<Reply>> append) {
+    for (Command next; (next = toPiggyback.poll()) != null; ) {
+      piggybacked.add(append.apply(next));
+    }
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.consensus.codec.PeerMessages;
@@ -49,7 +50,26 @@ class ReplicationTest {
         long index = threeNodes.replicators.get(i).readable(Consistency.LINEARIZABLE).join();
         assertTrue(threeNodes.machines.get(i).applications().size() == 3, "read at " + index);
       }
+      assertFollowerAndLeaderPiggyback(threeNodes);
     }
+  }
+
+  private static void assertFollowerAndLeaderPiggyback(ThreeNodeCluster threeNodes) {
+    RatisReplicator follower = threeNodes.follower();
+    FileStateMachine sender = threeNodes.machines.get(threeNodes.replicators.indexOf(follower));
+    FileStateMachine leader = threeNodes.machines.get(threeNodes.leader());
+    int entries = sender.entries.get();
+    sender.toPiggyback.add(delete(4));
+    leader.toPiggyback.add(delete(5));
+    assertEquals(new Reply.Done(), follower.submit(delete(3)).join());
+    assertEquals(new Reply.Done(), sender.piggybacked.remove().join());
+    assertEquals(new Reply.Done(), leader.piggybacked.remove().join());
+    assertEquals(entries + 1, sender.entries.get());
+    assertEquals(List.of(delete(3), delete(4), delete(5)), sender.applications().subList(3, 6));
+
+    long start = System.nanoTime();
+    assertEquals(new Reply.Done(), follower.submitDeferred(delete(6)).join());
+    assertTrue(System.nanoTime() - start >= Replicator.MAX_DEFERRAL.toNanos());
   }
 
   @Test

@@ -23,6 +23,7 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
+import io.scheduleddb.scheduler.coordination.StandbyPolls;
 import io.scheduleddb.scheduler.delegation.CallDelegation;
 import io.scheduleddb.scheduler.dispatch.AttemptEvaluator;
 import io.scheduleddb.scheduler.dispatch.CallStarter;
@@ -38,6 +39,7 @@ import io.scheduleddb.scheduler.leader.CommandSender;
 import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
 import io.scheduleddb.scheduler.leader.DependentUnblocker;
 import io.scheduleddb.scheduler.leader.EarlyPurger;
+import io.scheduleddb.scheduler.leader.EntrySharing;
 import io.scheduleddb.scheduler.leader.Housekeeper;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.leader.LeaderTask;
@@ -170,7 +172,10 @@ public final class Scheduler {
     CallDelegation delegation = new CallDelegation(options, exchange, calls, cipher, clock, random);
     CallSender callSender = withCredentials(delegation.callSender(), cipher);
     fence.connect(replicator::mayDeliver);
-    CommandSender commandSender = new CommandSender(replicator, inbox);
+    StandbyPolls polls = new StandbyPolls(options.node(), clock);
+    stateMachine.serve(polls);
+    EntrySharing sharing = new EntrySharing(replicator, store.reader(), polls);
+    CommandSender commandSender = new CommandSender(replicator, inbox, sharing::submit);
     DueTimes dueTimes = new DueTimes(calendars);
     DeferredSearches searches = new DeferredSearches(store.reader(), calendars);
     LeaseTokens tokens = new LeaseTokens(store.reader().leases(), replicator);
@@ -225,6 +230,7 @@ public final class Scheduler {
                         new LeaseRetryRules(retryRules(dueTimes)),
                         capacity,
                         fence.log(),
+                        polls,
                         clock),
                     stateMachine.workSignal(),
                     tracing)),

@@ -80,6 +80,19 @@ final class LongPollTest {
   }
 
   @Test
+  void aWaitingPollIsLeasedInTheEntryThatCreatesItsJob() throws Exception {
+    server.create(JOB);
+    assertTrue(server.post(POLL, BODY).body().contains("\"token\""));
+    Socket other = waiting(POLL, BODY.replace("\"h\"", "\"other\""));
+    Socket socket = waiting(POLL, BODY);
+    server.scheduler.settle();
+    long entry = server.scheduler.logIndex() + 1;
+    server.create(JOB.replace("\"timestamp\":1", "\"delay\":\"0s\""));
+    assertTrue(body(socket).contains("\"fence\":" + entry + ","));
+    assertEquals(0, other.getInputStream().available());
+  }
+
+  @Test
   void idlePollsWriteNothingAndTakeNoRequestSlots() throws Exception {
     server.scheduler.services().namespaces().put(new NamespaceName("busy"), Quota.NONE);
     long index = server.scheduler.logIndex();

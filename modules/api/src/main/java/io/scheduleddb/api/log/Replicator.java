@@ -6,6 +6,9 @@ import java.util.concurrent.CompletableFuture;
 /// Port for appending commands to the replicated log, in submission order.
 public interface Replicator extends AutoCloseable {
 
+  /// The longest time for which [#submitDeferred] holds a command back.
+  Duration MAX_DEFERRAL = Duration.ofMillis(100);
+
   /// Proposes a command. The future completes once the command is on the disks of a majority and
   /// has been applied locally. A command that the state machine rejects still gets an ordinary
   /// reply.
@@ -16,6 +19,16 @@ public interface Replicator extends AutoCloseable {
   /// Thread-safe and non-blocking. The future completes on the apply thread, so dependent actions
   /// must be quick.
   CompletableFuture<Reply> submit(Command command);
+
+  /// Like [#submit], but the leader may hold the command back until another one needs a log entry.
+  /// The order of commands is the same.
+  default CompletableFuture<Reply> submitDeferred(Command command) {
+    return submit(command);
+  }
+
+  /// Tells the leader that a request on this node waits up to `wait` for the effect of a command
+  /// from any node, so that it defers none. Best effort and non-blocking.
+  default void expedite(Duration wait) {}
 
   /// Runs `submissions`, and may hold back the commands that it submits until it ends, so that they
   /// share a log entry. It must therefore not wait for their replies.
@@ -47,6 +60,11 @@ public interface Replicator extends AutoCloseable {
   /// thread-safe.
   default Headroom headroom() {
     return Headroom.UNUSED;
+  }
+
+  /// Returns whether this node leads or knows a leader. Cheap and thread-safe.
+  default boolean hasLeader() {
+    return true;
   }
 
   /// Returns this node's current view of the cluster. Never blocks.

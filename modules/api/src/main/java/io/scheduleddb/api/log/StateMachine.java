@@ -2,6 +2,8 @@ package io.scheduleddb.api.log;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /// Port for applying the log. The scheduler implements it, and the replicator calls it.
 public interface StateMachine {
@@ -12,6 +14,13 @@ public interface StateMachine {
   /// Adds leader-only information to a command before it is appended. Called only on the leader, on
   /// the proposing thread, in log order. Must be quick and never throw.
   Command prepare(Command command);
+
+  /// Lets this node append client commands of its own to a batch that it is about to forward or to
+  /// log. They follow `batch` in the same log entry, unless that is full. Must be quick and never
+  /// throw.
+  ///
+  /// @param append is like [Replicator#submit], and valid only during this call
+  default void piggyback(List<Command> batch, Function<Command, CompletableFuture<Reply>> append) {}
 
   /// Returns how a client's command would use storage. Called only on the leader, on the proposing
   /// thread. It may read the store, so it is called only while a disk is over its limit.

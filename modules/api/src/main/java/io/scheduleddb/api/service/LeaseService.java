@@ -7,17 +7,24 @@ import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.QueueLeases;
 import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StandbyPoll;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Port for workers and callback receivers. Blocks and reports errors like [JobService]. No method
-/// waits for work; long polling is built from [#lease] and [#onWork].
+/// waits for work; long polling is built from [#lease], [#standBy] and [#onWork].
 public interface LeaseService {
 
   /// Returns whether [#lease] may find something. Writes nothing to the log and reads no payload.
-  boolean hasWork(LeaseRequest request);
+  boolean hasWork(LeaseRequest request, Consistency consistency);
+
+  /// Registers a poll that is about to wait. The caller must withdraw it.
+  ///
+  /// @param isOpen returns whether the worker can still get a response. It must be quick
+  StandbyPoll standBy(LeaseRequest request, BooleanSupplier isOpen);
 
   /// Leases up to `request.max()` executions, or fewer if their payloads are large. Writes nothing
   /// to the log unless this node's store has an execution that the request could lease now, so a

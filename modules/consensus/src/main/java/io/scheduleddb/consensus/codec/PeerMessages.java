@@ -20,14 +20,20 @@ public final class PeerMessages {
 
   public record Item(long number, Command command) {}
 
-  public record Propose(String cluster, long term, long process, List<Item> items) {}
+  public record Propose(
+      String cluster, long term, long process, boolean isDeferred, List<Item> items) {}
 
   /// A command that was definitely not logged.
   ///
   /// @param problem null if the command can be retried, with this leader or another
   public record Rejected(long number, @Nullable Problem problem, String why) {}
 
-  public record Read(String cluster, boolean unconfirmed) {}
+  /// @param expediteMillis for how long the leader is asked to defer no command
+  public record Read(String cluster, boolean unconfirmed, int expediteMillis) {
+    public Read(String cluster, boolean unconfirmed) {
+      this(cluster, unconfirmed, 0);
+    }
+  }
 
   /// @param time the leader's time, or the epoch if the leader hasn't verified its clock
   public record Pulse(
@@ -120,11 +126,18 @@ public final class PeerMessages {
         });
   }
 
+  /// Ends a [Propose], and returns its bytes.
+  public static byte[] endPropose(ProtoWriter out, boolean isDeferred) {
+    out.flag(5, isDeferred);
+    return out.toBytes();
+  }
+
   public static Propose readPropose(byte[] bytes) {
     ProtoReader in = reader(bytes);
     String cluster = "";
     long term = 0;
     long process = 0;
+    boolean isDeferred = false;
     List<Item> items = new ArrayList<>();
     while (in.next()) {
       switch (in.field()) {
@@ -132,10 +145,11 @@ public final class PeerMessages {
         case 2 -> term = in.number();
         case 3 -> process = in.number();
         case 4 -> items.add(in.message(PeerMessages::item));
+        case 5 -> isDeferred = in.number() != 0;
         default -> in.skip();
       }
     }
-    return new Propose(cluster, term, process, items);
+    return new Propose(cluster, term, process, isDeferred, items);
   }
 
   private static Item item(ProtoReader in) {
@@ -193,12 +207,13 @@ public final class PeerMessages {
     ProtoWriter out = new ProtoWriter();
     out.text(1, read.cluster);
     out.flag(2, read.unconfirmed);
+    out.number(3, read.expediteMillis);
     return out.toBytes();
   }
 
   public static Read readRead(byte[] bytes) {
     ProtoFields in = reader(bytes).fields();
-    return new Read(in.text(1), in.flag(2));
+    return new Read(in.text(1), in.flag(2), in.small(3));
   }
 
   public static byte[] write(long index) {

@@ -14,6 +14,7 @@ import io.scheduleddb.consensus.ratis.ReachabilityProbe;
 import io.scheduleddb.consensus.replication.ForwardedBatch;
 import io.scheduleddb.consensus.replication.Proposer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -104,6 +105,9 @@ public final class PeerRequestHandler implements PeerLink.Handler {
 
   private CompletableFuture<byte[]> read(PeerMessages.Read read) {
     requireCluster(read.cluster());
+    if (read.expediteMillis() > 0) {
+      proposer.expedite(Duration.ofMillis(read.expediteMillis()));
+    }
     return (read.unconfirmed() ? readIndex.unconfirmed() : readIndex.confirmed())
         .thenApply(PeerMessages::write);
   }

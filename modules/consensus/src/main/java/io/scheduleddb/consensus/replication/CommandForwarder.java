@@ -7,6 +7,7 @@ import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
@@ -24,6 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,9 @@ public final class CommandForwarder implements AutoCloseable {
   /// a message.
   private static final int MAX_MESSAGES_IN_FLIGHT = 2;
 
+  /// Deferred messages have their own limit, because the leader is slow to answer them.
+  private static final int MAX_DEFERRED_MESSAGES = 4;
+
   /// The reason for rejecting a command immediately after startup. The command doesn't wait, so
   /// that the client can try another node.
   private static final String NO_LEADER_YET =
@@ -59,7 +64,9 @@ public final class CommandForwarder implements AutoCloseable {
   private final FatalErrors failure;
   private final BlockingQueue<PendingRequest> queue = new LinkedBlockingQueue<>();
   private final Semaphore messagePermits = new Semaphore(MAX_MESSAGES_IN_FLIGHT);
+  private final Semaphore deferredPermits = new Semaphore(MAX_DEFERRED_MESSAGES);
   private final Thread thread;
+  private volatile @Nullable StateMachine stateMachine;
   private volatile Supplier<CompletableFuture<Boolean>> farBehind =
       () -> CompletableFuture.completedFuture(false);
   private volatile boolean closed;
@@ -93,9 +100,29 @@ public final class CommandForwarder implements AutoCloseable {
     this.farBehind = farBehind;
   }
 
-  /// Implements [io.scheduleddb.api.log.Replicator#submit].
-  public CompletableFuture<Reply> submit(Command command) {
-    PendingRequest request = requests.add(command);
+  /// Offers each batch that this node forwards or logs to [StateMachine#piggyback].
+  public void piggybackFrom(StateMachine stateMachine) {
+    this.stateMachine = stateMachine;
+    proposer.piggybackWith(
+        (batch, append) -> piggyback(batch, request -> append.accept(proposal(request))));
+  }
+
+  private void piggyback(List<Command> batch, Consumer<PendingRequest> append) {
+    StateMachine source = stateMachine;
+    if (source != null && !closed) {
+      source.piggyback(
+          batch,
+          command -> {
+            PendingRequest request = requests.add(command);
+            append.accept(request);
+            return request.response();
+          });
+    }
+  }
+
+  /// Implements [io.scheduleddb.api.log.Replicator#submit] and its deferred form.
+  public CompletableFuture<Reply> submit(Command command, boolean isDeferred) {
+    PendingRequest request = requests.add(command, isDeferred);
     if (closed) {
       requests.refuse(request, unavailable("this node is shutting down"));
     } else if (leadership.term() != Leadership.NONE || !request.isFromClient()) {
@@ -124,14 +151,18 @@ public final class CommandForwarder implements AutoCloseable {
   }
 
   private void propose(PendingRequest request) {
-    proposer.offer(
-        new Proposal(
-            request.command(),
-            request.weight(),
-            requests.process(),
-            request.number(),
-            Proposal.ANY,
-            new LocalOutcome(request)));
+    proposer.offer(proposal(request));
+  }
+
+  private Proposal proposal(PendingRequest request) {
+    return new Proposal(
+        request.command(),
+        request.weight(),
+        requests.process(),
+        request.number(),
+        Proposal.ANY,
+        request.isDeferred(),
+        new LocalOutcome(request));
   }
 
   private void retry(PendingRequest request, String why) {
@@ -200,6 +231,12 @@ public final class CommandForwarder implements AutoCloseable {
   }
 
   private void send(MemberRoutes.Leader leader, List<PendingRequest> batch) {
+    piggyback(batch.stream().map(PendingRequest::command).toList(), batch::add);
+    boolean isDeferred =
+        batch.stream().allMatch(PendingRequest::isDeferred) && deferredPermits.tryAcquire();
+    if (isDeferred) {
+      messagePermits.release();
+    }
     ProtoWriter out = PeerMessages.beginPropose(cluster, leader.term(), requests.process());
     for (PendingRequest request : batch) {
       if (checkSupported(request, leader)) {
@@ -207,12 +244,12 @@ public final class CommandForwarder implements AutoCloseable {
         append(out, request, leader.term());
       }
     }
-    byte[] message = out.toBytes();
+    byte[] message = PeerMessages.endPropose(out, isDeferred);
     // The response lists only rejected commands; the others complete when they are applied.
     var _ =
         link.send(leader.address(), PeerLink.Topic.PROPOSE, message, timeout)
             .whenComplete((response, failure) -> {
-              messagePermits.release();
+              (isDeferred ? deferredPermits : messagePermits).release();
               if (failure == null) {
                 rejected(leader.term(), batch, PeerMessages.readProposed(response));
               } else {

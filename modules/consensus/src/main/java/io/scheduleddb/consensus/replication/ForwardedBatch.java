@@ -34,6 +34,7 @@ public final class ForwardedBatch {
               propose.process(),
               item.number(),
               propose.term(),
+              propose.isDeferred(),
               new ItemOutcome(item.number())));
     }
   }

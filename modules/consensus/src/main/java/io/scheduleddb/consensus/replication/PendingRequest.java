@@ -15,12 +15,15 @@ public final class PendingRequest {
   private final Command command;
   private final Tracing.Proposal trace;
   private final int weight;
+  private final boolean isDeferred;
   private final long deadline;
   private final CompletableFuture<Reply> response = new CompletableFuture<>();
   private final AtomicLong sentIn = new AtomicLong(UNSENT);
 
   /// @param deadline a `System.nanoTime` value
-  PendingRequest(long number, Command command, Tracing.Proposal trace, long deadline) {
+  PendingRequest(
+      long number, Command command, Tracing.Proposal trace, long deadline, boolean isDeferred) {
+    this.isDeferred = isDeferred;
     this.number = number;
     this.command = command;
     this.trace = trace;
@@ -34,6 +37,10 @@ public final class PendingRequest {
 
   Command command() {
     return command;
+  }
+
+  boolean isDeferred() {
+    return isDeferred;
   }
 
   int weight() {

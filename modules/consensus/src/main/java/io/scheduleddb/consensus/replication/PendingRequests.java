@@ -47,9 +47,14 @@ public final class PendingRequests {
   }
 
   public PendingRequest add(Command command) {
+    return add(command, false);
+  }
+
+  PendingRequest add(Command command, boolean isDeferred) {
     long deadline = System.nanoTime() + timeout.toNanos();
     PendingRequest request =
-        new PendingRequest(last.incrementAndGet(), command, tracing.proposal(command), deadline);
+        new PendingRequest(
+            last.incrementAndGet(), command, tracing.proposal(command), deadline, isDeferred);
     open.put(request.number(), request);
     return request;
   }

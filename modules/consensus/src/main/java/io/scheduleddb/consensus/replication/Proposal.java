@@ -7,8 +7,15 @@ import io.scheduleddb.api.log.Command;
 ///
 /// @param process identifies the request, together with `number`; see `RequestOrigin`
 /// @param term the only term in which the command may be logged, or [#ANY]
+/// @param isDeferred whether the command may wait for another one's log entry
 record Proposal(
-    Command command, int weight, long process, long number, long term, Listener listener) {
+    Command command,
+    int weight,
+    long process,
+    long number,
+    long term,
+    boolean isDeferred,
+    Listener listener) {
   static final long ANY = -1;
 
   /// Receives the outcome of a proposal. Called on any thread; must not block.

@@ -139,6 +139,10 @@ public final class ProposalBatch implements Message {
       return commands.size();
     }
 
+    List<Command> commandList() {
+      return List.copyOf(commands);
+    }
+
     int bytes() {
       return out.size();
     }

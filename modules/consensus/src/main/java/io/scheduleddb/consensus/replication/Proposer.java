@@ -6,11 +6,15 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.Leadership;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +43,7 @@ public final class Proposer implements AutoCloseable {
   private final Semaphore batchPermits;
   private final Semaphore uncommitted = new Semaphore(1);
   private final Thread thread;
+  private volatile BiConsumer<List<Command>, Consumer<Proposal>> piggyback = (_, _) -> {};
   private volatile boolean closed;
   private boolean isAppending;
 
@@ -83,6 +88,16 @@ public final class Proposer implements AutoCloseable {
     queue.together(offers);
   }
 
+  /// Sets the function that may add this node's own proposals to the end of each batch.
+  void piggybackWith(BiConsumer<List<Command>, Consumer<Proposal>> piggyback) {
+    this.piggyback = piggyback;
+  }
+
+  /// Defers no command for `span`.
+  public void expedite(Duration span) {
+    queue.expedite(span);
+  }
+
   private boolean reserve(int weight) {
     int commands = waitingClients.incrementAndGet();
     long bytes = waitingBytes.addAndGet(weight);
@@ -123,11 +138,16 @@ public final class Proposer implements AutoCloseable {
         unreserve(next.weight());
       }
       add(batch, next);
-      boolean full =
-          batch.commands() >= limits.batchCommands() || batch.bytes() >= limits.batchBytes();
-      next = full ? null : queue.pollBeforeCutoff();
+      next = isFull(batch) ? null : queue.pollBeforeCutoff();
+    }
+    if (!isFull(batch)) {
+      piggyback.accept(batch.commandList(), proposal -> add(batch, proposal));
     }
     return batch.build();
+  }
+
+  private boolean isFull(ProposalBatch.Builder batch) {
+    return batch.commands() >= limits.batchCommands() || batch.bytes() >= limits.batchBytes();
   }
 
   private void add(ProposalBatch.Builder batch, Proposal next) {

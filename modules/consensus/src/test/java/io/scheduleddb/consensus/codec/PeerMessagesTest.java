@@ -40,14 +40,14 @@ class PeerMessagesTest {
     ProtoWriter out =
         PeerMessages.beginPropose(propose.cluster(), propose.term(), propose.process());
     propose.items().forEach(each -> PeerMessages.append(out, each.number(), each.command()));
-    return out.toBytes();
+    return PeerMessages.endPropose(out, propose.isDeferred());
   }
 
   @Test
   void proposalsRoundTripAndMatchTheSchema() throws Exception {
     List<Item> items = new ArrayList<>();
     LogSamples.all().values().forEach(command -> items.add(new Item(items.size() + 7, command)));
-    Propose propose = new Propose(CLUSTER, 12, -5, items);
+    Propose propose = new Propose(CLUSTER, 12, -5, true, items);
     byte[] bytes = write(propose);
     assertFits("Propose", bytes);
     assertEquals(propose, PeerMessages.readPropose(bytes));
@@ -77,7 +77,7 @@ class PeerMessagesTest {
 
   @Test
   void requestsAndResponsesRoundTripAndMatchTheSchema() throws Exception {
-    Read read = new Read(CLUSTER, true);
+    Read read = new Read(CLUSTER, true, 5_000);
     assertFits("Read", PeerMessages.write(read));
     assertEquals(read, PeerMessages.readRead(PeerMessages.write(read)));
     assertFits("ReadIndex", PeerMessages.write(4711));
@@ -144,7 +144,8 @@ class PeerMessagesTest {
   void arbitraryBytesAreDecodedOrRejected() {
     List<byte[]> messages =
         LogSamples.all().values().stream()
-            .map(command -> write(new Propose(CLUSTER, 12, -5, List.of(new Item(1, command)))))
+            .map(command ->
+                write(new Propose(CLUSTER, 12, -5, false, List.of(new Item(1, command)))))
             .toList();
     long seed = System.nanoTime();
     Random random = new Random(seed);

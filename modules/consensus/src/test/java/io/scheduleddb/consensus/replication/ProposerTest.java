@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Queue;
@@ -12,6 +13,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.QueueCommand;
+import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.consensus.CountingStateMachine;
 import io.scheduleddb.consensus.TestNodes;
@@ -85,6 +87,25 @@ class ProposerTest {
     assertNull(log.poll(50, TimeUnit.MILLISECONDS), "the first isn't committed");
     first.commit();
     assertEquals(List.of(command(2), command(3)), log.take().content().commands());
+  }
+
+  @Test
+  void aDeferredCommandSharesTheNextEntryAndKeepsItsPlace() throws Exception {
+    long start = System.nanoTime();
+    defer(1);
+    ProposalBatch alone = log.take();
+    assertTrue(System.nanoTime() - start >= Replicator.MAX_DEFERRAL.toNanos());
+    defer(2);
+    offer(3);
+    alone.commit();
+    assertEquals(List.of(command(2), command(3)), log.take().content().commands());
+  }
+
+  @Test
+  void piggybackedCommandsEndTheEntry() throws Exception {
+    proposer.piggybackWith((batch, append) -> append.accept(proposal(batch.size() + 10, false)));
+    offer(1);
+    assertEquals(List.of(command(1), command(11)), log.take().content().commands());
   }
 
   @Test
@@ -199,7 +220,16 @@ class ProposerTest {
   }
 
   private void offer(long number) {
-    proposer.offer(new Proposal(command(number), 10, 1, number, Proposal.ANY, new NoOpListener()));
+    proposer.offer(proposal(number, false));
+  }
+
+  private void defer(long number) {
+    proposer.offer(proposal(number, true));
+  }
+
+  private static Proposal proposal(long number, boolean isDeferred) {
+    return new Proposal(
+        command(number), 10, 1, number, Proposal.ANY, isDeferred, new NoOpListener());
   }
 
   private static Command command(long number) {

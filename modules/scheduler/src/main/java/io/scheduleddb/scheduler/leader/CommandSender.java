@@ -29,6 +29,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the dispatcher's commands to the log, and resends those that could not be logged. Each
@@ -47,8 +48,12 @@ public final class CommandSender {
   /// The number of commands in flight at which no more calls start.
   private static final int SATURATED_THRESHOLD = 2 * BUSY_THRESHOLD;
 
+  /// With more commands in flight, they share log entries anyway.
+  private static final int QUIET_THRESHOLD = 8;
+
   private final Replicator replicator;
   private final Inbox inbox;
+  private final Function<Command, CompletableFuture<Reply>> whenQuiet;
   private final List<Command> unsent = new ArrayList<>();
   private final Queue<NotificationCommand.SendNotifications> refusedNotifications =
       new ConcurrentLinkedQueue<>();
@@ -63,7 +68,10 @@ public final class CommandSender {
   private int unreported;
   private Instant reportedAt = Instant.EPOCH;
 
-  public CommandSender(Replicator replicator, Inbox inbox) {
+  /// @param whenQuiet submits a command while few others are in flight
+  public CommandSender(
+      Replicator replicator, Inbox inbox, Function<Command, CompletableFuture<Reply>> whenQuiet) {
+    this.whenQuiet = whenQuiet;
     this.replicator = replicator;
     this.inbox = inbox;
   }
@@ -82,10 +90,10 @@ public final class CommandSender {
 
   public void send(Command command) {
     long sentIn = term;
-    inFlight.incrementAndGet();
+    boolean isQuiet = inFlight.incrementAndGet() <= QUIET_THRESHOLD;
     // The reply arrives through the inbox.
     var _ =
-        PinnedCommands.submit(replicator, command)
+        (isQuiet ? whenQuiet.apply(command) : PinnedCommands.submit(replicator, command))
             .whenComplete((reply, failure) -> {
               inFlight.decrementAndGet();
               if (failure instanceof ProblemException refusal) {

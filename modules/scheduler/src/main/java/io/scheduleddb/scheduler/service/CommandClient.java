@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.ClientCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
+import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator;
@@ -64,6 +65,12 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader, boole
 
   <R extends Reply, C extends Command & ClientCommand<R>> R submit(C command) {
     return submitAs(command, command);
+  }
+
+  /// Submits reports that may wait for another command's log entry.
+  Reply.LeasesReported submitDeferred(LeaseCommand.ReportLeases reports) {
+    return (Reply.LeasesReported)
+        accepted(await(() -> UpgradeFallback.submitDeferred(replicator, reports).join()));
   }
 
   /// Submits a command that is applied only if its job satisfies `expected`.

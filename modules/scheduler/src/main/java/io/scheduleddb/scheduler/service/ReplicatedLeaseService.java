@@ -17,6 +17,7 @@ import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.QueueLeases;
 import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StandbyPoll;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogFeature;
@@ -44,6 +45,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,26 +78,42 @@ public final class ReplicatedLeaseService implements LeaseService {
   }
 
   @Override
-  public boolean hasWork(LeaseRequest request) {
+  public boolean hasWork(LeaseRequest request, Consistency consistency) {
     if (isWorthLogging(request)) {
       return true;
     }
+    if (consistency == Consistency.LOCAL) {
+      return false;
+    }
     // This node may lag behind one that has answered the same request. Catching up also fails on
     // a node that has lost contact with the leader, so that its workers move to another node.
-    commandClient.catchUp(Consistency.LINEARIZABLE);
+    commandClient.catchUp(consistency);
     return isWorthLogging(request);
   }
 
   @Override
+  public StandbyPoll standBy(LeaseRequest request, BooleanSupplier isOpen) {
+    // The first ordinary poll creates the key.
+    boolean hasKey = tokens.hasKey();
+    return reporter
+        .polls()
+        .add(request, () -> hasKey && isOpen.getAsBoolean(), reply -> granted(request, reply));
+  }
+
+  @Override
   public List<GrantedLease> lease(LeaseRequest request) {
-    if (!hasWork(request)) {
+    if (!hasWork(request, Consistency.LINEARIZABLE)) {
       return List.of();
     }
     if (!tokens.hasKey()) {
       commandClient.submit(LeaseTokens.newKey());
       Invariant.check(tokens.hasKey(), "the key was applied", node);
     }
-    return commandClient.submit(new LeaseCommand.TakeLeases(request, node)).leases().stream()
+    return granted(request, commandClient.submit(new LeaseCommand.TakeLeases(request, node)));
+  }
+
+  private List<GrantedLease> granted(LeaseRequest request, Reply.LeasesTaken reply) {
+    return reply.leases().stream()
         .flatMap(taken -> Stream.ofNullable(granted(taken, request.isResumable())))
         .toList();
   }

@@ -44,6 +44,15 @@ final class UpgradeFallback {
                 : CompletableFuture.failedFuture(failure));
   }
 
+  static CompletableFuture<Reply> submitDeferred(Replicator replicator, Command command) {
+    return replicator
+        .submitDeferred(command)
+        .exceptionallyCompose(failure ->
+            PinnedCommands.isNotUpgraded(failure)
+                ? submit(replicator, command)
+                : CompletableFuture.failedFuture(failure));
+  }
+
   /// Returns the command without that field, or null if it has none.
   private static @Nullable Command older(Command command) {
     return switch (command) {

@@ -54,10 +54,16 @@ public final class SingleNodeLog implements Replicator {
 
   /// Logs and applies the pending commands; returns whether there were any.
   public boolean work(StateMachine node) {
-    List<Waiting> batch = take();
+    List<Waiting> batch = new ArrayList<>(take());
     if (batch.isEmpty()) {
       return false;
     }
+    node.piggyback(
+        batch.stream().map(Waiting::command).toList(),
+        command -> {
+          batch.add(new Waiting(command, new CompletableFuture<>()));
+          return batch.getLast().reply();
+        });
     List<Command> commands = batch.stream().map(each -> node.prepare(each.command())).toList();
     LogPosition position = new LogPosition(term, index + 1);
     List<Reply> replies =

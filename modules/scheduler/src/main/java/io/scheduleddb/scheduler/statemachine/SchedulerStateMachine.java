@@ -38,6 +38,7 @@ import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
+import io.scheduleddb.scheduler.coordination.StandbyPolls;
 import io.scheduleddb.scheduler.coordination.WorkSignal;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
@@ -50,6 +51,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Applies the log's commands to the jobs, slot entries, grants and history in the store.
 ///
@@ -68,6 +72,7 @@ public final class SchedulerStateMachine implements StateMachine {
   private final RecentDeliveries deliveries;
   private final ExecutionWaiters waiters = new ExecutionWaiters();
   private final WorkSignal workSignal = new WorkSignal();
+  private volatile @Nullable StandbyPolls polls;
 
   /// The time of the last applied entry that had commands. It is [Instant#MAX] while that is
   /// unknown: after startup, and after installing another node's snapshot.
@@ -116,6 +121,19 @@ public final class SchedulerStateMachine implements StateMachine {
     return workSignal;
   }
 
+  /// Sets this node's waiting polls. Call this once, before the first of them.
+  public void serve(StandbyPolls polls) {
+    this.polls = polls;
+  }
+
+  @Override
+  public void piggyback(List<Command> batch, Function<Command, CompletableFuture<Reply>> append) {
+    StandbyPolls waiting = polls;
+    if (waiting != null) {
+      waiting.piggyback(batch, append);
+    }
+  }
+
   @Override
   public LogPosition applied() {
     return store.applied();
@@ -157,6 +175,10 @@ public final class SchedulerStateMachine implements StateMachine {
     inbox.putAll(effects);
     waiters.committed(effects);
     workSignal.pass(effects);
+    StandbyPolls waiting = polls;
+    if (waiting != null) {
+      waiting.applied(entries);
+    }
     return replies;
   }
 

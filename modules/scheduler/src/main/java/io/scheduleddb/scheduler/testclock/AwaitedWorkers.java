@@ -7,6 +7,7 @@ import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.QueueLeases;
 import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StandbyPoll;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.store.LeaseStore;
@@ -16,6 +17,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,10 @@ final class AwaitedWorkers {
   /// Starts watching. Until then, no worker is ever awaited.
   synchronized void start(InstantSource realTime) {
     this.realTime = realTime;
+  }
+
+  private synchronized boolean isStarted() {
+    return realTime != null;
   }
 
   /// Returns the number of leases so far.
@@ -124,9 +130,15 @@ final class AwaitedWorkers {
     }
 
     @Override
-    public boolean hasWork(LeaseRequest request) {
+    public boolean hasWork(LeaseRequest request, Consistency consistency) {
       polled(new Interest(request.queue(), request.handlers()), List.of());
-      return leases.hasWork(request);
+      return leases.hasWork(request, consistency);
+    }
+
+    /// An awaited worker's poll is never chosen, so that its leases pass through [#lease].
+    @Override
+    public StandbyPoll standBy(LeaseRequest request, BooleanSupplier isOpen) {
+      return leases.standBy(request, isStarted() ? () -> false : isOpen);
     }
 
     @Override

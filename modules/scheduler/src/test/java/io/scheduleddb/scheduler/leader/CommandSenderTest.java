@@ -21,7 +21,8 @@ class CommandSenderTest {
   private static final Command CHECK = new HistoryCommand.CheckContent();
 
   private final List<Command> sent = new ArrayList<>();
-  private final CommandSender commandSender = new CommandSender(new Log(), new Inbox());
+  private final CommandSender commandSender =
+      new CommandSender(new Log(), new Inbox(), new Log()::submit);
 
   @BeforeEach
   void rejectFirstCommand() {

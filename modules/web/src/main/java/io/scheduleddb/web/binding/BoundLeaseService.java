@@ -8,6 +8,7 @@ import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.QueueLeases;
 import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StandbyPoll;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.LeaseService;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +30,15 @@ record BoundLeaseService(LeaseService all, KeyBinding binding) implements LeaseS
   }
 
   @Override
-  public boolean hasWork(LeaseRequest request) {
+  public boolean hasWork(LeaseRequest request, Consistency consistency) {
     requireWholeQueue(binding, request.queue());
-    return all.hasWork(request);
+    return all.hasWork(request, consistency);
+  }
+
+  @Override
+  public StandbyPoll standBy(LeaseRequest request, BooleanSupplier isOpen) {
+    requireWholeQueue(binding, request.queue());
+    return all.standBy(request, isOpen);
   }
 
   @Override

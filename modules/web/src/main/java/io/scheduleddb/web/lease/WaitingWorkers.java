@@ -112,7 +112,7 @@ public final class WaitingWorkers {
     private final Identity identity;
     private CompletableFuture<@Nullable Void> signal = new CompletableFuture<>();
     private boolean idle;
-    private boolean superseded;
+    private volatile boolean superseded;
     private int leased;
 
     private Poll(LeaseRequest request) {
@@ -138,6 +138,11 @@ public final class WaitingWorkers {
         }
         return !superseded;
       }
+    }
+
+    /// Returns whether the poll has been repeated. Any thread may call this.
+    public boolean isSuperseded() {
+      return superseded;
     }
 
     /// Records how many leases the poll got.

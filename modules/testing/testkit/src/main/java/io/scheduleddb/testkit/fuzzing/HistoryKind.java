@@ -20,6 +20,8 @@ public enum HistoryKind {
   HELD_CALLS(20, 1, setup -> new HeldCallsHistory(setup).play()),
   LEASES(8, 3, setup -> new LeaseHistory(setup, false).play()),
   ORDERED_LEASES(20, 9, setup -> new LeaseHistory(setup, true).play()),
+  STANDBY_POLLS(
+      20, 17, setup -> new LeaseHistory(setup, setup.random.nextBoolean()).playWithStandby()),
   QUEUE_ORDER(20, 13, setup -> new QueueOrderHistory(setup).play()),
   REPAIRS(40, 17, setup -> new RepairsHistory(setup).play()),
   RESUMABLE(20, 14, setup -> new ResumableHistory(setup).play()),

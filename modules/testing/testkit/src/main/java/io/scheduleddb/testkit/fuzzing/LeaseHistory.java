@@ -7,6 +7,7 @@ import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.testkit.promises.HoldersGetClearAnswers;
 import io.scheduleddb.testkit.promises.LeaseRecorder;
+import io.scheduleddb.testkit.promises.StandbyPollsLoseNothing;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 
 /// A random history of workers and callback receivers, whose jobs share their queues with ordinary
 /// webhooks. In every third history no node fails, which allows stricter checks.
@@ -34,6 +36,7 @@ final class LeaseHistory implements SimulationObserver {
   private final HoldersGetClearAnswers answers;
   private final LeaseHolders holders;
   private final List<SimulatedWorker> workers = new ArrayList<>();
+  private final List<Consumer<String>> listeners = new ArrayList<>();
 
   /// @param ordered whether the queues can be fair, and have strict priorities, key rates and
   ///   bursts
@@ -52,14 +55,32 @@ final class LeaseHistory implements SimulationObserver {
     cluster.nodes().forEach(this::listen);
   }
 
+  /// Adds workers whose polls wait on a node, and lets the leader defer their completions.
+  void playWithStandby() {
+    cluster.defersCommands = true;
+    StandbyPollsLoseNothing promise = new StandbyPollsLoseNothing(cluster, recorder);
+    play(template -> {
+      StandbyWorker worker = new StandbyWorker(cluster, template, promise, this::begin);
+      listeners.add(worker::signal);
+    });
+    promise.finished();
+  }
+
   void play() {
+    play(template -> {
+      workers.add(new SimulatedWorker(cluster, template, calm, this::begin));
+      listeners.add(workers.getLast()::signal);
+    });
+  }
+
+  private void play(Consumer<LeaseRequest> startWorker) {
     if (calm) {
       cluster.randomFaults().end();
     }
     LeaseUsers users =
         new LeaseUsers(cluster, recorder, setup.conditions, cluster.now().plusSeconds(70));
     users.setLimits(ordered);
-    startWorkers();
+    startWorkers(startWorker);
     NodeFaults faults = new NodeFaults(cluster);
     // The steps are events, so that they also happen while a holder waits for a response.
     Duration end = Duration.ZERO;
@@ -77,12 +98,11 @@ final class LeaseHistory implements SimulationObserver {
     LeftoverCheck.checkEqual(cluster);
   }
 
-  private void startWorkers() {
+  private void startWorkers(Consumer<LeaseRequest> start) {
     for (String queue : LeaseUsers.QUEUES) {
       for (List<String> handlers :
           List.of(LeaseUsers.HANDLERS, LeaseUsers.HANDLERS.subList(0, 1))) {
-        LeaseRequest template = new LeaseRequest(queue, handlers, "w" + workers.size(), 1, null);
-        workers.add(new SimulatedWorker(cluster, template, calm, this::begin));
+        start.accept(new LeaseRequest(queue, handlers, "w" + listeners.size(), 1, null));
       }
     }
   }
@@ -136,7 +156,7 @@ final class LeaseHistory implements SimulationObserver {
   }
 
   private void listen(SimulatedNode node) {
-    node.scheduler().services().leases().onWork(queue -> workers.forEach(it -> it.signal(queue)));
+    node.scheduler().services().leases().onWork(queue -> listeners.forEach(it -> it.accept(queue)));
   }
 
   @Override

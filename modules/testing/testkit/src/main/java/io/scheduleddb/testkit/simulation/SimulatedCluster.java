@@ -61,6 +61,9 @@ public final class SimulatedCluster implements AutoCloseable {
   /// Whether early purging may remove more than successes, which most checkers need to read.
   public boolean purgesAllHistory;
 
+  /// Whether the leader holds deferred commands back.
+  public boolean defersCommands;
+
   /// The smallest headroom of the voters.
   public Headroom headroom = Headroom.UNUSED;
 

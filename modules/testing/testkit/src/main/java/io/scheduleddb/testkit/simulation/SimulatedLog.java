@@ -26,6 +26,7 @@ public final class SimulatedLog implements Replicator {
   private final BooleanSupplier confirmed;
   private BooleanSupplier diskPressure = () -> false;
   private Supplier<Headroom> headroom = () -> Headroom.UNUSED;
+  private Function<Command, CompletableFuture<Reply>> deferringLog;
   private boolean asking;
   private @Nullable Consumer<CompletableFuture<Reply>> waiter;
   private @Nullable CompletableFuture<Reply> sent;
@@ -51,8 +52,15 @@ public final class SimulatedLog implements Replicator {
   public SimulatedLog(
       Function<Command, CompletableFuture<Reply>> log, Reading reading, BooleanSupplier confirmed) {
     this.log = log;
+    this.deferringLog = log;
     this.reading = reading;
     this.confirmed = confirmed;
+  }
+
+  /// Sets the function that accepts deferred commands, and returns this log.
+  SimulatedLog withDeferral(Function<Command, CompletableFuture<Reply>> target) {
+    deferringLog = target;
+    return this;
   }
 
   /// Sets the function that reports whether a voter's disk is under pressure, and returns this log.
@@ -115,8 +123,18 @@ public final class SimulatedLog implements Replicator {
 
   @Override
   public CompletableFuture<Reply> submit(Command command) {
+    return submit(command, log);
+  }
+
+  @Override
+  public CompletableFuture<Reply> submitDeferred(Command command) {
+    return submit(command, deferringLog);
+  }
+
+  private CompletableFuture<Reply> submit(
+      Command command, Function<Command, CompletableFuture<Reply>> target) {
     WholeMillisCheck.check(command);
-    CompletableFuture<Reply> reply = log.apply(command);
+    CompletableFuture<Reply> reply = target.apply(command);
     if (waiter != null) {
       return awaited(reply, waiter);
     }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.service.JobService;
@@ -85,6 +86,7 @@ public final class SimulatedNode implements AutoCloseable {
     stateMachine = parts.stateMachine();
     log =
         new SimulatedLog(this::propose, replica::readable, replica::mayDeliver)
+            .withDeferral(this::submitDeferred)
             .withDiskPressure(() -> cluster.diskPressure)
             .withHeadroom(() -> cluster.headroom);
     scheduler =
@@ -248,9 +250,21 @@ public final class SimulatedNode implements AutoCloseable {
   }
 
   public CompletableFuture<Reply> submit(Command command) {
+    return submit(command, Instant.MIN);
+  }
+
+  private CompletableFuture<Reply> submitDeferred(Command command) {
+    if (!cluster.defersCommands) {
+      return submit(command);
+    }
+    cluster.after(Replicator.MAX_DEFERRAL, () -> {});
+    return submit(command, cluster.now().plus(Replicator.MAX_DEFERRAL));
+  }
+
+  private CompletableFuture<Reply> submit(Command command, Instant deferredUntil) {
     CompletableFuture<Reply> reply = new CompletableFuture<>();
     if (up) {
-      replica.submit(new WaitingCommand(command, reply, this));
+      replica.submit(new WaitingCommand(command, reply, this, deferredUntil));
     } else {
       reply.completeExceptionally(
           new ProblemException(Problem.Kind.UNAVAILABLE, "this node is down"));

@@ -169,8 +169,11 @@ final class SimulatedReplica {
     }
     SimulatedNode leader = cluster.leader();
     if (believesToLead()) {
-      append();
-      return true;
+      boolean isDue = queue.stream().anyMatch(each -> !each.deferredUntil().isAfter(cluster.now()));
+      if (isDue) {
+        append();
+      }
+      return isDue;
     }
     if (leader == null
         || !leader.isReachable()
@@ -178,12 +181,19 @@ final class SimulatedReplica {
         || !node.isReachable()) {
       return false;
     }
+    piggyback();
     leader.replica().queue.addAll(queue);
     queue.clear();
     return true;
   }
 
+  private void piggyback() {
+    node.stateMachine()
+        .piggyback(queue.stream().map(WaitingCommand::command).toList(), node::submit);
+  }
+
   private void append() {
+    piggyback();
     List<WaitingCommand> batch = List.copyOf(queue);
     queue.clear();
     List<Command> commands =

@@ -117,6 +117,7 @@ public final class ExecutionEndpoints {
       if (snapshot.open() == null || !mayWait || !left.isPositive()) {
         return snapshot;
       }
+      exchange.parts().replicator().expedite(left);
       CompletableFuture<Void> change = executions.nextChange(snapshot);
       try {
         mayWait = exchange.await(change, left);

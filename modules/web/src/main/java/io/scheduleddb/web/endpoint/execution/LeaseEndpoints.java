@@ -4,20 +4,16 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.GrantedLease;
-import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
-import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.binding.BoundServices;
-import io.scheduleddb.web.connection.ClientConnection;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
-import io.scheduleddb.web.http.RequestMemory;
 import io.scheduleddb.web.lease.RecentWorkers;
 import io.scheduleddb.web.lease.WaitingWorkers;
 import io.scheduleddb.web.resource.LeaseWriter;
@@ -32,9 +28,6 @@ public record LeaseEndpoints(WaitingWorkers waiting, RecentWorkers recent) {
   public static final Set<String> QUERY =
       Set.of("queue", "job", "cursor", "limit", QueryParameters.CONSISTENCY);
 
-  /// The memory for a lease with the largest payload and results of predecessors.
-  private static final long LEASE_BYTES = 1_280 << 10;
-
   /// `POST /queues/{name}/leases`.
   public ApiResponse poll(ApiRequest exchange) {
     String queue = exchange.name("queue");
@@ -47,44 +40,14 @@ public record LeaseEndpoints(WaitingWorkers waiting, RecentWorkers recent) {
   }
 
   private List<GrantedLease> poll(ApiRequest exchange, LeaseRequest request, Duration wait) {
-    long deadline = System.nanoTime() + wait.toNanos();
-    long bytes = LeaseRequest.heapBytes(request.handlers());
     // A key that may not poll this queue must not end or displace the polls of others.
     BoundServices.requireWholeQueue(exchange.rights(), exchange.rawId());
     recent.seen(request, exchange.parts().clock().instant());
     try (WaitingWorkers.Poll poll = waiting.add(request)) {
-      List<GrantedLease> leases = lease(exchange, request);
-      while (leases.isEmpty()
-          && exchange.await(poll.idle(), Duration.ofNanos(deadline - System.nanoTime()), bytes)
-          && poll.resume()) {
-        leases = lease(exchange, request);
-      }
+      List<GrantedLease> leases = new LongPoll(exchange, request, poll).run(wait);
       poll.leased(leases.size());
       return leases;
     }
-  }
-
-  private static List<GrantedLease> lease(ApiRequest exchange, LeaseRequest request) {
-    LeaseService service = exchange.parts().services().leases();
-    // Finding nothing takes a round trip to the leader, during which no memory may be reserved.
-    if (!service.hasWork(request)) {
-      return List.of();
-    }
-    exchange
-        .memory()
-        .reserve(
-            request.isResumable()
-                ? RequestMemory.READING
-                : Math.min(request.max() * LEASE_BYTES, RequestMemory.READING));
-    List<GrantedLease> leases =
-        ClientConnection.isDisconnected() ? List.of() : service.lease(request);
-    // With a request ID, the worker may be getting the same leases from another node.
-    if (leases.isEmpty() || !ClientConnection.isDisconnected() || request.requestId() != null) {
-      return leases;
-    }
-    LeaseReport.Release release = new LeaseReport.Release(Duration.ZERO, null);
-    service.report(leases.stream().map(each -> new LeaseReport(each.token(), release)).toList());
-    return List.of();
   }
 
   /// `GET /leases`.

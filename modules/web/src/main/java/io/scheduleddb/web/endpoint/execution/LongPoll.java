@@ -1,0 +1,141 @@
+package io.scheduleddb.web.endpoint.execution;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.lease.StandbyPoll;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.LeaseService;
+import io.scheduleddb.web.connection.ClientConnection;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.RequestMemory;
+import io.scheduleddb.web.lease.WaitingWorkers;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Serves one poll, on its request's thread.
+///
+/// While the poll waits, it reads only this node's store, because the log signals new work. Only an
+/// empty response needs the leader's confirmation.
+final class LongPoll {
+  /// The memory for a lease with the largest payload and results of predecessors.
+  private static final long LEASE_BYTES = 1_280 << 10;
+
+  private final ApiRequest exchange;
+  private final LeaseService service;
+  private final LeaseRequest request;
+  private final WaitingWorkers.Poll poll;
+  private volatile boolean isDisconnected;
+
+  LongPoll(ApiRequest exchange, LeaseRequest request, WaitingWorkers.Poll poll) {
+    this.exchange = exchange;
+    this.service = exchange.parts().services().leases();
+    this.request = request;
+    this.poll = poll;
+  }
+
+  /// Returns the leases, or none if there is no work within `wait`.
+  List<GrantedLease> run(Duration wait) {
+    long deadline = System.nanoTime() + wait.toNanos();
+    if (wait.isPositive()) {
+      ClientConnection.onDisconnect(() -> isDisconnected = true);
+      if (ClientConnection.isDisconnected()) {
+        return List.of();
+      }
+    }
+    while (deadline - System.nanoTime() > 0) {
+      List<GrantedLease> leases = standBy(deadline);
+      if (leases == null || !leases.isEmpty()) {
+        return leases == null ? List.of() : leases;
+      }
+    }
+    // Finding nothing takes a round trip to the leader, during which no memory may be reserved.
+    return service.hasWork(request, Consistency.LINEARIZABLE) ? lease() : List.of();
+  }
+
+  /// Looks for work, and otherwise waits for one signal. Returns null if the poll must end early.
+  private @Nullable List<GrantedLease> standBy(long deadline) {
+    StandbyPoll standby = service.standBy(request, () -> !isDisconnected && !poll.isSuperseded());
+    boolean hasWork;
+    boolean goesOn;
+    try {
+      hasWork = service.hasWork(request, consistency());
+      goesOn = hasWork || await(standby, deadline);
+    } catch (RuntimeException e) {
+      throw standby.withdraw() ? e : abandon(standby, e);
+    }
+    List<GrantedLease> leases =
+        !standby.withdraw() ? leasesOf(standby) : hasWork ? lease() : List.of();
+    return leases.isEmpty() && (!goesOn || isDisconnected) ? null : leases;
+  }
+
+  /// A node without a leader must fail its polls, so that their workers move to another node.
+  private Consistency consistency() {
+    return exchange.parts().replicator().hasLeader() ? Consistency.LOCAL : Consistency.LINEARIZABLE;
+  }
+
+  /// Returns false if the client has disconnected or repeated the poll, or the node is stopping.
+  private boolean await(StandbyPoll standby, long deadline) {
+    boolean isSignaled =
+        exchange.await(
+            CompletableFuture.anyOf(poll.idle(), standby.signal()),
+            Duration.ofNanos(deadline - System.nanoTime()),
+            LeaseRequest.heapBytes(request.handlers()));
+    return (isSignaled || deadline - System.nanoTime() <= 0) && poll.resume();
+  }
+
+  private List<GrantedLease> lease() {
+    reserveMemory();
+    isDisconnected = ClientConnection.isDisconnected();
+    return isDisconnected ? List.of() : unlessDisconnected(service.lease(request));
+  }
+
+  private List<GrantedLease> leasesOf(StandbyPoll chosen) {
+    try {
+      reserveMemory();
+    } catch (RuntimeException e) {
+      throw abandon(chosen, e);
+    }
+    return unlessDisconnected(chosen.leases());
+  }
+
+  /// Releases the leases of a chosen poll that fails, unless its repetition will get them.
+  private RuntimeException abandon(StandbyPoll chosen, RuntimeException failure) {
+    boolean isRepeated =
+        request.requestId() != null
+            && failure instanceof ProblemException refusal
+            && refusal.problem().kind() == Problem.Kind.UNAVAILABLE;
+    if (!isRepeated) {
+      release(chosen.leases());
+    }
+    return failure;
+  }
+
+  private List<GrantedLease> unlessDisconnected(List<GrantedLease> leases) {
+    // With a request ID, the worker may be getting the same leases from another node.
+    if (leases.isEmpty() || request.requestId() != null || !ClientConnection.isDisconnected()) {
+      return leases;
+    }
+    isDisconnected = true;
+    release(leases);
+    return List.of();
+  }
+
+  private void release(List<GrantedLease> leases) {
+    LeaseReport.Release release = new LeaseReport.Release(Duration.ZERO, null);
+    service.report(leases.stream().map(each -> new LeaseReport(each.token(), release)).toList());
+  }
+
+  private void reserveMemory() {
+    exchange
+        .memory()
+        .reserve(
+            request.isResumable()
+                ? RequestMemory.READING
+                : Math.min(request.max() * LEASE_BYTES, RequestMemory.READING));
+  }
+}
