@@ -142,13 +142,13 @@ class PhaseRulesTest {
 
   @ParameterizedTest
   @EnumSource
-  void aFailoverKeepsOnlyACallFromBeingPostponed(Kind kind) {
+  void anExecutionIsPostponedDuringAFailover(Kind kind) {
     define(kind, false).put();
     observed.idle(4);
     simulation.crash();
     job.dueIn(30).put();
     observed.workUntil(60);
-    assertEquals(kind == Kind.WORKER ? 1 : 2, observed.starts.size());
+    assertEquals(1, observed.starts.size());
   }
 
   @ParameterizedTest
@@ -332,7 +332,10 @@ class PhaseRulesTest {
     simulation.crash();
     job.perform(Operation.PAUSE);
     observed.workUntil(30);
-    assertEquals(List.of(Outcome.COMPLETED), observed.outcomes());
+    // A lease continues, but a call that the failover has cut off is repeated only after the
+    // resume.
+    assertEquals(
+        kind == Kind.WEBHOOK ? List.of() : List.of(Outcome.COMPLETED), observed.outcomes());
     job.perform(Operation.RESUME);
     observed.workUntil(40);
     assertEquals(Collections.nCopies(5, Outcome.COMPLETED), observed.outcomes());

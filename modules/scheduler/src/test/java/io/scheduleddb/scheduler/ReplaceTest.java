@@ -116,8 +116,16 @@ class ReplaceTest {
     simulation.advance(seconds(1));
     simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     assertEquals(List.of(), simulation.outcomes("r"));
+    assertIsDeliveredAfterTheResume();
+  }
+
+  private void assertIsDeliveredAfterTheResume() {
     simulation.advance(seconds(120));
-    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
+    assertEquals(List.of(in(10)), simulation.arrivals("r"));
+    simulation.resume("r");
+    simulation.advance(seconds(25));
+    assertEquals(Outcome.COMPLETED, simulation.outcomes("r").getFirst());
+    assertEquals(in(10), simulation.history("r").getFirst().due());
   }
 
   /// It was called while its queue had no limits, and has been in two queues since.
@@ -138,8 +146,7 @@ class ReplaceTest {
     simulation.apply(new PauseCommand.PauseJob(new JobId("r"), null, List.of()));
     assertEquals(List.of(), simulation.outcomes("r"));
     simulation.apply(new QueueCommand.PauseQueue("sms", false, null));
-    simulation.advance(seconds(120));
-    assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
+    assertIsDeliveredAfterTheResume();
   }
 
   /// The proposer's clock lags behind the leader's. The proposer sees the execution at 20 s as in

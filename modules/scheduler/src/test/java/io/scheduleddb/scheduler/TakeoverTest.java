@@ -17,6 +17,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.JobCommand;
@@ -26,6 +27,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -172,6 +175,142 @@ class TakeoverTest {
     assertFalse(beforeResponse.isEmpty(), "the deposed leader made no call");
     three.advance(Duration.ofSeconds(10));
     assertEquals(beforeResponse, arrivals);
+  }
+
+  /// Sends a request for each of 30 jobs while the first leader is partitioned, and returns the
+  /// calls that arrived before those requests could be acknowledged. No other call may follow.
+  private List<Arrival> stopDuringPartition(
+      SimulatedCluster three, IntFunction<Command> job, IntFunction<Command> request) {
+    for (int due = 10_200; due < 16_200; due += 200) {
+      apply(three, job.apply(due));
+    }
+    advanceTo(three, 9_950);
+    overthrow(three);
+    three.advance(Duration.ofMillis(50));
+    for (int due = 10_200; due < 16_200; due += 200) {
+      var _ = three.nodes().getLast().submit(request.apply(due));
+    }
+    while (deposedLeaderMayCall(three)) {
+      three.advance(Duration.ofMillis(50));
+    }
+    List<Arrival> beforeResponse = List.copyOf(arrivals);
+    assertEquals(List.of("n1"), beforeResponse.stream().map(Arrival::node).distinct().toList());
+    advanceTo(three, 59_000);
+    assertEquals(beforeResponse, arrivals);
+    arrivals.clear();
+    return beforeResponse;
+  }
+
+  private static Command pause(int due) {
+    return new PauseCommand.PauseJob(new JobId("job" + due), null, List.of());
+  }
+
+  private static void resume(SimulatedCluster cluster, int due) {
+    apply(cluster, new PauseCommand.EndPause(new JobId("job" + due), null, null, null));
+  }
+
+  private static Command replacement(JobCommand.CreateJob job) {
+    return new JobCommand.ReplaceJob(job, in(10_000), List.of(), List.of(), List.of());
+  }
+
+  @Test
+  void aJobThatIsPausedDuringAPartitionWaitsForTheResume() {
+    SimulatedCluster three = cluster(0, 0, 0);
+    stopDuringPartition(three, due -> JobSamples.once("job" + due, in(due)), TakeoverTest::pause);
+    for (int due = 10_200; due < 16_200; due += 200) {
+      assertEquals(JobStatus.PAUSED, job(three, "job" + due).status());
+      resume(three, due);
+      three.advance(SECOND);
+      assertEquals(1, arrivals("job" + due).size());
+      assertEquals(List.of(Outcome.COMPLETED), outcomes(three, "job" + due));
+    }
+  }
+
+  @Test
+  void aPauseMissesOnlyTheExecutionsThatNoLeaderCanHaveCalled() {
+    SimulatedCluster three = cluster(0, 0, 0);
+    Duration interval = Duration.ofSeconds(40);
+    stopDuringPartition(
+        three,
+        due -> JobSamples.every("job" + due, interval, in(due).minus(interval)),
+        TakeoverTest::pause);
+    resume(three, 10_200);
+    resume(three, 15_000);
+    three.advance(SECOND);
+    assertEquals(List.of(Outcome.MISSED, Outcome.COMPLETED), outcomes(three, "job10200"));
+    assertEquals(List.of(Outcome.MISSED, Outcome.MISSED), outcomes(three, "job15000"));
+  }
+
+  @Test
+  void aJobThatIsPostponedDuringAPartitionRunsAtItsNewTime() {
+    SimulatedCluster three = cluster(0, 0, 0);
+    stopDuringPartition(
+        three,
+        due -> JobSamples.once("job" + due, in(due)),
+        due -> replacement(JobSamples.once("job" + due, in(60_000))));
+    three.advance(Duration.ofSeconds(5));
+    for (int due = 10_200; due < 16_200; due += 200) {
+      assertEquals(1, arrivals("job" + due).size());
+      assertEquals(List.of(Outcome.COMPLETED), outcomes(three, "job" + due));
+    }
+  }
+
+  @Test
+  void aNewScheduleDuringAPartitionEndsTheOldOne() {
+    SimulatedCluster three = cluster(0, 0, 0);
+    Duration hour = Duration.ofHours(1);
+    stopDuringPartition(
+        three,
+        due -> JobSamples.every("job" + due, hour, in(due).minus(hour)),
+        due -> replacement(JobSamples.every("job" + due, hour, in(0))));
+    assertEquals(1, job(three, "job12000").executions());
+  }
+
+  @Test
+  void aDebouncedRequestDuringAPartitionPostponesItsRound() {
+    SimulatedCluster three = cluster(0, 0, 0);
+    stopDuringPartition(
+        three,
+        due -> debounced("job" + due, in(0), in(due)),
+        due -> replacement(debounced("job" + due, in(10_000), in(65_000))));
+    advanceTo(three, 70_000);
+    assertEquals(List.of(new Arrival("n2", "job10200", in(60_000))), arrivals("job10200"));
+  }
+
+  private static JobCommand.CreateJob debounced(String id, Instant since, Instant due) {
+    Schedule once = new Schedule.Once(due, new Schedule.Debounce(since, Duration.ofMinutes(1)));
+    return JobSamples.create(id, once, due, JobSamples.ONCE, Bounds.NONE);
+  }
+
+  @Test
+  void aTriggerDuringTheWaitTakesOverAOneTimeJob() {
+    SimulatedCluster three = cluster(0, 0, 0);
+    apply(three, JobSamples.once("job", in(14_000)));
+    advanceTo(three, 9_950);
+    overthrow(three);
+    apply(
+        three,
+        new ManualRunCommand.TriggerJob(
+            new JobId("job"), three.now(), null, null, null, List.of(), null));
+    three.advance(Duration.ofSeconds(10));
+    assertEquals(1, arrivals("job").size());
+    assertEquals(List.of(Outcome.COMPLETED), outcomes(three, "job"));
+  }
+
+  @Test
+  void aPostponedCallThatMayBeInFlightKeepsItsKeyUntilItsTimeout() {
+    SimulatedCluster three = cluster(0, 0, 0);
+    QueuePlacement keyed = new QueuePlacement(null, QueuePlacement.USUAL_PRIORITY, "key");
+    apply(three, JobSamples.in(keyed, JobSamples.once("hangs", in(9_000))));
+    apply(three, JobSamples.in(keyed, JobSamples.once("next", in(9_500))));
+    advanceTo(three, 9_950);
+    overthrow(three);
+    apply(three, replacement(JobSamples.in(keyed, JobSamples.once("hangs", in(600_000)))));
+    advanceTo(three, 60_000);
+    assertEquals(List.of("n1"), arrivals("hangs").stream().map(Arrival::node).toList());
+    assertTrue(arrivals("next").getFirst().at.isAfter(in(39_000)), arrivals::toString);
+    assertEquals(List.of(Outcome.CANCELLED), outcomes(three, "hangs"));
+    assertEquals(in(600_000), job(three, "hangs").nextDue());
   }
 
   private static boolean deposedLeaderMayCall(SimulatedCluster cluster) {

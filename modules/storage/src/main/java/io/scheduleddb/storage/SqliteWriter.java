@@ -430,6 +430,11 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
+  public boolean isClaimed(SlotEntry entry) {
+    return grants.claimFence(entry) != null;
+  }
+
+  @Override
   public void removeGrant(long slot) {
     grants.remove(slot);
   }

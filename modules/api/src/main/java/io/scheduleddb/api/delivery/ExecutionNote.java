@@ -17,6 +17,15 @@ public record ExecutionNote(String key) {
   /// A call may have been made before the job got a handler.
   public static final ExecutionNote CALLED = new ExecutionNote("!called");
 
+  /// Its job was paused while its first call may have been in flight. The text is [#LISTED] if that
+  /// may have been the call of the leader at that time, and empty otherwise.
+  public static final ExecutionNote PAUSED = new ExecutionNote("!paused");
+
+  public static final String LISTED = "listed";
+
+  /// A call may have been made before a pause held it.
+  public static final ExecutionNote TRIED = new ExecutionNote("!tried");
+
   /// Its lease began while the job was at-most-once.
   public static final ExecutionNote AT_MOST_ONCE = new ExecutionNote("!once");
 
@@ -87,6 +96,8 @@ public record ExecutionNote(String key) {
       List.of(
           CANCELLED,
           CALLED,
+          PAUSED,
+          TRIED,
           AT_MOST_ONCE,
           IGNORES_PAUSE,
           HELD_SINCE,

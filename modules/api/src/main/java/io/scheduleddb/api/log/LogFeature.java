@@ -122,6 +122,9 @@ public enum LogFeature {
   /// A new leader queues the executions of workers before it has any grant.
   QUEUED_DURING_TAKEOVER(VERSION_1_3),
 
+  /// A pause, a new time or a trigger also stops an execution that may already have been called.
+  STOPS_UNCERTAIN_CALLS(VERSION_1_3),
+
   /// Executions that have begun may exceed the quotas of their namespace in order to finish.
   QUOTA_OVERDRAFT(VERSION_1_3);
 

@@ -44,7 +44,12 @@ public interface DeliveryService {
   /// Resumes deliveries; does nothing if they aren't paused.
   DeliveryState resume();
 
-  /// Returns whether a deposed leader may still start calls. It doesn't know of any pause since its
-  /// successor's election, so a pause must not be acknowledged until this is false.
+  /// Returns whether a deposed leader may still start calls. It doesn't know of any change since
+  /// its successor's election, so one that stops calls must not be acknowledged until this is
+  /// false.
   boolean deposedLeaderMayCall();
+
+  /// Returns whether a job has a URL, or had one during an open execution. Reads the local store,
+  /// without waiting for the log, and returns true for a job that isn't there.
+  boolean makesCalls(JobId id);
 }

@@ -162,6 +162,8 @@ public interface JobStore extends AutoCloseable {
     /// kept for as long as the slot has a grant.
     void claim(SlotEntry entry, long fence);
 
+    boolean isClaimed(SlotEntry entry);
+
     /// Removes the grants of an epoch. Grants that have an `uncertainUntil` are kept, but lose
     /// their owners.
     void relinquishGrants(long epoch);

@@ -213,7 +213,7 @@ public final class DueEntryProcessor implements LeaderTask {
     try {
       if (job == null || grant == null) {
         settled(entry);
-      } else if (grant.epoch() != epoch && rules.needsGrant(entry, job)) {
+      } else if (grant.epoch() != epoch && DispatchRules.makesCalls(job, context.reader())) {
         // The slot is only previewed. It is read again once it has been granted.
         entries.remove(entry);
       } else if (!storage.holds(entry, job)) {

@@ -187,6 +187,7 @@ final class EntryDecider {
         entries.delay(entry, at);
       }
       case DispatchDecision.Wait _ -> entries.block(entry);
+      case DispatchDecision.Hold _ -> enqueue(entry, job, grant, index);
       case DispatchDecision.Deliver _ ->
           Invariant.check(false, "unexpected decision to deliver", entry);
     }

@@ -25,6 +25,9 @@ public sealed interface DispatchDecision {
   /// until then.
   record Wait() implements DispatchDecision {}
 
+  /// Make no call, and let the log apply the job's pause to the execution.
+  record Hold() implements DispatchDecision {}
+
   /// Evaluate the entry again at `at`, for example when a call of an earlier leader has timed out.
   record Later(Instant at) implements DispatchDecision {}
 

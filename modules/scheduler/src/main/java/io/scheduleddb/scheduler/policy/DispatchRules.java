@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It reads the store and [InFlightCalls]. Dispatcher thread only.
 public final class DispatchRules {
-  /// How many executions of a job [#needsGrant] reads at most.
+  /// How many executions of a job [#makesCalls] reads at most.
   private static final int MAX_EXAMINED = 32;
 
   private final JobStore.Reader reader;
@@ -94,14 +94,14 @@ public final class DispatchRules {
     return claimedUnder != null && claimedUnder < grant.fence();
   }
 
-  /// Returns whether the decision about an entry must wait until earlier leaders can't start calls.
-  /// That of a worker job needn't, unless the job had a URL while one of its executions was open.
-  public boolean needsGrant(SlotEntry entry, Job job) {
+  /// Returns whether any leader may call one of a job's executions. That is true even for a worker
+  /// job if it had a URL while one of them was open.
+  public static boolean makesCalls(Job job, JobStore.Reader reader) {
     if (!(job.spec().target() instanceof Target.Worker)) {
       return true;
     }
     List<SlotEntry> timed =
-        OpenExecutions.of(reader, entry.job()).timedOr().stream().limit(MAX_EXAMINED).toList();
+        OpenExecutions.of(reader, job.number()).timedOr().stream().limit(MAX_EXAMINED).toList();
     return timed.size() == MAX_EXAMINED
         || timed.stream()
             .anyMatch(
@@ -177,6 +177,9 @@ public final class DispatchRules {
     if (cancellation != null) {
       return skip(job, entry, Outcome.CANCELLED, cancellation.reason());
     }
+    if (PauseRules.stops(job, entry, reader.notes())) {
+      return new DispatchDecision.Hold();
+    }
     if (job.nextDue() != null && overlaps.isReplaced(entry, job, now) && newestMayReplace(job)) {
       return skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
     }
@@ -244,7 +247,8 @@ public final class DispatchRules {
   private boolean wasTried(SlotEntry entry, Job job) {
     QueueTicket ticket =
         reader.queues().standing(job.spec().placement(), entry.job(), entry.due()).ticket();
-    return ticket != null && ticket.tried();
+    return (ticket != null && ticket.tried())
+        || reader.notes().note(entry.job(), entry.due(), ExecutionNote.TRIED) != null;
   }
 
   /// Returns a description of what excludes a scheduled execution, or null if nothing does. A

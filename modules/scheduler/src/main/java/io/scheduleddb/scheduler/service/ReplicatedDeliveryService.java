@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.scheduler.policy.DispatchRules;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
@@ -65,6 +66,12 @@ public record ReplicatedDeliveryService(CommandClient commandClient, Supplier<Lo
   public DeliveryState resume() {
     commandClient.submit(new PauseCommand.ResumeDeliveries());
     return commandClient.reader().deliveryState();
+  }
+
+  @Override
+  public boolean makesCalls(JobId id) {
+    Job job = commandClient.reader().job(id);
+    return job == null || DispatchRules.makesCalls(job, commandClient.reader());
   }
 
   /// A leader needs a grant to start a call, and its successor requests the first grant only after

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.step.ParentLink;
@@ -18,17 +19,19 @@ final class ChildStarts {
 
   private ChildStarts() {}
 
-  /// Queues an execution, unless it is such a child. The dispatcher sends this command instead of
-  /// making the child's call, because only it knows that no call is in flight.
+  /// Queues an execution, unless it is such a child or its job is paused. The dispatcher then sends
+  /// this command instead of making the call, because only it knows that no call is in flight.
   static Reply enqueue(QueueCommand.Enqueue enqueue, ApplyContext context) {
     SlotEntry entry = enqueue.entry();
     Job job = context.writer().job(entry.job());
     boolean isStopped =
         job != null
-            && job.spec().labels().containsKey(ParentLink.LABEL)
+            && (job.status() == JobStatus.PAUSED
+                || job.spec().labels().containsKey(ParentLink.LABEL))
             && GrantTransitions.isUnder(enqueue.fence(), entry, context)
             && entry.equals(context.entry(job, entry.due()))
-            && stop(job, entry, context);
+            && (PausedExecutions.stop(job, entry, enqueue.nextDue(), context)
+                || stop(job, entry, context));
     return isStopped ? new Reply.Done() : QueueTicketTransitions.enqueue(enqueue, context);
   }
 

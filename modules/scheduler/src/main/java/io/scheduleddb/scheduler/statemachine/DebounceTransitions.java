@@ -56,7 +56,35 @@ final class DebounceTransitions {
         return request.with(current);
       }
     }
+    if (job.spec().schedule() instanceof Schedule.Once current
+        && isUncertain(job, current.due(), request, context)) {
+      // Another leader may send the old payload, so the new one needs another `webhook-id`.
+      Schedule.Once postponed = postponed(job, current, due, debounce, context);
+      if (!postponed.due().equals(current.due())) {
+        return request.with(postponed);
+      }
+    }
     return request.with(new Schedule.Once(context.freeDue(job, due), debounce));
+  }
+
+  /// Returns whether the job's scheduled execution isn't due, but another leader may call it.
+  private static boolean isUncertain(
+      Job job, Instant due, JobCommand.ReplaceJob request, ApplyContext context) {
+    SlotEntry entry = due.equals(job.nextDue()) ? context.entry(job, due) : null;
+    return entry != null
+        && due.isAfter(request.from())
+        && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
+        && UncertainCalls.isStoppable(
+            entry, ExecutionPhase.of(job, entry, request.inFlight(), context), context);
+  }
+
+  /// Returns whether a request, as returned by [#inRound], begins another round than the job's.
+  static boolean endsRound(Job job, JobCommand.ReplaceJob request) {
+    return request.job().spec().schedule() instanceof Schedule.Once(_, var next)
+        && job.spec().schedule() instanceof Schedule.Once(_, var current)
+        && next != null
+        && current != null
+        && !next.since().equals(current.since());
   }
 
   /// Cancels the retries that a request with `max_delay` supersedes. They would delay its execution

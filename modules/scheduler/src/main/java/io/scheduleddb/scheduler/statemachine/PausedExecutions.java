@@ -15,10 +15,12 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.policy.OverlapRules;
+import io.scheduleddb.scheduler.policy.PauseRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Calling;
@@ -30,6 +32,7 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Released;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Scheduled;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.OneTimeOverlapTransitions;
 import io.scheduleddb.scheduler.statemachine.core.ParkedExecutions;
 import java.time.Instant;
@@ -42,6 +45,10 @@ import org.jspecify.annotations.Nullable;
 /// Invariant: while a job is paused, each of its executions has started, was triggered during the
 /// pause, or can't start. No other transition therefore has to check for a pause, except for the
 /// [PausedWaits] of executions that have started.
+///
+/// An execution whose first call may be in flight keeps its start time, and gets a note. If that
+/// call is never recorded, the dispatcher passes the execution to [#stop] instead of calling it. By
+/// then, the grant shows whether a call can have been made.
 final class PausedExecutions {
   private PausedExecutions() {}
 
@@ -64,19 +71,67 @@ final class PausedExecutions {
         case PossiblyCalled _ -> {
           if (!isSkipped(job, entry)) {
             setAside(job, entry, context);
+          } else if (UncertainCalls.areStopped(context)) {
+            holdTried(job, entry, context);
           }
         }
         case PossiblyCalling _ -> {
           if (previous != null && isBehind(previous, entry, job, context)) {
             hold(job, entry, context);
+          } else {
+            stopLater(entry, inFlight == null, context);
           }
         }
-        case Calling _, Leased _, Suspended _, InBackoff _ -> {}
+        case Calling _ -> stopLater(entry, true, context);
+        case Leased _, Suspended _, InBackoff _ -> {}
       }
       if (!entry.cause().origin().isRedeliveryOrBackfill()) {
         previous = entry;
       }
     }
+  }
+
+  private static void stopLater(SlotEntry entry, boolean isListed, ApplyContext context) {
+    if (entry.isFirst() && UncertainCalls.areStopped(context)) {
+      boolean wasListed = ExecutionNote.LISTED.equals(context.note(entry, ExecutionNote.PAUSED));
+      context.putNote(
+          entry, ExecutionNote.PAUSED, isListed || wasListed ? ExecutionNote.LISTED : "");
+      context.changed(entry);
+    }
+  }
+
+  /// Applies a pause to an execution that the dispatcher hasn't called because of it. Returns false
+  /// if no pause applies.
+  ///
+  /// @param next the due instant that follows the execution, or null
+  static boolean stop(Job job, SlotEntry entry, @Nullable Instant next, ApplyContext context) {
+    if (!PauseRules.stops(job, entry, context.notes())) {
+      return false;
+    }
+    // The dispatcher ends an at-most-once execution that may have been called.
+    boolean wasTried =
+        job.spec().policies().delivery() != Guarantee.AT_MOST_ONCE
+            && (ExecutionNote.LISTED.equals(context.note(entry, ExecutionNote.PAUSED))
+                || ExecutionPhase.of(job, entry, List.of(), context).mayHaveCall());
+    context.putNote(entry, ExecutionNote.PAUSED, null);
+    if (wasTried) {
+      holdTried(ExecutionTransitions.advance(job, entry.due(), 0, next, context), entry, context);
+    } else {
+      setAside(job, entry, context);
+    }
+    startWaiting(job, context);
+    return true;
+  }
+
+  private static void holdTried(Job job, SlotEntry entry, ApplyContext context) {
+    context.putNote(entry, ExecutionNote.TRIED, "");
+    hold(job, entry, context);
+  }
+
+  /// An execution that was triggered during the pause may have waited for the one that was held.
+  private static void startWaiting(Job job, ApplyContext context) {
+    ParkedExecutions.startParked(job.number(), context);
+    OneTimeOverlapTransitions.startNext(job, context);
   }
 
   /// Returns whether no leader can have started an execution although its start time has passed,
@@ -135,9 +190,7 @@ final class PausedExecutions {
         && context.has(LogFeature.EXECUTION_PHASES)
         && context.note(entry, ExecutionNote.IGNORES_PAUSE) == null) {
       hold(job, entry, context);
-      // An execution that was triggered during the pause may have waited for this one.
-      ParkedExecutions.startParked(job.number(), context);
-      OneTimeOverlapTransitions.startNext(job, context);
+      startWaiting(job, context);
     }
   }
 

@@ -48,9 +48,29 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     return switch (phase(entry)) {
       case Scheduled _, Waiting _ -> isDue && !postpones(entry.due());
       case Released(_, boolean hasProgress) -> hasProgress || !postpones(entry.due());
-      case PossiblyCalled _ -> isDue;
-      case Calling _, PossiblyCalling _, Leased _, Suspended _, InBackoff _ -> true;
+      case PossiblyCalled _ ->
+          isDue && !(postpones(entry.due()) && UncertainCalls.areStopped(context));
+      case PossiblyCalling _ ->
+          !isSuperseded(entry) || UncertainCalls.mustStayOpen(job, entry, context);
+      case Calling _, Leased _, Suspended _, InBackoff _ -> true;
     };
+  }
+
+  /// Returns whether the new schedule takes the place of an execution that another leader may have
+  /// called. It doesn't if it could produce the same instant, or begins another round of
+  /// debouncing.
+  private boolean isSuperseded(SlotEntry entry) {
+    Schedule schedule = replace.job().spec().schedule();
+    Instant first = replace.job().firstDue();
+    boolean isRepeated =
+        schedule.hasInstants()
+            && (schedule.recurring() ? !first.isAfter(entry.due()) : first.equals(entry.due()));
+    return entry.cause().origin() == Origin.SCHEDULED
+        && (entry.due().isAfter(replace.from()) || postpones(entry.due()))
+        && !isRepeated
+        && !DebounceTransitions.isOfEarlierRound(job, entry, replace)
+        && !DebounceTransitions.endsRound(job, replace)
+        && UncertainCalls.isStoppable(entry, phase(entry), context);
   }
 
   /// Returns whether the request moves a one-time job's execution into the future, as opposed to
@@ -83,17 +103,22 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
   long removeUnkept() {
     List<SlotEntry> unkept = unkept();
     unkept.forEach(context.executions()::withdraw);
+    affected()
+        .filter(this::isSuperseded)
+        .forEach(entry -> UncertainCalls.cancel(entry, "superseded by a new schedule", context));
     return unkept.size();
   }
 
   private List<SlotEntry> unkept() {
+    return affected().filter(entry -> !isKept(entry)).toList();
+  }
+
+  private Stream<SlotEntry> affected() {
     return Stream.concat(
             Stream.ofNullable(context.entry(job, job.nextDue())),
             open().after(replace.from()).stream())
         .distinct()
-        .sorted(Comparator.comparing(SlotEntry::due))
-        .filter(entry -> !isKept(entry))
-        .toList();
+        .sorted(Comparator.comparing(SlotEntry::due));
   }
 
   /// Returns the executions with [EarlyEvents] that a new schedule withdraws. The next execution of
@@ -148,16 +173,9 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     }
     if (after.target() instanceof Target.Worker && !(before.target() instanceof Target.Worker)) {
       context.entries(job).stream()
-          .filter(this::mayHaveUnrecordedCall)
+          .filter(entry -> phase(entry).mayHaveCall())
           .forEach(entry -> context.putNote(entry, ExecutionNote.CALLED, ""));
     }
-  }
-
-  private boolean mayHaveUnrecordedCall(SlotEntry entry) {
-    return switch (phase(entry)) {
-      case Calling _, PossiblyCalling _, PossiblyCalled _ -> true;
-      case Scheduled _, Waiting _, Released _, Leased _, Suspended _, InBackoff _ -> false;
-    };
   }
 
   /// Keeps the job's spec if the replacement changes its request, so that the history can still

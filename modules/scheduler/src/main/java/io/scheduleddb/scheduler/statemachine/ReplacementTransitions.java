@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The old schedule applies up to the proposer's time (`from`) and the new one after it, so each
 /// instant belongs to exactly one schedule. An old execution keeps its entry if it is due by `from`
-/// or may have started, and is then delivered according to the new spec. The same applies to
-/// retries, triggers, redeliveries and backfills. All other old executions are removed, and so is
-/// one that the request postpones; see [ReplacedExecutions].
+/// or has started, and is then delivered according to the new spec. The same applies to retries,
+/// triggers, redeliveries and backfills. All other old executions are removed, and so is one that
+/// the request postpones; see [ReplacedExecutions] and [UncertainCalls].
 ///
 /// An old execution that is due after `from` may already have started, under a deposed leader or
 /// under a leader whose clock is ahead of the proposer's. The new schedule must begin after every

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
 /// Starts an extra execution of a job now.
 ///
 /// The schedule is unaffected, with one exception: the trigger replaces the pending execution of a
-/// one-time job, so that the job is still delivered once. If that execution may have started, or if
-/// the job is paused, the execution is kept and the trigger adds another one.
+/// one-time job, so that the job is still delivered once. If that execution has started, or if the
+/// job is paused, the execution is kept and the trigger adds another one.
 final class TriggerTransitions {
   private TriggerTransitions() {}
 
@@ -73,7 +73,7 @@ final class TriggerTransitions {
     Instant withdrawn = null;
     if (pending != null
         && phase != null
-        && !phase.mayBeRunning()
+        && (!phase.mayBeRunning() || takesOverUncertain(job, pending, phase, context))
         && !mayBeSkipped(pending, trigger, context)) {
       if (isDue(job, pending, phase, context) && !endsWait(pending, trigger, context)) {
         return join(job, pending, phase, trigger, context);
@@ -107,6 +107,14 @@ final class TriggerTransitions {
     context.executions().open(after, due, cause, new Timed(due));
     IdempotencyTransitions.note(trigger.key(), job, due, context);
     return new Reply.Placed(after, due, Origin.TRIGGERED);
+  }
+
+  /// Returns whether an execution isn't due, and is in doubt only because of a failover.
+  private static boolean takesOverUncertain(
+      Job job, SlotEntry pending, ExecutionPhase phase, ApplyContext context) {
+    return pending.due().isAfter(context.now())
+        && UncertainCalls.isStoppable(pending, phase, context)
+        && !UncertainCalls.mustStayOpen(job, pending, context);
   }
 
   /// Returns the entry that a trigger can take over: that of a one-time job's first attempt.

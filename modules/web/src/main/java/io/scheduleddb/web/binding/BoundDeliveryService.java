@@ -55,4 +55,9 @@ record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements Deli
   public boolean deposedLeaderMayCall() {
     return all.deposedLeaderMayCall();
   }
+
+  @Override
+  public boolean makesCalls(JobId id) {
+    return all.makesCalls(id);
+  }
 }

@@ -4,7 +4,7 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.service.DeliveryService;
-import io.scheduleddb.web.endpoint.common.PauseBarrier;
+import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.endpoint.job.JobWriteEndpoints;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -29,7 +29,7 @@ public final class DeliveryEndpoints {
   public static ApiResponse pause(ApiRequest request) {
     String reason = ControlForm.read(request.content().text(), "reason").reason;
     DeliveryState paused = service(request).pause(reason);
-    PauseBarrier.await(request);
+    TakeoverBarrier.await(request);
     return response(request, paused);
   }
 

@@ -14,7 +14,7 @@ import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.endpoint.common.NamespacePages;
-import io.scheduleddb.web.endpoint.common.PauseBarrier;
+import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -67,7 +67,7 @@ public final class QueueEndpoints {
     }
     Reply.QueueSet set = queues.put(wanted, fields.paused);
     if (set.queue().paused()) {
-      PauseBarrier.await(exchange);
+      TakeoverBarrier.await(exchange);
     }
     Status status = set.created() ? Status.CREATED_201 : Status.OK_200;
     return ApiResponse.json(status, settings(set.queue(), new JsonBuffer().open('{')).close('}'))
@@ -83,7 +83,7 @@ public final class QueueEndpoints {
   public static ApiResponse pause(ApiRequest exchange) {
     String reason = ControlForm.read(exchange.content().text(), "reason").reason;
     Queue paused = exchange.parts().services().queues().pause(exchange.name("queue"), reason);
-    PauseBarrier.await(exchange);
+    TakeoverBarrier.await(exchange);
     return ApiResponse.ok(settings(paused, new JsonBuffer().open('{')).close('}'));
   }
 

@@ -70,6 +70,14 @@ public sealed interface ExecutionPhase {
     };
   }
 
+  /// Returns whether a call may have been made that isn't recorded.
+  default boolean mayHaveCall() {
+    return switch (this) {
+      case Calling _, PossiblyCalling _, PossiblyCalled _ -> true;
+      case Scheduled _, Waiting _, Released _, Leased _, Suspended _, InBackoff _ -> false;
+    };
+  }
+
   /// Derives the phase of an entry.
   ///
   /// @param inFlight the scheduled times of the job's calls in flight, or null if the command
@@ -99,7 +107,10 @@ public sealed interface ExecutionPhase {
       return new PossiblyCalling();
     }
     QueueTicket ticket = context.ticket(entry);
-    boolean wasTried = hadUrl || (makesCalls && ticket != null && ticket.tried());
+    boolean wasTried =
+        hadUrl
+            || (makesCalls && ticket != null && ticket.tried())
+            || context.note(entry, ExecutionNote.TRIED) != null;
     StoredLease lease = context.writer().leases().lease(entry.job(), entry.due());
     if (lease != null
         && lease.phase() == StoredLease.Phase.RELEASED

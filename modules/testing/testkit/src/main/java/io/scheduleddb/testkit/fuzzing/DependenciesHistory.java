@@ -80,10 +80,6 @@ final class DependenciesHistory {
     if (after != null && !disturbed) {
       promise.checkCall(call, after);
     }
-    SimulatedNode leader = cluster.leader();
-    if (after != null && leader != null) {
-      promise.checkPause(call, leader.reader());
-    }
     promise.responded(call, success);
     return new SimulatedCallSender.Response(success ? 200 : 400, millis(2_000));
   }

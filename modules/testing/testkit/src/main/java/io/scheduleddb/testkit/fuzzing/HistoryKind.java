@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// the others. To add a kind, write a class that starts from a [HistorySetup], and list it here.
 public enum HistoryKind {
   MAIN(1, 0, null),
+  FAILOVERS(20, 11, null),
   DISK_PRESSURE(20, 0, setup -> new DiskPressureHistory(setup).play()),
   QUOTAS(4, 0, setup -> new QuotaHistory(setup).play()),
   DEPENDENCIES(20, 3, setup -> new DependenciesHistory(setup).play()),
@@ -85,7 +86,7 @@ public enum HistoryKind {
       Function<String, JobStore> stores,
       @Nullable Consumer<String> reader) {
     if (history == null) {
-      try (RandomHistory main = new RandomHistory(seed, schedulers, stores, reader)) {
+      try (RandomHistory main = new RandomHistory(this, seed, schedulers, stores, reader)) {
         main.run();
       }
       return;

@@ -38,6 +38,19 @@ final class NodeFaults {
     }
   }
 
+  /// Ends the leader's term without its consent. It may keep starting calls.
+  void depose() {
+    SimulatedNode leader = leader();
+    switch (random.nextInt(4)) {
+      case 0 -> crash(leader);
+      case 1 -> elect();
+      default -> {
+        isolate(leader);
+        elect();
+      }
+    }
+  }
+
   private Duration millis(int below) {
     return Duration.ofMillis(random.nextInt(below));
   }

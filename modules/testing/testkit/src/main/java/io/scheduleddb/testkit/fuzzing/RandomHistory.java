@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -27,12 +28,14 @@ import org.jspecify.annotations.Nullable;
 /// seed determines every byte of its trace.
 public final class RandomHistory implements AutoCloseable {
   private static final int STEPS = 40;
+  private static final int FAILOVERS = 10;
   private static final int MAX_NOTIFICATION_WAITS = 90;
   private static final Duration QUIET = Duration.ofSeconds(60);
 
   /// A job whose next execution is later than this is still catching up.
   private static final Duration BACKLOG_LATENESS = Duration.ofSeconds(5);
 
+  private final HistoryKind kind;
   private final long seed;
   private final Random random;
   private final Duration slotGap;
@@ -52,20 +55,25 @@ public final class RandomHistory implements AutoCloseable {
   public static RandomHistory inMemory(
       long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
     MemoryJobStore.Files files = new MemoryJobStore.Files();
-    return new RandomHistory(seed, schedulers, _ -> new MemoryJobStore(files), reader);
+    return new RandomHistory(
+        HistoryKind.MAIN, seed, schedulers, _ -> new MemoryJobStore(files), reader);
   }
 
   /// Creates a history that gets each node's store from `stores`, by node name.
-  public RandomHistory(
+  ///
+  /// @param kind the main kind, or one that differs from it only in its steps
+  RandomHistory(
+      HistoryKind kind,
       long seed,
       SchedulerFactory schedulers,
       Function<String, JobStore> stores,
       @Nullable Consumer<String> reader) {
+    this.kind = kind;
     this.seed = seed;
-    random = new Random(seed);
+    random = new Random(kind == HistoryKind.MAIN ? seed : new SplittableRandom(seed).nextLong());
     slotGap = Duration.ofSeconds(List.of(1, 3, 10, 3600).get(random.nextInt(4)));
     HistoryPeriod historyPeriod = HistoryPeriod.draw(random);
-    int nodes = random.nextInt(5) == 0 ? 1 : 3;
+    int nodes = random.nextInt(5) == 0 && kind != HistoryKind.FAILOVERS ? 1 : 3;
     List<Duration> clocks =
         IntStream.range(0, nodes).mapToObj(_ -> SimulationSettings.drawClock(random)).toList();
     cluster =
@@ -92,8 +100,7 @@ public final class RandomHistory implements AutoCloseable {
     try {
       play();
     } catch (RuntimeException | AssertionError failure) {
-      throw new FailedHistoryException(
-          HistoryKind.MAIN, seed, cluster.now(), failure, trace.last());
+      throw new FailedHistoryException(kind, seed, cluster.now(), failure, trace.last());
     }
   }
 
@@ -102,11 +109,10 @@ public final class RandomHistory implements AutoCloseable {
     JobGenerator.CALENDARS.forEach(users::putCalendar);
     users.limit(Quota.NONE);
     secrets.putAll(cluster.nodes().getFirst());
-    for (int i = 0; i < STEPS; i++) {
-      userActions.step();
-      deliveryActions.step();
-      nodeFaults.step();
-      cluster.advance(millis(random.nextInt(4_000)));
+    if (kind == HistoryKind.FAILOVERS) {
+      playFailovers();
+    } else {
+      playSteps();
     }
     runQuietPeriod();
     SimulatedNode leader = Objects.requireNonNull(cluster.leader());
@@ -118,6 +124,29 @@ public final class RandomHistory implements AutoCloseable {
     recorder.drained();
     LeftoverCheck.check(leader, slotGap);
     LeftoverCheck.checkEqual(cluster);
+  }
+
+  private void playSteps() {
+    for (int i = 0; i < STEPS; i++) {
+      userActions.step();
+      deliveryActions.step();
+      nodeFaults.step();
+      cluster.advance(millis(random.nextInt(4_000)));
+    }
+  }
+
+  /// Deposes one leader after another, and changes jobs while its successor takes over.
+  private void playFailovers() {
+    for (int i = 0; i < FAILOVERS; i++) {
+      users.createJob();
+      deliveryActions.step();
+      nodeFaults.depose();
+      for (int request = 0; request < 4; request++) {
+        cluster.advance(millis(random.nextInt(1_200)));
+        userActions.interrupt();
+      }
+      cluster.advance(millis(random.nextInt(7_000)));
+    }
   }
 
   private void runQuietPeriod() {

@@ -60,6 +60,18 @@ final class UserActions {
     }
   }
 
+  /// Makes a request that keeps an execution from starting as planned.
+  void interrupt() {
+    switch (users.random().nextInt(12)) {
+      case 0, 1, 2 -> anyJob(this::pause);
+      case 3, 4 -> anyJob(this::resume);
+      case 5 -> anyJob(this::pauseBriefly);
+      case 6 -> anyJob(this::trigger);
+      case 7 -> anyJob(this::cancel);
+      default -> users.replace();
+    }
+  }
+
   /// Configures, pauses, resumes or deletes a queue.
   private void limit() {
     Random random = users.random();

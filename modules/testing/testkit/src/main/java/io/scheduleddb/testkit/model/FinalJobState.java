@@ -1,7 +1,10 @@
 package io.scheduleddb.testkit.model;
 
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
@@ -18,21 +21,30 @@ import org.jspecify.annotations.Nullable;
 /// @param stored the job in the store, or null if it doesn't exist
 /// @param seen the job as the API returns it
 /// @param executions its executions, including purged ones, oldest first
+/// @param held the due times of the executions that the job's pause holds
 /// @param now the leader's clock
 public record FinalJobState(
-    @Nullable Job stored, @Nullable Job seen, List<Execution> executions, Instant now) {
+    @Nullable Job stored,
+    @Nullable Job seen,
+    List<Execution> executions,
+    List<Instant> held,
+    Instant now) {
   /// A history that waits for a retry can last a day, in which a job can run 40,000 times.
   private static final int ALL = 1_000_000;
 
   public static FinalJobState of(JobHistory history, SimulatedNode leader, PurgedSuccesses purged) {
     Job job = leader.reader().job(history.id());
     if (job == null) {
-      return new FinalJobState(null, null, List.of(), leader.clock());
+      return new FinalJobState(null, null, List.of(), List.of(), leader.clock());
     }
     return new FinalJobState(
         job,
         leader.scheduling().job(history.id(), Consistency.LOCAL),
         purged.executions(job, leader.reader(), ALL).reversed(),
+        leader.reader().entries(job.number()).stream()
+            .filter(entry -> entry.state() == Untimed.HELD && job.status() == JobStatus.PAUSED)
+            .map(SlotEntry::due)
+            .toList(),
         leader.clock());
   }
 

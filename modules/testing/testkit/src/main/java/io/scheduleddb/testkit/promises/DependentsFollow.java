@@ -2,17 +2,12 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.ExecutionState;
-import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.PurgedSuccesses;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,10 +21,6 @@ import org.jspecify.annotations.Nullable;
 /// A dependent job runs once for each run of its predecessors, only if their outcomes allow it, and
 /// never waits forever. The expectations come from the receiver's responses and the history.
 public final class DependentsFollow extends Promise {
-  /// How far beyond the log's time a deposed leader may start calls: the longest fence window plus
-  /// the clock skew. A pause during a failover can't stop an execution that is due this soon.
-  private static final Duration PAUSE_MARGIN = Duration.ofMillis(6_250);
-
   /// The responses that the receiver has given, by job and run.
   private final Map<Run, Set<Boolean>> successes = new HashMap<>();
 
@@ -94,29 +85,6 @@ public final class DependentsFollow extends Promise {
         !after.outcome().isFailure() || call.attempt() > 1 || described.contains("\"error\":"),
         "a failure job got no error",
         call);
-  }
-
-  /// Checks that a paused recurring dependent job doesn't start an execution that was planned for
-  /// well after the pause began. Call this before [#responded].
-  public void checkPause(CallSender.Delivery call, JobStore.Reader store) {
-    Job job = store.job(call.job());
-    SlotEntry entry = job == null ? null : store.openExecutions().entry(job.number(), call.due());
-    if (job == null || entry == null || job.status() != JobStatus.PAUSED || !call.recurring()) {
-      return;
-    }
-    // An attempt that an earlier leader may have started continues, and can be queued or parked
-    // first, which gives it a later start time.
-    boolean mayHaveWaited =
-        job.spec().placement().waits() || job.spec().policies().overlap() == Overlap.QUEUE;
-    check(
-        mayHaveWaited
-            || !entry.isFirst()
-            || entry.cause().origin() != SlotEntry.Origin.SCHEDULED
-            || !(entry.state() instanceof ExecutionState.Timed)
-            || entry.at().isBefore(job.updatedAt().plus(PAUSE_MARGIN)),
-        "a paused dependent job started an execution",
-        call,
-        entry);
   }
 
   private Set<Boolean> responses(String job, CallSender.Delivery call) {

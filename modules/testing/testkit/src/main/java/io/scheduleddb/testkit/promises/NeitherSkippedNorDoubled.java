@@ -102,7 +102,11 @@ final class NeitherSkippedNorDoubled extends Promise {
       Set<Instant> all = ending.recorded();
       for (Instant due : dues(history.phases().getFirst(), begun(ending, history))) {
         boolean later = used && (atMost.isEmpty() || due.isAfter(atMost.getLast()));
-        boolean had = all.contains(due) || later || history.mayLack(due, job.status());
+        boolean had =
+            all.contains(due)
+                || ending.held().contains(due)
+                || later
+                || history.mayLack(due, job.status());
         check(had, "an occurrence is skipped", due, recorded, history, job);
       }
     } else {
@@ -164,6 +168,7 @@ final class NeitherSkippedNorDoubled extends Promise {
     if (history.phases().size() == 1) {
       all.addAll(history.scheduled(ending.processed()));
     }
+    all.addAll(history.scheduled(ending.held()));
     return List.copyOf(all);
   }
 
@@ -187,6 +192,7 @@ final class NeitherSkippedNorDoubled extends Promise {
         boolean had =
             !due.isAfter(last.from())
                 || all.contains(due)
+                || ending.held().contains(due)
                 || history.mayLack(due, ending.job().status());
         check(had, "an occurrence is skipped", due, all, history, ending.job());
       }

@@ -52,8 +52,8 @@ public final class SimulatedCluster implements AutoCloseable {
   /// Receives all events.
   public SimulationObserver observer = SimulationObserver.NONE;
 
-  /// Also receives the applied entries and started calls, for checks that every history shares.
-  public SimulationObserver checker = SimulationObserver.NONE;
+  /// Also receive the applied entries and started calls, for checks that every history shares.
+  public List<SimulationObserver> checkers = List.of();
 
   /// Whether a voter's disk is under pressure.
   public boolean diskPressure;

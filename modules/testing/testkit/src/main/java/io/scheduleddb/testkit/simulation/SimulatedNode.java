@@ -98,7 +98,7 @@ public final class SimulatedNode implements AutoCloseable {
             new ObservedTracing(
                 delivery -> {
                   cluster.observer.started(this, delivery);
-                  cluster.checker.started(this, delivery);
+                  cluster.checkers.forEach(checker -> checker.started(this, delivery));
                 },
                 delivery -> cluster.observer.lost(this, delivery)));
     scheduler.onWork(() -> wakeRequested = true);

@@ -234,7 +234,9 @@ final class SimulatedReplica {
     List<List<Reply>> replies = node.stateMachine().apply(entries);
     for (int i = 0; i < entries.size(); i++) {
       cluster.observer.applied(node, entries.get(i), replies.get(i));
-      cluster.checker.applied(node, entries.get(i), replies.get(i));
+      for (SimulationObserver checker : cluster.checkers) {
+        checker.applied(node, entries.get(i), replies.get(i));
+      }
     }
     cluster.observer.caughtUp(node);
     for (int i = 0; i < entries.size(); i++) {

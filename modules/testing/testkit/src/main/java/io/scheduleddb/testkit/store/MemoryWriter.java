@@ -323,6 +323,11 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
+  public boolean isClaimed(SlotEntry entry) {
+    return tables.claims.containsKey(Tables.Claim.of(entry));
+  }
+
+  @Override
   public void relinquishGrants(long epoch) {
     for (Grant grant : List.copyOf(tables().grants.values())) {
       if (grant.epoch() == epoch && grant.uncertainUntil() == null) {

@@ -134,7 +134,7 @@ class NeitherSkippedNorDoubledTest {
     history.requests().askCancel(asked);
     Job cancelled = job.moved(JobStatus.CANCELLED, null, asked);
     List<Execution> executions = List.of(execution(0, MISSED, missed));
-    FinalJobState ending = new FinalJobState(cancelled, cancelled, executions, asked);
+    FinalJobState ending = new FinalJobState(cancelled, cancelled, executions, List.of(), asked);
     return () -> new NeitherSkippedNorDoubled().ended(ending, history);
   }
 
@@ -148,7 +148,7 @@ class NeitherSkippedNorDoubledTest {
     history.requests().askCancel(asked);
     Job cancelled = job.moved(JobStatus.CANCELLED, null, applied);
     List<Execution> executions = List.of(execution(0, MISSED, applied));
-    FinalJobState ending = new FinalJobState(cancelled, cancelled, executions, applied);
+    FinalJobState ending = new FinalJobState(cancelled, cancelled, executions, List.of(), applied);
     return () -> new NeitherSkippedNorDoubled().ended(ending, history);
   }
 
@@ -189,7 +189,8 @@ class NeitherSkippedNorDoubledTest {
 
     List<Execution> executions =
         IntStream.range(0, outcomes.length).mapToObj(i -> execution(i, outcomes[i], now)).toList();
-    return () -> checker.ended(new FinalJobState(cancelled, cancelled, executions, now), history);
+    return () ->
+        checker.ended(new FinalJobState(cancelled, cancelled, executions, List.of(), now), history);
   }
 
   private static Job job(Misfire misfire) {

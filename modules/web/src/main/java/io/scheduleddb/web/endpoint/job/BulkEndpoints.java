@@ -14,6 +14,7 @@ import io.scheduleddb.api.service.SelectedJob;
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.endpoint.common.BulkLog;
 import io.scheduleddb.web.endpoint.common.ListResponse;
+import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -21,6 +22,7 @@ import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.http.SharedWorkMeter;
 import io.scheduleddb.web.job.BulkForm;
 import io.scheduleddb.web.json.Scalars;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,6 +101,10 @@ public final class BulkEndpoints {
       selection.ids.forEach(id -> attempt(id, check, refusals));
     } else {
       applyConcurrently(selection.ids, id -> change.apply(id, selection.matched.get(id)), refusals);
+      if (EnumSet.of(BulkForm.Action.PAUSE, BulkForm.Action.DELETE, BulkForm.Action.MOVE)
+          .contains(form.action())) {
+        TakeoverBarrier.await(request);
+      }
       int done = selection.ids.size() - refusals.size();
       BulkLog.write(request, Scalars.word(form.action()), done, refusals.size(), form.reason());
     }

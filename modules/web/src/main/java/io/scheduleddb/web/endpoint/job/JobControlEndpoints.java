@@ -13,6 +13,7 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.web.access.Permission;
+import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
@@ -70,8 +71,12 @@ public final class JobControlEndpoints {
             : parts.clock().instant().plus(form.span).truncatedTo(MILLIS);
     Job job =
         parts.pauses().pause(exchange.id(), until, form.misfire, form.reason, exchange.ifMatch());
-    return JobWriteEndpoints.job(parts.scheduling(), job)
-        .warning(held(parts.services().steps().resumableExecutions(job)));
+    List<StepService.Resumable> resumable = parts.services().steps().resumableExecutions(job);
+    if (TakeoverBarrier.appliesTo(exchange, job.id())
+        || resumable.stream().anyMatch(each -> each.openChildren() > 0)) {
+      TakeoverBarrier.await(exchange);
+    }
+    return JobWriteEndpoints.job(parts.scheduling(), job).warning(held(resumable));
   }
 
   /// Says what a pause holds besides the executions that haven't started.

@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
@@ -60,10 +61,14 @@ public final class JobReplaceEndpoints {
     }
     IdempotencyKey key = exchange.key(body);
     Reply.Stored stored =
-        once(
-            scheduling,
-            key,
-            () -> replace(kept, draft, each -> scheduling.replace(each, key, expected)));
+        TakeoverBarrier.replace(
+            exchange,
+            id,
+            () ->
+                once(
+                    scheduling,
+                    key,
+                    () -> replace(kept, draft, each -> scheduling.replace(each, key, expected))));
     review.replaced(stored, scheduling);
     return review.warned(JobWriteEndpoints.stored(scheduling, stored));
   }
@@ -111,10 +116,14 @@ public final class JobReplaceEndpoints {
     DraftReview review = new DraftReview(exchange);
     IdempotencyKey key = patchKey(exchange, patch);
     Reply.Stored stored =
-        once(
-            exchange.unmaskedJobs(),
-            key,
-            () -> patched(exchange, id, key, expected, _ -> patch, review::check));
+        TakeoverBarrier.replace(
+            exchange,
+            id,
+            () ->
+                once(
+                    exchange.unmaskedJobs(),
+                    key,
+                    () -> patched(exchange, id, key, expected, _ -> patch, review::check)));
     review.replaced(stored, scheduling);
     Job job = exchange.unmaskedJobs().withWholeJob(stored).job();
     return review.warned(JobWriteEndpoints.job(scheduling, exchange.shown(job)));

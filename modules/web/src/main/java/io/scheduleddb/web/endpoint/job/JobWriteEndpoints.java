@@ -16,6 +16,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.JobService.Outlook;
 import io.scheduleddb.api.service.JobService.Preview;
+import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
@@ -131,7 +132,11 @@ public final class JobWriteEndpoints {
   }
 
   public static ApiResponse delete(ApiRequest exchange) {
+    boolean madeCalls = TakeoverBarrier.appliesTo(exchange, exchange.id());
     exchange.parts().scheduling().delete(exchange.id(), exchange.ifMatch());
+    if (madeCalls) {
+      TakeoverBarrier.await(exchange);
+    }
     return ApiResponse.noContent();
   }
 
