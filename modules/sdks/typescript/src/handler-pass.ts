@@ -46,6 +46,7 @@ export class HandlerPass {
   readonly journal: StepJournal;
   readonly names: StepNames;
   readonly queue: CallQueue;
+  hasStepAfterFailure = false;
   readonly #listener: PassListener;
   readonly #idle: IdleDetector;
   readonly #races: TimerRaces;
@@ -91,6 +92,7 @@ export class HandlerPass {
     this.queue.pending.add(call);
     this.queue.schedule();
     this.#idle.onCall();
+    this.hasStepAfterFailure ||= kind === 'step' && this.queue.rejected.length > 0;
     if (call.outer === undefined) {
       this.#races.onCall();
     }

@@ -255,6 +255,12 @@ export class LeaseSteps {
     try {
       await this.pass.settle(thrown);
     } catch (error) {
+      if (isHandler && this.pass.hasStepAfterFailure && error instanceof JobFailure && error.options.final) {
+        this.#host.job.log(
+          'Steps have run after a caught failure. If they undid work, redeliver with restart, because any other ' +
+            'redelivery skips the work that they undid',
+        );
+      }
       // If the note isn't stored, the next attempt gets here again.
       if (!this.#host.job.signal.aborted) {
         await this.#caught.onThrow(error, isOwn).catch(this.#host.onError);

@@ -344,6 +344,7 @@ describe('a caught failure that a step follows', () => {
       });
     }, '1h');
     assert.deepEqual([seen.join(', '), done.outcome], ['a 1, b 1, c 1, c 2', 'failed']);
+    assert.match(String(done.attempts.at(-1)?.log), /redeliver with restart/);
     await node().client.executions.redeliver(done);
     await node().advance('1s');
     assert.equal((await execution()).outcome, 'completed');

@@ -101,6 +101,11 @@ final class CallOrder {
     ready.put(rank, new Ready(call, isNewFailure ? now + REACTION_NANOS : now));
   }
 
+  /** Returns whether a later result has returned because no call had asked for this one in time. */
+  boolean wasOvertaken(Rank rank) {
+    return unclaimed.contains(rank) && misses.higher(rank) != null;
+  }
+
   @Nullable StepCall first() {
     return ready.isEmpty() ? null : ready.firstEntry().getValue().call();
   }

@@ -38,6 +38,7 @@ final class HandlerPass {
   /** The exceptions that calls have thrown, as opposed to the handler's own code. */
   private final Set<Throwable> thrownByCalls = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  private boolean hasStepAfterFailure;
   private boolean hasBranches;
   private boolean hasMissedBranch;
   private boolean isSettling;
@@ -169,6 +170,11 @@ final class HandlerPass {
       return null;
     }
     waits.remove(call);
+    if (order.wasOvertaken(rank)) {
+      state.log(
+          "The call %s came too late to keep its place among the results, so a race may have another winner than before; do slow work only inside steps"
+              .formatted(call.id));
+    }
     order.add(call, rank, false);
     calls.wakeFirst();
     return stored.get(call.id);
@@ -243,6 +249,7 @@ final class HandlerPass {
   /** Records that a call returns its result. */
   synchronized void finished(StepCall call) {
     names.succeed(call.id);
+    hasStepAfterFailure |= call.kind == Step.Kind.STEP && !thrownByCalls.isEmpty();
     if (call.stored != null) {
       call.inside.addAll(stored.notes().inside(call.id.name()));
       call.inside.forEach(names::skipInside);
@@ -322,6 +329,10 @@ final class HandlerPass {
   /** Returns the failures to revoke because the attempt fails with this exception, if any. */
   synchronized @Nullable Revocation revokeFor(Throwable error, boolean isHandler, boolean isFinal) {
     List<Throwable> chain = ErrorText.chain(error);
+    if (isHandler && isFinal && hasStepAfterFailure) {
+      state.log(
+          "Steps have run after a caught failure. If they undid work, redeliver with restart, because any other redelivery skips the work that they undid");
+    }
     return provisional.onThrow(
         chain,
         isHandler && failure == null && chain.stream().noneMatch(thrownByCalls::contains),

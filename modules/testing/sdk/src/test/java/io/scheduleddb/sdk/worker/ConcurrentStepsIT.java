@@ -119,6 +119,20 @@ class ConcurrentStepsIT {
   }
 
   @Test
+  void aCallThatLosesItsPlaceInTheOrderIsLogged() {
+    start(job -> {
+      // The second pass asks for the results in the other order.
+      for (String name : events.isEmpty() ? List.of("a", "b") : List.of("b", "a")) {
+        threads.submit(() -> job.step(name, Boolean.class, () -> events.add(name))).get();
+      }
+      job.sleep("rest", HOUR);
+    });
+    NODE.advance(DAY);
+    assertCompletedWith("a", "b");
+    assertTrue(execution().toString().contains("came too late"), execution()::toString);
+  }
+
+  @Test
   void aQuickStepDoesNotWaitForItsTimeout() {
     start(job -> {
       var limit = async(sleep(job, "limit", HOUR));

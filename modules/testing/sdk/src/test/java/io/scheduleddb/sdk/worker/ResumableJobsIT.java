@@ -544,6 +544,23 @@ class ResumableJobsIT {
   }
 
   @Test
+  void aFinalFailureAfterAnUndoingStepAdvisesARestart() {
+    NODE.startWorker(
+        worker(job -> {
+          try {
+            failOnce(job, "a");
+          } catch (Declined e) {
+            job.step("undo", () -> events.add("undo"));
+            throw JobFailedException.permanent("undone: " + e.getMessage());
+          }
+        }));
+    create("a");
+    NODE.advance(DAY);
+    assertEquals(List.of("a 1", "undo"), events);
+    assertTrue(execution("a").toString().contains("with restart"), execution("a")::toString);
+  }
+
+  @Test
   void aFailureThatAnotherExceptionReplacesIsRetriedInTheNextAttempt() {
     assertAfterFallback(
         "a 1, b 1, a 2",
