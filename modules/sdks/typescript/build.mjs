@@ -1,7 +1,7 @@
 // Builds the package in target/package. npm also runs this on any system that installs the SDK from a git URL.
 //
-// `import` and `require` load the same CommonJS code. With a copy for each, a worker wouldn't recognize a JobFailure
-// from the other copy. Bundlers use the ES modules in esm/ for both, through the "module" condition.
+// `import` and `require` load the same CommonJS code. With a copy for each, workers wouldn't share their record of running
+// handlers. Bundlers use the ES modules in esm/ for both, through the condition "module" or "workerd".
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

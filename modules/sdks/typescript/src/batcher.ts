@@ -1,7 +1,9 @@
 import { nextTick } from 'node:process';
 import { clearTimeout, setTimeout } from 'node:timers';
+import { IS_WORKERD } from './workerd.js';
 
-const MAX_IN_FLIGHT = 4;
+/** On workerd, an item can't wait for the batch of another request. */
+const MAX_IN_FLIGHT = IS_WORKERD ? Infinity : 4;
 export const MAX_ITEMS = 500;
 /** At three bytes per character, a batch stays below the default limit of 1 MB for a request body. */
 export const MAX_CHARACTERS = 300_000;

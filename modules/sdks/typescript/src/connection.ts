@@ -6,11 +6,14 @@ import { urlToHttpOptions } from 'node:url';
 import type { ClientOptions } from './client-options.js';
 import { parseProxy, tunnelAgent } from './proxy.js';
 import { startResponseTimer } from './response-timer.js';
+import { IS_WORKERD } from './workerd.js';
 
 /** The server closes a connection after 60 s without a request, so the client must drop it earlier. */
 const IDLE_TIMEOUT_MS = 30_000;
 const MAX_CONNECTIONS = 64;
 const MAX_RESPONSE_BYTES = 512 * 1024 * 1024 - 1024;
+/** One value of the `Warning` header. A proxy, or workerd, joins several with commas. */
+const WARNING = /\d{3} \S+ "(?:[^"\\]|\\.)*"/g;
 
 export interface HttpRequest {
   method: string;
@@ -26,7 +29,7 @@ export interface HttpRequest {
 
 export type HttpResult =
   | { kind: 'response'; status: number; headers: http.IncomingHttpHeaders; warnings: string[]; body: string }
-  | { kind: 'failure'; reason: string; mayHaveArrived: boolean };
+  | { kind: 'failure'; reason: string; mayHaveArrived: boolean; timedOut: boolean };
 
 /** The connections to one node. */
 export class Connection {
@@ -101,7 +104,8 @@ export class Connection {
       const headers = this.#proxyHeaders ? { ...this.#proxyHeaders, ...own } : own;
       const agent = urgent ? this.#urgentAgent : this.#agent;
       const request = (isSecure ? https : http).request({ protocol, hostname, port, method, path, headers, agent });
-      let mayHaveArrived = false;
+      // The requests of workerd have no socket that shows when they are sent.
+      let mayHaveArrived = IS_WORKERD;
       const created = performance.now();
       let fixedStart = urgent || countsQueueTime ? created : undefined;
       const start = () => fixedStart ?? Math.max(created, this.#lastServed);
@@ -113,14 +117,20 @@ export class Connection {
           this.#lastServed = performance.now();
         }
       };
-      const fail = (reason: string) => {
-        finish({ kind: 'failure', reason: reason + this.#route, mayHaveArrived });
+      const fail = (reason: string, timedOut = false) => {
+        finish({ kind: 'failure', reason: reason + this.#route, mayHaveArrived, timedOut });
         request.destroy();
       };
       const abort = () => fail('aborted');
-      const cancelTimer = startResponseTimer(timeoutMs, start, () =>
-        fail(`no ${request.socket ? 'response' : 'free connection'} within ${Math.round(timeoutMs)} ms`),
-      );
+      const cancelTimer = startResponseTimer(timeoutMs, start, () => {
+        if (request.reusedSocket) {
+          this.#closeIdle();
+        }
+        fail(
+          `no ${request.socket || IS_WORKERD ? 'response' : 'free connection'} within ${Math.round(timeoutMs)} ms`,
+          true,
+        );
+      });
       signal?.addEventListener('abort', abort);
       request.on('socket', (socket) => {
         fixedStart = start();
@@ -139,6 +149,15 @@ export class Connection {
       request.end(body);
     });
   }
+
+  /** A NAT or a load balancer that has forgotten one idle connection has usually forgotten the others, too. */
+  #closeIdle(): void {
+    for (const { freeSockets = {} } of [this.#agent, this.#urgentAgent]) {
+      for (const socket of Object.values(freeSockets).flat()) {
+        socket?.destroy();
+      }
+    }
+  }
 }
 
 function read(response: http.IncomingMessage, finish: (result: HttpResult) => void, fail: (reason: string) => void) {
@@ -154,7 +173,7 @@ function read(response: http.IncomingMessage, finish: (result: HttpResult) => vo
   response.on('error', () => fail('the connection closed during the response'));
   response.on('end', () => {
     const { statusCode: status = 0, headers } = response;
-    const warnings = headers.warning ? (response.headersDistinct.warning ?? []) : [];
+    const warnings = headers.warning ? (headers.warning.match(WARNING) ?? [headers.warning]) : [];
     finish({ kind: 'response', status, headers, warnings, body: Buffer.concat(chunks).toString() });
   });
 }

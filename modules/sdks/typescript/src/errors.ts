@@ -1,9 +1,14 @@
 import { inspect, types } from 'node:util';
+import { identify } from './error-identity.js';
 import { inferredCode } from './older-problems.js';
 import type { Problem, ProblemError } from './schemas.js';
 
 /** The base class of the errors that this package defines. */
 export class ScheduledDbError extends Error {
+  static {
+    identify(ScheduledDbError, 'ScheduledDbError');
+  }
+
   constructor(message: string, options?: { cause?: unknown }) {
     super(message, options);
     this.name = new.target.name;
@@ -12,6 +17,10 @@ export class ScheduledDbError extends Error {
 
 /** The server rejected the request. */
 export class ApiError extends ScheduledDbError {
+  static {
+    identify(ApiError, 'ApiError');
+  }
+
   readonly status: number;
   /** The kind of problem, such as `/problems/invalid-request`. */
   readonly type: Problem['type'];
@@ -40,19 +49,47 @@ export class ApiError extends ScheduledDbError {
 }
 
 /** Status 400: a field or parameter is invalid. */
-export class InvalidRequestError extends ApiError {}
+export class InvalidRequestError extends ApiError {
+  static {
+    identify(InvalidRequestError, 'InvalidRequestError');
+  }
+}
 /** Status 401: the API key is missing or invalid. */
-export class AuthenticationError extends ApiError {}
+export class AuthenticationError extends ApiError {
+  static {
+    identify(AuthenticationError, 'AuthenticationError');
+  }
+}
 /** Status 403: the API key doesn't allow the request. */
-export class PermissionError extends ApiError {}
+export class PermissionError extends ApiError {
+  static {
+    identify(PermissionError, 'PermissionError');
+  }
+}
 /** Status 404: the resource doesn't exist. */
-export class NotFoundError extends ApiError {}
+export class NotFoundError extends ApiError {
+  static {
+    identify(NotFoundError, 'NotFoundError');
+  }
+}
 /** Status 409: a different job has this ID, or the current state doesn't allow the action. */
-export class ConflictError extends ApiError {}
+export class ConflictError extends ApiError {
+  static {
+    identify(ConflictError, 'ConflictError');
+  }
+}
 /** Status 412: the job no longer has the revision given in `ifRevision`. */
-export class PreconditionFailedError extends ApiError {}
+export class PreconditionFailedError extends ApiError {
+  static {
+    identify(PreconditionFailedError, 'PreconditionFailedError');
+  }
+}
 /** Status 429: a quota was still exceeded when the time limit ended. */
-export class QuotaError extends ApiError {}
+export class QuotaError extends ApiError {
+  static {
+    identify(QuotaError, 'QuotaError');
+  }
+}
 
 const BY_STATUS: Record<number, typeof ApiError> = {
   400: InvalidRequestError,
@@ -75,6 +112,10 @@ export function apiError(problem: Problem, mayHaveBeenApplied = false): ApiError
 
 /** No node served the request within its time limit. */
 export class UnavailableError extends ScheduledDbError {
+  static {
+    identify(UnavailableError, 'UnavailableError');
+  }
+
   /**
    * @param nodes the last failure of each node that was tried, by URL
    * @param mayHaveBeenApplied whether the request may have taken effect anyway
@@ -90,7 +131,11 @@ export class UnavailableError extends ScheduledDbError {
 }
 
 /** A call failed verification. Log the message, but don't return it to the caller. */
-export class WebhookVerificationError extends ScheduledDbError {}
+export class WebhookVerificationError extends ScheduledDbError {
+  static {
+    identify(WebhookVerificationError, 'WebhookVerificationError');
+  }
+}
 
 export function messageOf(error: unknown): string {
   // Under Jest, the errors of Node.js come from another realm.

@@ -5,7 +5,7 @@ import { CreateOrder, keyOf, keysOf } from './create-order.js';
 import { ApiError, rejects, UnavailableError } from './errors.js';
 import { nextJobId } from './job-ids.js';
 import { hasSchedule, type JobInput, withTextDelay } from './job-input.js';
-import { encode } from './json.js';
+import { encodeRequest } from './json.js';
 import { type IdempotentOptions, once, type RequestOptions } from './request.js';
 import type { BatchResult, Job, JobReceipt, JobResult } from './schemas.js';
 import { abortable } from './timing.js';
@@ -38,7 +38,7 @@ interface Group {
 }
 
 export function encodeJob(job: JobInput): string {
-  return encode(withTextDelay(job), Boolean(job?.handler));
+  return encodeRequest(withTextDelay(job), Boolean(job?.handler));
 }
 
 /** Returns the part of a batch's result that answers a call, or undefined if the call must be sent again. */

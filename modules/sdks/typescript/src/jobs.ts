@@ -6,6 +6,7 @@ import { type IdempotentOptions, once, path, type RequestOptions, type RevisionO
 import { Listing, Resource } from './resource.js';
 import type * as Api from './schemas.js';
 import type { TransportRequest } from './transport.js';
+import { sharedByCalls } from './workerd.js';
 
 const MAX_BATCH_REPEATS = 3;
 
@@ -38,13 +39,13 @@ export interface CreatedJob extends Api.Job {
 
 /** The operations on jobs. The last overload of a method is its released signature. */
 export class Jobs extends Resource {
-  readonly #creator = new JobCreator(this.transport);
+  readonly #creator = sharedByCalls(() => new JobCreator(this.transport));
 
   /** Creates a job exactly once, however often the request is retried. Concurrent calls share requests. */
   create(job: JobInput, options?: IdempotentOptions): Promise<CreatedJob>;
   create(job: Api.JobRequest, options?: IdempotentOptions): Promise<Api.Job>;
   async create(job: JobInput, options?: IdempotentOptions): Promise<CreatedJob> {
-    const { body, status } = await this.#creator.create(job, options);
+    const { body, status } = await this.#creator().create(job, options);
     return Object.defineProperty(body, 'created', { value: status === 201 });
   }
 
@@ -53,7 +54,7 @@ export class Jobs extends Resource {
    * the ID. Retries create one job, provided that nobody deletes or replaces the job before the promise resolves.
    */
   async enqueue(job: JobInput, options?: IdempotentOptions): Promise<EnqueuedJob> {
-    const { body, status } = await this.#creator.enqueue(job, options);
+    const { body, status } = await this.#creator().enqueue(job, options);
     return { id: body.id, created: status === 201, duplicate: body.duplicate === true };
   }
 
@@ -68,7 +69,7 @@ export class Jobs extends Resource {
     const json = `[${jobs.map(encodeJob).join()}]`;
     const keyed = once({ ...options, timeoutMs: timeoutMs * (1 + MAX_BATCH_REPEATS) }, timeoutMs);
     const request = { ...keyed, timeoutMs, query: { atomic: options.atomic }, json };
-    return this.#creator.inOrder(jobs, request, () => this.#sendBatch(request));
+    return this.#creator().inOrder(jobs, request, () => this.#sendBatch(request));
   }
 
   async #sendBatch(request: TransportRequest): Promise<Api.BatchResult> {
@@ -114,7 +115,7 @@ export class Jobs extends Resource {
   async put(id: string, job: JobInput, options?: ReplaceOptions): Promise<Api.Job> {
     const route = path`/jobs/${id}`;
     const request = { ...once(options, this.transport.timeoutMs), json: encodeJob(job) };
-    return this.#creator.inOrder([job], request, () => this.transport.send('PUT', route, request));
+    return this.#creator().inOrder([job], request, () => this.transport.send('PUT', route, request));
   }
 
   /** Changes only the given fields. */

@@ -2,19 +2,22 @@
 // into null or {}.
 
 import { randomUUID } from 'node:crypto';
-import { types } from 'node:util';
+import { describeLoss, describeRequestLoss } from './json-loss.js';
 
 /** Deeper than any request that the server accepts. Also ends the search of a circular value. */
 const MAX_DEPTH = 64;
-const TRANSPARENT_TYPES = new Set(['Object', 'Number', 'String', 'Boolean']);
-const OPAQUE_TYPES = new Set(['Error', 'Map', 'Set', 'Promise']);
 /** Matches 16 digits. V8 skips through a text several times faster with this form than with a quantifier. */
 const LONG_NUMBER = new RegExp('\\d'.repeat(16));
 const NUMBER = /-?\d[\d.eE+-]*/y;
 
 /** Prefixes the digits of a `bigint` while it passes through the built-in functions as a string. */
-const MARKER = randomUUID();
-const MARKED = new RegExp(`"${MARKER}([-+.e\\d]+)"`, 'g');
+let markerText: string | undefined;
+
+/** Cloudflare Workers allow no random values while a module loads. */
+function marker(): string {
+  markerText ??= randomUUID();
+  return markerText;
+}
 
 /**
  * Writes `value` as JSON, with a `bigint` as an integer. Throws a TypeError if JSON can't represent it.
@@ -23,16 +26,27 @@ const MARKED = new RegExp(`"${MARKER}([-+.e\\d]+)"`, 'g');
  *   receiver of a webhook may need the plain digits instead
  */
 export function encode(value: unknown, isForHandler = false): string {
-  if (!check(value, [])) {
+  return write(value, isForHandler, describeLoss);
+}
+
+/** Like `encode`, but also rejects an instance that hides its data. Unlike a handler, a caller has done no work yet. */
+export function encodeRequest(value: unknown, isForHandler = false): string {
+  return write(value, isForHandler, describeRequestLoss);
+}
+
+type Describe = (value: unknown) => string | undefined;
+
+function write(value: unknown, isForHandler: boolean, describe: Describe): string {
+  if (!check(value, [], describe)) {
     return JSON.stringify(value) ?? 'null';
   }
   const mark = (_: string, each: unknown) => {
     if (isForHandler && isLargeNumber(each)) {
-      return MARKER + each.toExponential();
+      return marker() + each.toExponential();
     }
-    return typeof each === 'bigint' ? MARKER + each : each;
+    return typeof each === 'bigint' ? marker() + each : each;
   };
-  return JSON.stringify(value, mark).replace(MARKED, '$1');
+  return JSON.stringify(value, mark).replace(new RegExp(`"${marker()}([-+.e\\d]+)"`, 'g'), '$1');
 }
 
 function isLargeNumber(value: unknown): value is number {
@@ -47,7 +61,7 @@ export function decode(text: string): unknown {
     return rounded;
   }
   return JSON.parse(marked, (_, each) =>
-    typeof each === 'string' && each.startsWith(MARKER) ? BigInt(each.slice(MARKER.length)) : each,
+    typeof each === 'string' && each.startsWith(marker()) ? BigInt(each.slice(marker().length)) : each,
   );
 }
 
@@ -65,7 +79,7 @@ function markLargeIntegers(text: string): string {
     NUMBER.lastIndex = at;
     const number = NUMBER.exec(text)?.[0];
     if (number && /^-?\d+$/.test(number) && !Number.isSafeInteger(Number(number))) {
-      result += `${text.slice(copied, at)}"${MARKER}${number}"`;
+      result += `${text.slice(copied, at)}"${marker()}${number}"`;
       copied = at + number.length;
     }
     at += number ? number.length - 1 : 0;
@@ -74,8 +88,8 @@ function markLargeIntegers(text: string): string {
 }
 
 /** Throws if a part of `value` would be lost, and returns whether it contains a `bigint` or a large number. */
-function check(value: unknown, path: string[]): boolean {
-  const loss = describeLoss(value);
+function check(value: unknown, path: string[], describe: Describe): boolean {
+  const loss = describe(value);
   if (loss) {
     throw new TypeError(`/${path.join('/')} is ${loss}, which JSON can't represent`);
   }
@@ -88,31 +102,8 @@ function check(value: unknown, path: string[]): boolean {
   let needsMarker = false;
   for (const key of Object.keys(value)) {
     path.push(key);
-    needsMarker = check((value as Record<string, unknown>)[key], path) || needsMarker;
+    needsMarker = check((value as Record<string, unknown>)[key], path, describe) || needsMarker;
     path.pop();
   }
   return needsMarker;
-}
-
-function isPlain(value: object): boolean {
-  return Object.getPrototypeOf(value) === Object.prototype && !(Symbol.toStringTag in value);
-}
-
-function describeLoss(value: unknown): string | undefined {
-  if (typeof value === 'number') {
-    return Number.isFinite(value) ? undefined : String(value);
-  }
-  if (typeof value !== 'object' || value === null || isPlain(value)) {
-    return undefined;
-  }
-  if (types.isDate(value)) {
-    return Number.isNaN(value.getTime()) ? 'an invalid Date' : undefined;
-  }
-  const type = Object.prototype.toString.call(value).slice('[object '.length, -1);
-  if (TRANSPARENT_TYPES.has(type) || 'toJSON' in value || type.endsWith('Array')) {
-    return undefined;
-  }
-  // Built-in objects, such as `Headers`, keep their content where JSON.stringify doesn't look.
-  const isOpaque = OPAQUE_TYPES.has(type) || Object.keys(value).length === 0;
-  return isOpaque ? `${/^[AEIO]/.test(type) ? 'an' : 'a'} ${type}` : undefined;
 }

@@ -1,3 +1,4 @@
+import { identify } from './error-identity.js';
 import { ScheduledDbError } from './errors.js';
 import type {
   CallOptions,
@@ -125,6 +126,10 @@ export interface FailureOptions {
 
 /** Thrown by a handler to control what happens after its failure. */
 export class JobFailure extends ScheduledDbError {
+  static {
+    identify(JobFailure, 'JobFailure');
+  }
+
   constructor(
     message: string,
     readonly options: FailureOptions = {},
@@ -135,6 +140,10 @@ export class JobFailure extends ScheduledDbError {
 
 /** The reason of a job's `signal`. */
 export class JobStoppedError extends ScheduledDbError {
+  static {
+    identify(JobStoppedError, 'JobStoppedError');
+  }
+
   /** @param timedOut whether the lease was lost because the attempt reached its job's `work_timeout` */
   constructor(
     readonly reason: 'cancelled' | 'replaced' | 'lease_lost' | 'shutdown' | (string & {}),
@@ -145,4 +154,8 @@ export class JobStoppedError extends ScheduledDbError {
 }
 
 /** Passed to `onError` when a handler is still running `stopTimeoutMs` after its signal was aborted. */
-export class HandlerAbandonedError extends ScheduledDbError {}
+export class HandlerAbandonedError extends ScheduledDbError {
+  static {
+    identify(HandlerAbandonedError, 'HandlerAbandonedError');
+  }
+}

@@ -1,8 +1,13 @@
+import { identify } from './error-identity.js';
 import { ScheduledDbError } from './errors.js';
 import type { ExecutionDetails, Outcome } from './schemas.js';
 
 /** A job has ended with another outcome than `completed`. */
 export class JobFailedError extends ScheduledDbError {
+  static {
+    identify(JobFailedError, 'JobFailedError');
+  }
+
   /** For `job.call`, the `result` of the child's `JobFailure`. */
   declare readonly result?: unknown;
 
@@ -18,13 +23,25 @@ export class JobFailedError extends ScheduledDbError {
 }
 
 /** The job or its execution was cancelled. */
-export class JobCancelledError extends JobFailedError {}
+export class JobCancelledError extends JobFailedError {
+  static {
+    identify(JobCancelledError, 'JobCancelledError');
+  }
+}
 
 /** The job's last attempt exceeded its `work_timeout` or `heartbeat_timeout`. */
-export class JobTimedOutError extends JobFailedError {}
+export class JobTimedOutError extends JobFailedError {
+  static {
+    identify(JobTimedOutError, 'JobTimedOutError');
+  }
+}
 
 /** `result` has stopped waiting. The job is unaffected. */
-export class WaitTimeoutError extends ScheduledDbError {}
+export class WaitTimeoutError extends ScheduledDbError {
+  static {
+    identify(WaitTimeoutError, 'WaitTimeoutError');
+  }
+}
 
 export function outcomeError(
   jobId: string,

@@ -11,6 +11,8 @@ export type UnhandledPromises = Set<unknown>;
 const BY_ERROR = new WeakMap<object, UnhandledPromises>();
 const BY_PROMISE = new WeakMap<object, UnhandledPromises>();
 const LISTENER = Symbol.for('scheduled-db.rejection-listener');
+/** An event that only this copy's guard answers. */
+const PROBE = Symbol('scheduled-db.probe');
 let current: UnhandledPromises | undefined;
 let guardedEmit: unknown;
 
@@ -53,17 +55,18 @@ function absorbs(event: unknown, first: unknown, second: unknown): boolean {
   }
   // With --unhandled-rejections=strict, these events come first.
   const isException = event === 'uncaughtException' || event === 'uncaughtExceptionMonitor';
-  return isException && second === 'unhandledRejection' && ownerOf(first) !== undefined;
+  return event === PROBE || (isException && second === 'unhandledRejection' && ownerOf(first) !== undefined);
 }
 
 function install(): void {
-  if (guardedEmit === process.emit) {
+  const emit = process.emit as (...values: unknown[]) => boolean;
+  // Another library or copy may have wrapped the guard, or removed it by restoring an earlier function.
+  if (guardedEmit === emit || (guardedEmit && emit.call(process, PROBE))) {
     return;
   }
   if (!guardedEmit && (process.versions.bun || process.versions.deno)) {
     listen();
   }
-  const emit = process.emit as (...values: unknown[]) => boolean;
   guardedEmit = function (this: unknown, ...values: unknown[]) {
     return absorbs(values[0], values[1], values[2]) || emit.apply(this, values);
   };

@@ -1,5 +1,5 @@
 import { NotFoundError } from './errors.js';
-import { encode } from './json.js';
+import { encodeRequest } from './json.js';
 import type { RequestOptions, RevisionOptions } from './request.js';
 import type { Transport } from './transport.js';
 
@@ -61,7 +61,7 @@ export abstract class Resource {
   }
 
   protected postEvent<T>(owner: string, name: string, value: unknown, options: RequestOptions | undefined): Promise<T> {
-    const json = encode({ name, value }, true);
+    const json = encodeRequest({ name, value }, true);
     return this.transport.send('POST', `${owner}/events`, { ...options, json, repeatable: true });
   }
 

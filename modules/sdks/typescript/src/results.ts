@@ -1,10 +1,15 @@
+import { identify } from './error-identity.js';
 import { ScheduledDbError } from './errors.js';
 import { encode } from './json.js';
 
 const MAX_RESULT_BYTES = 65_536;
 
 /** A result was too large. The worker passes this to `onError`, and reading the `result` throws it. */
-export class ResultTooLargeError extends ScheduledDbError {}
+export class ResultTooLargeError extends ScheduledDbError {
+  static {
+    identify(ResultTooLargeError, 'ResultTooLargeError');
+  }
+}
 
 /**
  * Replaces a result that is far too large with the start of its text. That still exceeds the limit, so the server flags

@@ -1,3 +1,4 @@
+import { identify } from './error-identity.js';
 import { ScheduledDbError } from './errors.js';
 import type { JobInput } from './job-input.js';
 import type { Listing } from './resource.js';
@@ -64,6 +65,10 @@ export interface ChildGroup<Result = unknown> {
 
 /** Unwinds a handler that waits. Catching it doesn't cancel the wait. */
 export class JobSuspension extends ScheduledDbError {
+  static {
+    identify(JobSuspension, 'JobSuspension');
+  }
+
   constructor() {
     super('The execution is suspended, and its handler will run again');
   }

@@ -72,7 +72,21 @@ function globalClass(name: string): Class | undefined {
 }
 
 /** The recreated errors of the passes that are running, with the names of their classes. */
-const RECREATED = new Map<unknown, string[]>();
+type Recreated = Map<unknown, string[]>;
+
+/** All copies of this package share one hook, which has its errors under this key. */
+const RECREATED = Symbol.for('scheduled-db.recreated-errors');
+
+function recreatedErrors(): Recreated | undefined {
+  return Reflect.get(Error[Symbol.hasInstance], RECREATED);
+}
+
+function installHook(): Recreated {
+  const errors: Recreated = new Map();
+  const value = Object.assign(hasInstance, { [RECREATED]: errors });
+  Reflect.defineProperty(Error, Symbol.hasInstance, { configurable: true, value });
+  return errors;
+}
 
 /**
  * Recreates a stored error. An application's class can't be looked up by name, so until `forgetErrors` is called,
@@ -92,15 +106,15 @@ export function recreatedError({ name, message, code, classes = [], fields, valu
       value: classes[0],
     });
     Object.setPrototypeOf(error, standIn.prototype);
-    RECREATED.set(error, classes);
-    Reflect.defineProperty(Error, Symbol.hasInstance, { configurable: true, value: hasInstance });
+    (recreatedErrors() ?? installHook()).set(error, classes);
   }
   return error;
 }
 
 export function forgetErrors(errors: Iterable<unknown>): void {
+  const recreated = recreatedErrors();
   for (const error of errors) {
-    if (RECREATED.delete(error) && RECREATED.size === 0) {
+    if (recreated?.delete(error) && recreated.size === 0) {
       Reflect.deleteProperty(Error, Symbol.hasInstance);
     }
   }
@@ -108,7 +122,7 @@ export function forgetErrors(errors: Iterable<unknown>): void {
 
 function hasInstance(this: Class, value: unknown): boolean {
   const isInstance = Function.prototype[Symbol.hasInstance].call(this, value);
-  if (isInstance || !RECREATED.get(value)?.includes(this.name)) {
+  if (isInstance || !recreatedErrors()?.get(value)?.includes(this.name)) {
     return isInstance;
   }
   Object.setPrototypeOf(value, this.prototype);

@@ -5,6 +5,7 @@ import { checkTask, type UntypedTask } from './task.js';
 import { checkOptions, type OneTimeOptions, requestOf } from './task-options.js';
 import { abortable } from './timing.js';
 import { storable } from './validation.js';
+import { sharedByCalls } from './workerd.js';
 
 export type EnqueueOptions = OneTimeOptions & IdempotentOptions;
 
@@ -12,7 +13,7 @@ export type EnqueueOptions = OneTimeOptions & IdempotentOptions;
 export class TaskEnqueuer {
   readonly #jobs: Jobs;
   /** By concurrency key: resolves when the last waiting call has been passed on or rejected. */
-  readonly #turns = new Map<string, Promise<unknown>>();
+  readonly #turns = sharedByCalls(() => new Map<string, Promise<unknown>>());
 
   constructor(jobs: Jobs) {
     this.#jobs = jobs;
@@ -27,7 +28,8 @@ export class TaskEnqueuer {
     request.payload = copy;
     const send = () => this.#jobs.enqueue(request, { signal, timeoutMs, idempotencyKey });
     const key = keyOf(request);
-    const earlier = key === undefined ? undefined : this.#turns.get(key);
+    const turns = this.#turns();
+    const earlier = key === undefined ? undefined : turns.get(key);
     if (!pending && !earlier) {
       return send();
     }
@@ -35,9 +37,9 @@ export class TaskEnqueuer {
     const sent = ready.then(send);
     if (key !== undefined) {
       const turn: Promise<unknown> = Promise.allSettled([earlier, ready]).then(
-        () => this.#turns.get(key) === turn && this.#turns.delete(key),
+        () => turns.get(key) === turn && turns.delete(key),
       );
-      this.#turns.set(key, turn);
+      turns.set(key, turn);
     }
     return sent;
   }

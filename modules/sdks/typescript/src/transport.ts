@@ -3,9 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientOptions } from './client-options.js';
 import { Connection, type HttpRequest, type HttpResult } from './connection.js';
 import { apiError, ScheduledDbError, UnavailableError } from './errors.js';
-import { decode, encode } from './json.js';
+import { decode, encodeRequest } from './json.js';
 import { type ApiRequest, headersOf, inRange, path, queryString } from './request.js';
 import type { Problem } from './schemas.js';
+import { emitWarning } from './workerd.js';
 
 export const MAX_TIMEOUT_MS = 86_400_000;
 /** The length of a long poll. It stays below 15 seconds, a common response timeout of proxies. */
@@ -72,7 +73,7 @@ export class Transport {
       this.#headers.authorization = `Bearer ${apiKey}`;
     }
     this.timeoutMs = inRange('timeoutMs', options.timeoutMs ?? 10_000, 1, MAX_TIMEOUT_MS);
-    this.onWarning = options.onWarning ?? ((message) => process.emitWarning(message, 'ScheduledDbWarning'));
+    this.onWarning = options.onWarning ?? emitWarning;
   }
 
   async send<T>(method: string, route: string, request: TransportRequest = {}): Promise<T> {
@@ -85,8 +86,9 @@ export class Transport {
     const timeoutMs = inRange('timeoutMs', request.timeoutMs ?? this.timeoutMs, 1, MAX_TIMEOUT_MS);
     let deadline = performance.now() + timeoutMs;
     const repeatable = request.repeatable ?? (method !== 'POST' || request.idempotencyKey !== undefined);
-    // A hung node must leave time for the others.
-    const attemptMs = repeatable && this.#nodes.length > 1 ? timeoutMs / 3 : Infinity;
+    // Silence must leave time for another node, or for a new connection to the only URL.
+    const isOnlyUrl = this.#nodes.length === 1;
+    let attemptMs = repeatable && !(isOnlyUrl && hasOwnWait(request)) ? timeoutMs / 3 : Infinity;
     const failures: Record<string, string> = {};
     let mayHaveBeenApplied = false;
     for (let attempt = 1, index = this.#preferred; ; attempt++, index = (index + 1) % this.#nodes.length) {
@@ -99,6 +101,10 @@ export class Transport {
       if (result.kind === 'response' && result.status !== 429 && !UNAVAILABLE.includes(result.status)) {
         this.#preferred = index;
         return { status: result.status, body: this.#read(result, node, mayHaveBeenApplied) as T };
+      }
+      if (isOnlyUrl && result.kind === 'failure' && result.timedOut) {
+        // The node may only be slow.
+        attemptMs = Infinity;
       }
       const quota = result.kind === 'response' && result.status === 429 ? problemOf(result) : undefined;
       failures[node.url] = result.kind === 'failure' ? result.reason : problemOf(result).detail;
@@ -116,7 +122,7 @@ export class Transport {
   }
 
   #prepare(method: string, route: string, request: TransportRequest): HttpRequest {
-    const body = request.json ?? (request.body === undefined ? undefined : encode(request.body));
+    const body = request.json ?? (request.body === undefined ? undefined : encodeRequest(request.body));
     const headers = Object.assign({}, this.#headers, headersOf(request));
     if (body !== undefined) {
       headers['content-type'] = request.contentType ?? 'application/json';
@@ -154,6 +160,11 @@ export class Transport {
       throw new ScheduledDbError(`The response from ${node.url} is not JSON. Is this a Scheduled-DB node?`, { cause });
     }
   }
+}
+
+/** Returns whether the application has asked the server to wait, within the request's time limit. */
+function hasOwnWait({ query, body, waitMs }: TransportRequest): boolean {
+  return waitMs === undefined && [query, body].some((fields) => Object(fields).wait !== undefined);
 }
 
 /** Waits until `ms` have passed or `signal` is aborted. */

@@ -1,5 +1,6 @@
+import { identify } from './error-identity.js';
 import { messageOf, ScheduledDbError } from './errors.js';
-import { decode, encode } from './json.js';
+import { decode, encode, encodeRequest } from './json.js';
 import type { Stored } from './resumable.js';
 
 const MAX_SHOWN_ISSUES = 5;
@@ -22,6 +23,10 @@ export interface SchemaIssue {
 
 /** A task's payload or result isn't JSON, or doesn't match its schema. */
 export class ValidationError extends ScheduledDbError {
+  static {
+    identify(ValidationError, 'ValidationError');
+  }
+
   constructor(
     subject: string,
     readonly issues: readonly SchemaIssue[],
@@ -73,7 +78,7 @@ export function parse(task: Validated, part: Part, stored: unknown = null): unkn
 export function storable(task: Validated, part: Part, value: unknown): { copy: unknown; pending?: Promise<unknown> } {
   let json: string;
   try {
-    json = encode(value, true);
+    json = (part === 'payload' ? encodeRequest : encode)(value, true);
   } catch (error) {
     throw invalid(task, part, [{ message: messageOf(error) }]);
   }

@@ -5,6 +5,7 @@ import { performance } from 'node:perf_hooks';
 import { setImmediate } from 'node:timers/promises';
 import { type AbandonedHandler, AbandonedHandlers, refusalBehind } from './abandoned-handlers.js';
 import { Attempt, type JobFacts } from './attempt.js';
+import { inCleanContext } from './clean-context.js';
 import { rejects } from './errors.js';
 import { errorListener, type HandlerOptions, middlewareOf, stopTimeoutOf } from './handler-options.js';
 import { HandlerState } from './handler-state.js';
@@ -95,7 +96,7 @@ export class Worker {
     this.ready = new Promise((resolve) => {
       this.#becomeReady = resolve;
     });
-    this.#polling = this.#pollUntilStopped();
+    this.#polling = inCleanContext(() => this.#pollUntilStopped());
   }
 
   /** Adds a listener. The worker doesn't wait for it, and passes its errors to `onError`. */
@@ -277,7 +278,7 @@ export class Worker {
     );
     return async () => {
       const isUnwanted = this.#stopping.signal.aborted || attempt.isStopped || this.#rateLimited.size > 0;
-      await (isUnwanted ? attempt.release() : attempt.run(handler));
+      await (isUnwanted ? attempt.release() : inCleanContext(() => attempt.run(handler)));
       this.#abandoned.delete(attempt);
       freeSlot();
     };

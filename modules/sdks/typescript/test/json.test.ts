@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { decode, encode } from '../src/json.js';
+import { runInNewContext } from 'node:vm';
+import { decode, encode, encodeRequest } from '../src/json.js';
 
 it('random values survive a round trip, including large integers and strings that look like them', () => {
   let seed = 1;
@@ -46,4 +47,51 @@ it('values that JSON would change are rejected by path', () => {
   const circular: unknown[] = [];
   circular.push(circular);
   assert.throws(() => encode(circular), /circular/);
+});
+
+it('a request rejects an instance whose data is private, but not one that JSON represents', () => {
+  class Secret {
+    #value = 1;
+    read = () => this.#value;
+  }
+  class Token {
+    #value = 1;
+    read() {
+      return this.#value;
+    }
+  }
+  class Money {
+    currency = 'EUR';
+    #cents = 5;
+    get cents() {
+      return this.#cents;
+    }
+  }
+  class Exported extends Money {
+    toJSON() {
+      return this.cents;
+    }
+  }
+  class Cached {
+    id = 1;
+    #label: string | undefined;
+    get label() {
+      this.#label ??= `#${this.id}`;
+      return this.#label;
+    }
+  }
+  for (const payload of [new Secret(), new Token(), new Money()]) {
+    const message = new RegExp(`/payload is an instance of ${payload.constructor.name} with private fields`);
+    assert.throws(() => encodeRequest({ payload }), message);
+  }
+  const kept = [new Exported(), new Cached(), new (class {})(), Object.create(null), runInNewContext('({})')];
+  assert.equal(encodeRequest(kept), '[5,{"id":1},{},{},{}]');
+  assert.equal(encode(new Token()), '{}');
+});
+
+it('a typed array in a request is stored with one warning', (t) => {
+  const warn = t.mock.method(process, 'emitWarning', () => {});
+  assert.equal(encodeRequest([Uint8Array.of(7), Float32Array.of(1)]), '[{"0":7},{"0":1}]');
+  assert.equal(warn.mock.callCount(), 1);
+  assert.match(String(warn.mock.calls[0]?.arguments[0]), /Uint8Array/);
 });
