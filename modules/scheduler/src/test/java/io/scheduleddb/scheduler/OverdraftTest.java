@@ -67,6 +67,7 @@ class OverdraftTest {
     step(large, "a", 200_000);
     step(large, "b", 200_000);
     assertEquals(Problem.Kind.LEASE_ENDED, refusal(step(refused, "a", 1)).kind());
+    parents.workers().report(refused, new LeaseReport.Fail("stopped", false, null, null, null));
     parents.workers().report(parents.take(), LeaseFixture.COMPLETE);
     for (int second = 0; second < 65; second++) {
       assertEquals(List.of(), parents.poll());
