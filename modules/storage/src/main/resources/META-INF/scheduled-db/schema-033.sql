@@ -21,6 +21,11 @@ UPDATE sqlite_schema SET sql = replace(sql, 'excerpt        TEXT', 'excerpt     
 UPDATE sqlite_schema SET sql = replace(sql, 'error_message  TEXT', 'error_message  ANY') WHERE name = 'attempt';
 UPDATE sqlite_schema SET sql = replace(sql, 'content  TEXT', 'content  ANY') WHERE name = 'execution_input';
 UPDATE sqlite_schema SET sql = replace(sql, 'result    TEXT', 'result    ANY') WHERE name = 'outcome_signal';
+UPDATE sqlite_schema SET sql = replace(sql, 'body BLOB', 'body ANY') WHERE name IN ('secret', 'api_key');
+UPDATE sqlite_schema SET sql = replace(sql, 'reason          TEXT', 'reason          ANY') WHERE name = 'queue';
+UPDATE sqlite_schema SET sql = replace(sql, 'on_failure TEXT', 'on_failure ANY') WHERE name = 'queue';
+UPDATE sqlite_schema SET sql = replace(sql, 'on_success TEXT', 'on_success ANY') WHERE name = 'queue';
+UPDATE sqlite_schema SET sql = replace(sql, 'oauth2 TEXT', 'oauth2 ANY') WHERE name = 'queue';
 PRAGMA writable_schema = RESET;
 
 -- The last key that LongValueMigration has reached in each table. It drops this table when it is done.

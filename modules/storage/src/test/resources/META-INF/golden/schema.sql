@@ -1,6 +1,6 @@
 CREATE TABLE api_key (
   id   TEXT PRIMARY KEY,
-  body BLOB NOT NULL
+  body ANY NOT NULL
 , namespace TEXT NOT NULL DEFAULT 'default', checksum INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE attempt (
   job            INTEGER NOT NULL,
@@ -304,9 +304,9 @@ CREATE TABLE queue (
   concurrency     INTEGER,
   key_concurrency INTEGER NOT NULL,
   paused          INTEGER NOT NULL,
-  reason          TEXT,
+  reason          ANY,
   next_start      INTEGER NOT NULL DEFAULT 0
-, signing_secret TEXT, on_failure TEXT, on_success TEXT, checksum INTEGER, oauth2 TEXT, burst INTEGER, fair INTEGER, strict_priority INTEGER, key_starts INTEGER, key_period_ms INTEGER, key_burst INTEGER, keep_completed_ms INTEGER) STRICT, WITHOUT ROWID;
+, signing_secret TEXT, on_failure ANY, on_success ANY, checksum INTEGER, oauth2 ANY, burst INTEGER, fair INTEGER, strict_priority INTEGER, key_starts INTEGER, key_period_ms INTEGER, key_burst INTEGER, keep_completed_ms INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE queue_hold (
   queue TEXT PRIMARY KEY,
   until INTEGER NOT NULL
@@ -356,7 +356,7 @@ CREATE TABLE rollup (
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE secret (
   name TEXT PRIMARY KEY,
-  body BLOB NOT NULL
+  body ANY NOT NULL
 , checksum INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE slot_entry (
   slot    INTEGER NOT NULL,

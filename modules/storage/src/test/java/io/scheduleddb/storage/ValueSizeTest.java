@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.JobStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,6 +59,35 @@ class ValueSizeTest {
       }
     }
     assertEquals(List.of(), tooLarge);
+  }
+
+  @Test
+  void secretsAndQueuesTakeTheirSizeAndFreeItAgain() {
+    String text = "x".repeat(1_100);
+    long empty = store.usage().usedBytes();
+    long bytes =
+        bytesPerJob(
+            200,
+            (writer, number) -> {
+              String name = "n" + number;
+              for (String value : List.of("old" + text, text)) {
+                writer
+                    .secrets()
+                    .put(new Secret(name, List.of(new Secret.Sealed(value, null)), DUE, DUE));
+                writer.queues().settings().put(Queue.unlimited(name).paused(true, value));
+              }
+            });
+    assertTrue(bytes < 3_300, bytes + " bytes");
+    assertEquals(text, store.reader().secrets().secret("n1").values().getFirst().text());
+    assertEquals(text, store.reader().queues().queue("n1").reason());
+    store.write(writer -> {
+      for (int number = 1; number <= lastJob; number++) {
+        writer.secrets().remove("n" + number);
+        writer.queues().settings().remove("n" + number);
+      }
+      return true;
+    });
+    assertEquals(empty, store.usage().usedBytes());
   }
 
   @Test

@@ -216,8 +216,13 @@ public final class Session implements AutoCloseable {
   /// Like [#sql], for a statement that changes an API key, a secret or a queue's settings. Readers
   /// cache those.
   public SqlStatement settingsChange(String text) {
-    changedSettings = true;
+    noteSettingsChange();
     return sql(text);
+  }
+
+  /// Has the effect of [#settingsChange], for a change that takes several statements.
+  public void noteSettingsChange() {
+    changedSettings = true;
   }
 
   /// Returns whether the open transaction has used [#settingsChange].

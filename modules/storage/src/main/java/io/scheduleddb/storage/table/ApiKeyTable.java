@@ -6,7 +6,9 @@ import io.scheduleddb.api.codec.ApiKeyCodec;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.ApiKeyStore;
 import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
 import java.util.List;
 import java.util.Objects;
@@ -22,7 +24,8 @@ public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer
           + "INDEXED BY api_key_by_namespace WHERE namespace = ? AND id > ? ORDER BY id LIMIT ?";
   private static final String COUNT = "SELECT count(*) FROM api_key";
   private static final String PUT = "INSERT " + CheckedTables.API_KEY.into();
-  private static final String REMOVE = "DELETE FROM api_key WHERE id = ?";
+  private static final RowDeletion REMOVE =
+      new RowDeletion(CheckedTables.API_KEY, "0", "WHERE id = ?");
 
   private final Session session;
 
@@ -64,13 +67,9 @@ public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer
     remove(key.id());
     NamespaceName owner = key.binding().owner();
     UsageTable.resized(session, owner, Usage.Kind.KEYS, 0, StoredSize.of(key));
-    session
-        .settingsChange(PUT)
-        .text(key.id())
-        .bytes(ApiKeyCodec.toBytes(key))
-        .text(owner.value())
-        .checksum(CheckedTables.API_KEY)
-        .run();
+    @Nullable Object[] row = {key.id(), ApiKeyCodec.toBytes(key), owner.value()};
+    session.longValues().insert(PUT, CheckedTables.API_KEY, row, LongValues.UNSHARED);
+    session.noteSettingsChange();
   }
 
   @Override
@@ -78,7 +77,8 @@ public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer
     ApiKey key = key(id);
     if (key != null) {
       UsageTable.resized(session, key.binding().owner(), Usage.Kind.KEYS, StoredSize.of(key), 0);
-      session.settingsChange(REMOVE).text(id).run();
+      REMOVE.run(session, id);
+      session.noteSettingsChange();
     }
   }
 }

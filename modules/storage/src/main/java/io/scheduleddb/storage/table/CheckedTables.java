@@ -79,11 +79,15 @@ public final class CheckedTables {
           .longText("content", INLINE_BYTES);
   public static final CheckedTable QUEUE =
       CheckedTable.of(
-          "queue",
-          "name",
-          "name, starts, period_ms, concurrency, key_concurrency, paused, reason, signing_secret,"
-              + " on_failure, on_success, oauth2, burst, fair, strict_priority, key_starts,"
-              + " key_period_ms, key_burst, keep_completed_ms");
+              "queue",
+              "name",
+              "name, starts, period_ms, concurrency, key_concurrency, paused, reason, signing_secret,"
+                  + " on_failure, on_success, oauth2, burst, fair, strict_priority, key_starts,"
+                  + " key_period_ms, key_burst, keep_completed_ms")
+          .longText("reason", INLINE_BYTES)
+          .longText("on_failure", INLINE_BYTES)
+          .longText("on_success", INLINE_BYTES)
+          .longText("oauth2", INLINE_BYTES);
   public static final CheckedTable QUEUE_STATE =
       CheckedTable.of(
           "queue_state", "queue", "queue, last_turn, limited_keys, stage, level, rank, job, due");
@@ -106,9 +110,12 @@ public final class CheckedTables {
           "name, max_jobs, create_starts, create_period_ms, call_starts, call_period_ms,"
               + " concurrency, max_bytes, deleting, created_at, updated_at, number, next_job,"
               + " next_create, on_failure, on_success");
-  public static final CheckedTable SECRET = CheckedTable.of("secret", "name", "name, body");
+  public static final CheckedTable SECRET =
+      CheckedTable.of("secret", "name", "name, body").longBlob("body", INLINE_BYTES);
   public static final CheckedTable API_KEY =
-      CheckedTable.of("api_key", "id", "id, body").searchedBy("namespace");
+      CheckedTable.of("api_key", "id", "id, body")
+          .searchedBy("namespace")
+          .longBlob("body", INLINE_BYTES);
   public static final CheckedTable NOTIFICATION =
       CheckedTable.of(
           "notice",

@@ -7,7 +7,9 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +34,10 @@ public record QueueTable(Session session) implements QueueStore.Settings {
                   Collectors.joining(
                       ", ", " ON CONFLICT DO UPDATE SET ", ", checksum = excluded.checksum"));
 
-  private static final String REMOVE = "DELETE FROM queue WHERE name = ?";
+  private static final String REFERENCES =
+      "SELECT " + CheckedTables.QUEUE.references("0") + " FROM queue WHERE name = ?";
+  private static final RowDeletion REMOVE =
+      new RowDeletion(CheckedTables.QUEUE, "0", "WHERE name = ?");
   private static final String NAMES = "SELECT name FROM queue ORDER BY name LIMIT ?";
   private static final String COUNT = "SELECT count(*) FROM queue";
   private static final String NEXT_START = "SELECT next_start FROM queue WHERE name = ?";
@@ -102,7 +107,9 @@ public record QueueTable(Session session) implements QueueStore.Settings {
       keyRate == null ? null : nullIfZero(keyRate.burst()),
       queue.keepCompleted() == null ? null : queue.keepCompleted().toMillis()
     };
-    session.settingsChange(PUT).values(row, 0, row.length).checksum(CheckedTables.QUEUE).run();
+    session.longValues().release(CheckedTables.QUEUE, session.sql(REFERENCES).text(queue.name()));
+    session.longValues().insert(PUT, CheckedTables.QUEUE, row, LongValues.UNSHARED);
+    session.noteSettingsChange();
   }
 
   private static @Nullable Long nullIfZero(long number) {
@@ -112,7 +119,8 @@ public record QueueTable(Session session) implements QueueStore.Settings {
   @Override
   public boolean remove(String name) {
     resize(name, 0);
-    return session.settingsChange(REMOVE).text(name).run() > 0;
+    session.noteSettingsChange();
+    return !REMOVE.run(session, name).isEmpty();
   }
 
   @Override

@@ -6,7 +6,10 @@ import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.storage.sqlite.LongColumn;
+import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.RowDeletion;
 import io.scheduleddb.storage.sqlite.Session;
 import java.util.List;
 import java.util.Objects;
@@ -19,12 +22,13 @@ public final class SecretTable implements SecretStore.Reader, SecretStore.Writer
       CheckedTables.SECRET.select() + "WHERE name > ? ORDER BY name LIMIT ?";
 
   /// The [StoredSize] of a row, in SQL.
-  static final String BYTES = StoredSize.RESOURCE + " + length(body)";
+  static final String BYTES = StoredSize.RESOURCE + " + " + LongColumn.size("body");
 
   private static final String SIZE = "SELECT " + BYTES + " FROM secret WHERE name = ?";
   private static final String COUNT = "SELECT count(*) FROM secret";
-  private static final String PUT = "INSERT OR REPLACE " + CheckedTables.SECRET.into();
-  private static final String REMOVE = "DELETE FROM secret WHERE name = ?";
+  private static final String PUT = "INSERT " + CheckedTables.SECRET.into();
+  private static final RowDeletion REMOVE =
+      new RowDeletion(CheckedTables.SECRET, "0", "WHERE name = ?");
 
   private final Session session;
 
@@ -54,18 +58,17 @@ public final class SecretTable implements SecretStore.Reader, SecretStore.Writer
   @Override
   public void put(Secret secret) {
     resize(secret.name(), StoredSize.of(secret));
-    session
-        .settingsChange(PUT)
-        .text(secret.name())
-        .bytes(SecretCodec.toBytes(secret))
-        .checksum(CheckedTables.SECRET)
-        .run();
+    REMOVE.run(session, secret.name());
+    @Nullable Object[] row = {secret.name(), SecretCodec.toBytes(secret)};
+    session.longValues().insert(PUT, CheckedTables.SECRET, row, LongValues.UNSHARED);
+    session.noteSettingsChange();
   }
 
   @Override
   public void remove(String name) {
     resize(name, 0);
-    session.settingsChange(REMOVE).text(name).run();
+    REMOVE.run(session, name);
+    session.noteSettingsChange();
   }
 
   /// Updates the namespace's storage usage. Call this before a row is written, or with `bytes` set

@@ -6,6 +6,7 @@ import io.scheduleddb.api.codec.ApiKeyCodec;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
@@ -104,7 +105,11 @@ public final class UsageMigration {
 
   private void queues() {
     session
-        .sql("SELECT name, signing_secret, on_failure, on_success FROM queue")
+        .sql(
+            "SELECT name, signing_secret, %s, %s FROM queue"
+                .formatted(
+                    value(CheckedTables.QUEUE, "on_failure"),
+                    value(CheckedTables.QUEUE, "on_success")))
         .each(row -> {
           Queue queue =
               Queue.unlimited(row.text())
@@ -132,9 +137,16 @@ public final class UsageMigration {
 
   private @Nullable ApiKey keyAfter(String id) {
     return session
-        .sql("SELECT body FROM api_key WHERE id > ? ORDER BY id LIMIT 1")
+        .sql(
+            "SELECT "
+                + value(CheckedTables.API_KEY, "body")
+                + " FROM api_key WHERE id > ? ORDER BY id LIMIT 1")
         .text(id)
         .first(row -> ApiKeyCodec.read(row.bytes()));
+  }
+
+  private String value(CheckedTable table, String column) {
+    return Schema.hasLongValues(session) ? table.value(column) : column;
   }
 
   private boolean add(NamespaceName owner, Usage.Kind kind, long bytes) {
