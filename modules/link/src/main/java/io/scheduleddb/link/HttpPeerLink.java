@@ -8,17 +8,17 @@ import io.scheduleddb.api.cluster.PeerStatus;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Telemetry.RequestResult;
+import io.scheduleddb.link.PeerClient.Request;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Sends requests to other nodes over persistent HTTP/1.1 connections. It uses no proxy and follows
@@ -28,22 +28,21 @@ import org.jspecify.annotations.Nullable;
 public final class HttpPeerLink implements PeerLink {
   private final LinkOptions options;
   private final Telemetry.Link telemetry;
-  private final HttpClient client;
+  private final PeerClient client;
+  private final Set<HttpClient> downloaders = ConcurrentHashMap.newKeySet();
   private final TokenRefusalReporter tokenRefusals = new TokenRefusalReporter();
 
   /// @param telemetry notified of the result of each request
   public HttpPeerLink(LinkOptions options, Telemetry.Link telemetry) {
     this.options = options;
     this.telemetry = telemetry;
-    client = options.client().executor(task -> Thread.ofVirtual().name("link").start(task)).build();
+    client = new PeerClient(options);
   }
 
   @Override
   public PeerStatus self(String address) {
     byte[] json =
-        await(
-            requestDocument(
-                address, "/cluster/self", HttpRequest.Builder::GET, options.limits().self()));
+        await(requestDocument(address, new Request("GET /cluster/self"), options.limits().self()));
     try {
       return PeerJsonCodec.status(json);
     } catch (IllegalArgumentException e) {
@@ -53,86 +52,87 @@ public final class HttpPeerLink implements PeerLink {
 
   @Override
   public void join(String address, JoinRequest request, Duration timeout) {
-    await(requestDocument(address, "/join", json(PeerJsonCodec.of(request)), timeout));
+    await(requestDocument(address, json("POST /join", PeerJsonCodec.of(request)), timeout));
   }
 
   @Override
   public void remove(String address, String id, Duration timeout) {
-    String path = "/cluster/nodes/" + PeerAddress.segment(id);
-    await(requestDocument(address, path, HttpRequest.Builder::DELETE, timeout));
+    Request request = new Request("DELETE /cluster/nodes/" + PeerAddress.segment(id));
+    await(requestDocument(address, request, timeout));
   }
 
   @Override
   public void lead(String address, @Nullable String id, Duration timeout) {
-    await(requestDocument(address, "/cluster/leader", json(PeerJsonCodec.leader(id)), timeout));
+    await(
+        requestDocument(address, json("POST /cluster/leader", PeerJsonCodec.leader(id)), timeout));
   }
 
   @Override
   public CompletableFuture<byte[]> send(
       String address, Topic topic, byte[] message, Duration timeout) {
-    String path = "/cluster/link/" + topic.name().toLowerCase(Locale.ROOT);
-    Method post =
-        request ->
-            request
-                .header("Content-Type", "application/octet-stream")
-                .POST(BodyPublishers.ofByteArray(message));
-    return exchange(address, path, post, options.limits().messageBytes(), timeout);
+    String line = "POST /cluster/link/" + topic.name().toLowerCase(Locale.ROOT);
+    Request request = new Request(line, "application/octet-stream", message);
+    return exchange(address, request, options.limits().messageBytes(), timeout);
   }
 
   @Override
   public LogPosition download(String address, Path into) {
-    return requestCopy(address, into, HttpRequest.Builder::GET);
+    return requestCopy(address, into, copyRequest(address).build());
   }
 
   /// Uses a header, which older releases ignore. They would reject a query parameter.
   @Override
   public LogPosition downloadUnverified(String address, Path into) {
     return requestCopy(
-        address, into, request -> request.header("Scheduled-Db-Verifier", "receiver").GET());
+        address, into, copyRequest(address).header("Scheduled-Db-Verifier", "receiver").build());
   }
 
-  private LogPosition requestCopy(String address, Path into, Method method) {
-    HttpRequest request = request(address, "/cluster/snapshot", method);
+  private HttpRequest.Builder copyRequest(String address) {
+    String path = "/cluster/snapshot";
+    return NodeRequests.get(PeerAddress.at(options.scheme(), address, ""), path, options.token());
+  }
+
+  /// Downloads are rare, so each has its own client, whose threads end with it.
+  private LogPosition requestCopy(String address, Path into, HttpRequest request) {
+    HttpClient downloader = options.client().build();
+    downloaders.add(downloader);
     try (Download download = Download.begin(into, address, options.limits())) {
-      LogPosition position = download.finish(client.sendAsync(request, download));
+      LogPosition position = download.finish(downloader.sendAsync(request, download));
       telemetry.asked(RequestResult.OK);
       return position;
     } catch (PeerLinkException | ProblemException failure) {
       telemetry.asked(PeerResponses.kind(failure));
       throw failure;
+    } finally {
+      downloaders.remove(downloader);
+      downloader.shutdownNow();
     }
   }
 
-  private static Method json(String body) {
-    return request ->
-        request.header("Content-Type", "application/json").POST(BodyPublishers.ofString(body));
+  private static Request json(String line, String body) {
+    return new Request(line, "application/json", body.getBytes(StandardCharsets.UTF_8));
   }
 
   private CompletableFuture<byte[]> requestDocument(
-      String address, String path, Method method, Duration timeout) {
-    return exchange(address, path, method, options.limits().documentBytes(), timeout);
+      String address, Request request, Duration timeout) {
+    return exchange(address, request, options.limits().documentBytes(), timeout);
   }
 
   /// Sends a request, and completes with the body of a 2xx response within `timeout`. A failure
   /// completes the future with the exception itself, not with a `CompletionException`.
   private CompletableFuture<byte[]> exchange(
-      String address, String path, Method method, int limit, Duration timeout) {
-    HttpRequest request;
-    try {
-      request = request(address, path, method);
-    } catch (PeerLinkException bad) {
-      return CompletableFuture.failedFuture(bad);
-    }
-    CompletableFuture<HttpResponse<byte[]>> exchange =
-        client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), limit));
+      String address, Request request, int limit, Duration timeout) {
+    CompletableFuture<PeerResponse> exchange = client.send(address, request, limit, timeout);
     CompletableFuture<byte[]> result = new CompletableFuture<>();
     var _ =
-        exchange
-            .copy()
-            .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-            .whenComplete((response, thrown) -> complete(result, address, response, thrown));
-    // After a timeout or a cancellation, abort the exchange and close its connection.
-    var _ = result.whenComplete((body, thrown) -> exchange.cancel(true));
+        exchange.whenComplete((response, thrown) -> complete(result, address, response, thrown));
+    // After a cancellation, abort the exchange and close its connection.
+    var _ =
+        result.whenComplete((_, _) -> {
+          if (result.isCancelled()) {
+            exchange.cancel(true);
+          }
+        });
     return result;
   }
 
@@ -140,7 +140,7 @@ public final class HttpPeerLink implements PeerLink {
   private void complete(
       CompletableFuture<byte[]> result,
       String address,
-      @Nullable HttpResponse<byte[]> response,
+      @Nullable PeerResponse response,
       @Nullable Throwable thrown) {
     try {
       if (response == null) {
@@ -158,15 +158,6 @@ public final class HttpPeerLink implements PeerLink {
       }
       result.completeExceptionally(failure);
     }
-  }
-
-  private HttpRequest request(String address, String path, Method method) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(PeerAddress.at(options.scheme(), address, path));
-    if (options.token() != null) {
-      request.header("Authorization", "Bearer " + options.token());
-    }
-    return method.of(request).build();
   }
 
   private static byte[] await(CompletableFuture<byte[]> result) {
@@ -188,12 +179,7 @@ public final class HttpPeerLink implements PeerLink {
   /// Aborts all requests in flight. Their callers get a [PeerLinkException].
   @Override
   public void close() {
-    client.shutdownNow();
-  }
-
-  /// Sets a request's method and body.
-  @FunctionalInterface
-  private interface Method {
-    HttpRequest.Builder of(HttpRequest.Builder request);
+    client.close();
+    downloaders.forEach(HttpClient::shutdownNow);
   }
 }

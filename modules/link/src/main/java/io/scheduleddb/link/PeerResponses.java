@@ -18,12 +18,15 @@ final class PeerResponses {
   /// Returns the body of a 2xx response. Throws a [ProblemException] for a rejection, and a
   /// [PeerLinkException] for a response that no node would send.
   static byte[] body(String address, HttpResponse<byte[]> response) {
-    int status = response.statusCode();
+    return body(address, PeerResponse.of(response));
+  }
+
+  static byte[] body(String address, PeerResponse response) {
+    int status = response.status();
     if (status >= 200 && status < 300) {
       return response.body();
     }
-    String type = response.headers().firstValue("Content-Type").orElse("");
-    if (type.startsWith("application/problem+json")) {
+    if (response.contentType().startsWith("application/problem+json")) {
       try {
         throw new ProblemException(PeerJsonCodec.problem(response.body()));
       } catch (IllegalArgumentException e) {

@@ -194,6 +194,41 @@ final class HttpPeerLinkTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n1;a=b\r\na\r\n2\r\nbc\r\n0\r\n\r\n",
+        "HTTP/1.1 200 OK\r\nConnection: close\r\ncontent-length: 3\r\n\r\nabc",
+        "HTTP/1.0 200 OK\r\n\r\nabc"
+      })
+  void readsEveryFramingOfABody(String response) {
+    try (ScriptedPeer server = ScriptedPeer.respondingAndClosing(response)) {
+      byte[] body = link.send(server.address(), Topic.READ, new byte[1], LONG).join();
+      assertArrayEquals(new byte[] {'a', 'b', 'c'}, body);
+    }
+  }
+
+  @Test
+  void sendsNothingOnAConnectionThatTheOtherNodeHasClosed() {
+    try (ScriptedPeer server = ScriptedPeer.respondingAndClosing(ok("a"))) {
+      link.send(server.address(), Topic.PROPOSE, new byte[1], LONG).join();
+      awaitEnd(server);
+      link.send(server.address(), Topic.PROPOSE, new byte[1], LONG).join();
+      assertEquals(2, server.heads.size());
+    }
+  }
+
+  @Test
+  void aShortTimeoutIsNotDelayedByAnEarlierLongOne() {
+    try (ScriptedPeer silent = new ScriptedPeer(out -> {})) {
+      var patient = link.send(silent.address(), Topic.READ, new byte[1], LONG);
+      var later = link.send(silent.address(), Topic.READ, new byte[1], SHORT.multipliedBy(2));
+      expect(sending(silent.address(), SHORT), true);
+      expect(failure(later), true);
+      assertFalse(patient.isDone());
+    }
+  }
+
   @Test
   void reportsARejectionWithItsKind() {
     try (ScriptedPeer server = ScriptedPeer.responding(problem(503, "unavailable"))) {

@@ -1,0 +1,111 @@
+package io.scheduleddb.link;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Objects;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+
+/// A blocking connection to another node, for one request at a time. It connects on first use. Any
+/// thread may close it, which ends the request in flight.
+final class PeerConnection implements AutoCloseable {
+  private final String address;
+  private final LinkOptions options;
+  private final SocketChannel channel;
+  private @Nullable OutputStream out;
+  private @Nullable PeerResponseReader reader;
+  private long lastUsedNanos;
+
+  PeerConnection(String address, LinkOptions options) throws IOException {
+    this.address = address;
+    this.options = options;
+    channel = SocketChannel.open();
+  }
+
+  String address() {
+    return address;
+  }
+
+  long lastUsedNanos() {
+    return lastUsedNanos;
+  }
+
+  /// Sends the bytes of a request, and reads a response whose body has at most `limit` bytes.
+  ///
+  /// @throws ConnectException if nothing was sent, as does [HttpConnectTimeoutException]
+  PeerResponse exchange(byte[] request, int limit) throws IOException {
+    if (reader == null) {
+      Socket socket = connect(PeerAddress.at(options.scheme(), address, ""));
+      out = socket.getOutputStream();
+      reader = new PeerResponseReader(socket.getInputStream());
+    }
+    Objects.requireNonNull(out).write(request);
+    PeerResponse response = reader.read(limit);
+    lastUsedNanos = System.nanoTime();
+    return response;
+  }
+
+  private Socket connect(URI node) throws IOException {
+    Socket socket = channel.socket();
+    InetSocketAddress target = new InetSocketAddress(node.getHost(), node.getPort());
+    if (target.isUnresolved()) {
+      throw new ConnectException("its name cannot be resolved");
+    }
+    try {
+      socket.setTcpNoDelay(true);
+      socket.connect(target, Math.toIntExact(options.limits().connect().toMillis()));
+    } catch (SocketTimeoutException e) {
+      throw new HttpConnectTimeoutException(String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      throw (ConnectException) new ConnectException().initCause(e);
+    }
+    return options.tls() == null ? socket : secure(options.tls(), socket, node);
+  }
+
+  private static Socket secure(SSLContext tls, Socket plain, URI node) throws IOException {
+    String host = node.getHost().replace("[", "").replace("]", "");
+    SSLSocket socket =
+        (SSLSocket) tls.getSocketFactory().createSocket(plain, host, node.getPort(), true);
+    SSLParameters parameters = socket.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    socket.setSSLParameters(parameters);
+    socket.startHandshake();
+    return socket;
+  }
+
+  /// Returns, without blocking, whether another request can be sent. If the other node has closed
+  /// the connection, a request would fail with an unknown outcome.
+  boolean isReusable() {
+    if (reader == null || !reader.isReusable()) {
+      return false;
+    }
+    try {
+      channel.configureBlocking(false);
+      boolean isQuiet = channel.read(ByteBuffer.allocate(1)) == 0;
+      channel.configureBlocking(true);
+      return isQuiet;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /// Closes the channel without a TLS `close_notify`, which could block.
+  @Override
+  public void close() {
+    try {
+      channel.close();
+    } catch (IOException _) {
+      // The descriptor is released regardless.
+    }
+  }
+}
