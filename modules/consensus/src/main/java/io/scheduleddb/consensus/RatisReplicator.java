@@ -17,6 +17,7 @@ import io.scheduleddb.consensus.address.PeerNames;
 import io.scheduleddb.consensus.codec.EntryCodec;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.ClockGate;
+import io.scheduleddb.consensus.leadership.CommitNotifier;
 import io.scheduleddb.consensus.leadership.EntryClock;
 import io.scheduleddb.consensus.leadership.FenceWindow;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
@@ -140,6 +141,8 @@ public final class RatisReplicator implements Replicator {
                 this::cut),
             requests,
             replicaCheck);
+    CommitNotifier commits = new CommitNotifier(formats);
+    applier.onUrgentEffects(commits::notifyAllFollowers);
     RemovalSignal removal = new RemovalSignal(builder.removed);
     RoleReport roles = new RoleReport(leadership);
     PeerNames names = PeerNames.registered();
@@ -159,6 +162,7 @@ public final class RatisReplicator implements Replicator {
                 removal,
                 roles,
                 leaderChanges),
+            commits,
             builder.telemetry::synced);
     installer.onNoRoom(builder.noRoom);
     installer.askBy(raft::askForSnapshot);
@@ -195,22 +199,17 @@ public final class RatisReplicator implements Replicator {
         new PollQuestion(options, raft.division(), gate, clock, committed, replicaCheck, formats);
     VoterClocks clocks = new VoterClocks(options.clock(), gate, responses);
     capacity = new VoterCapacity(builder.capacity);
+    QuorumCheck quorum = new QuorumCheck(raft.division(), routes, link, question, responses);
     MemberPoll poll =
-        new MemberPoll(
-            leadership,
-            fenceWindow,
-            new QuorumCheck(raft.division(), routes, link, question, responses),
-            responses,
-            clocks,
-            capacity,
-            replicaCheck);
+        new MemberPoll(leadership, fenceWindow, quorum, responses, clocks, capacity, replicaCheck);
     ReadIndex readIndex =
         new ReadIndex(
             leadership,
             raft::commitIndex,
             () -> applier.applied().index(),
             raft::isAlone,
-            poll::confirmed);
+            poll::confirmed,
+            quorum::isConfirmedBy);
     proposer =
         new Proposer(
             options.limits(),
@@ -242,7 +241,8 @@ public final class RatisReplicator implements Replicator {
                 formats),
             routes,
             announcer,
-            new ReachabilityProbe(raft));
+            new ReachabilityProbe(raft),
+            commits);
     pollLoop =
         new MemberPollLoop(
             leadership,

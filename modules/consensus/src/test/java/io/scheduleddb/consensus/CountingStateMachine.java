@@ -21,6 +21,8 @@ import java.util.function.Function;
 
 /// Records applied commands in memory. Reusing it for a restart simulates a durable store.
 public class CountingStateMachine implements StateMachine {
+  volatile boolean hasUrgentEffects;
+
   public final List<Command> commands = Collections.synchronizedList(new ArrayList<>());
   final List<Instant> times = Collections.synchronizedList(new ArrayList<>());
   final AtomicInteger entries = new AtomicInteger();
@@ -54,6 +56,11 @@ public class CountingStateMachine implements StateMachine {
     for (Command next; (next = toPiggyback.poll()) != null; ) {
       piggybacked.add(append.apply(next));
     }
+  }
+
+  @Override
+  public boolean hasUrgentEffects() {
+    return hasUrgentEffects;
   }
 
   @Override

@@ -38,6 +38,13 @@ public interface StateMachine {
   /// fatal to the node.
   List<List<Reply>> apply(List<LogEntry> entries);
 
+  /// Returns whether the last [#apply] changed something that any node may be waiting for. If not,
+  /// a follower without a waiting request may apply those entries a fraction of a second later.
+  /// Called on the applying thread.
+  default boolean hasUrgentEffects() {
+    return true;
+  }
+
   /// Called when this node has become the leader in `term` and has applied all entries of earlier
   /// terms.
   void leading(long term);

@@ -20,8 +20,14 @@ public final class PeerMessages {
 
   public record Item(long number, Command command) {}
 
+  /// @param sender the sender's peer ID; empty before release 1.3
   public record Propose(
-      String cluster, long term, long process, boolean isDeferred, List<Item> items) {}
+      String cluster,
+      String sender,
+      long term,
+      long process,
+      boolean isDeferred,
+      List<Item> items) {}
 
   /// A command that was definitely not logged.
   ///
@@ -29,9 +35,12 @@ public final class PeerMessages {
   public record Rejected(long number, @Nullable Problem problem, String why) {}
 
   /// @param expediteMillis for how long the leader is asked to defer no command
-  public record Read(String cluster, boolean unconfirmed, int expediteMillis) {
+  /// @param sender the peer ID of a sender that waits for the index, or else empty
+  /// @param term the sender's term after the read began
+  public record Read(
+      String cluster, boolean unconfirmed, int expediteMillis, String sender, long term) {
     public Read(String cluster, boolean unconfirmed) {
-      this(cluster, unconfirmed, 0);
+      this(cluster, unconfirmed, 0, "", 0);
     }
   }
 
@@ -127,8 +136,9 @@ public final class PeerMessages {
   }
 
   /// Ends a [Propose], and returns its bytes.
-  public static byte[] endPropose(ProtoWriter out, boolean isDeferred) {
+  public static byte[] endPropose(ProtoWriter out, boolean isDeferred, String sender) {
     out.flag(5, isDeferred);
+    out.text(6, sender);
     return out.toBytes();
   }
 
@@ -138,6 +148,7 @@ public final class PeerMessages {
     long term = 0;
     long process = 0;
     boolean isDeferred = false;
+    String sender = "";
     List<Item> items = new ArrayList<>();
     while (in.next()) {
       switch (in.field()) {
@@ -146,10 +157,11 @@ public final class PeerMessages {
         case 3 -> process = in.number();
         case 4 -> items.add(in.message(PeerMessages::item));
         case 5 -> isDeferred = in.number() != 0;
+        case 6 -> sender = in.text();
         default -> in.skip();
       }
     }
-    return new Propose(cluster, term, process, isDeferred, items);
+    return new Propose(cluster, sender, term, process, isDeferred, items);
   }
 
   private static Item item(ProtoReader in) {
@@ -208,12 +220,14 @@ public final class PeerMessages {
     out.text(1, read.cluster);
     out.flag(2, read.unconfirmed);
     out.number(3, read.expediteMillis);
+    out.text(4, read.sender);
+    out.number(5, read.term);
     return out.toBytes();
   }
 
   public static Read readRead(byte[] bytes) {
     ProtoFields in = reader(bytes).fields();
-    return new Read(in.text(1), in.flag(2), in.small(3));
+    return new Read(in.text(1), in.flag(2), in.small(3), in.text(4), in.number(5));
   }
 
   public static byte[] write(long index) {

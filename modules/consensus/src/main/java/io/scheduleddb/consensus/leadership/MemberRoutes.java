@@ -31,6 +31,11 @@ public final class MemberRoutes {
   /// @param node its node name
   public record Leader(long term, String node, String address) {}
 
+  /// Returns this node's peer ID.
+  public String self() {
+    return division.getId().toString();
+  }
+
   /// Returns the leader that this node follows, or null if none is known or this node leads.
   public @Nullable Leader leader() {
     DivisionInfo info = division.getInfo();

@@ -30,6 +30,7 @@ public final class ConsistentReads {
   private final PeerLink link;
   private final String cluster;
   private final CoalescedQuery<Long> confirmed = new CoalescedQuery<>(() -> askLeader(false));
+  private final CoalescedQuery<Long> commitRequest = new CoalescedQuery<>(() -> askLeader(true));
   private final StartupLag startupLag;
 
   public ConsistentReads(
@@ -45,7 +46,7 @@ public final class ConsistentReads {
     this.leadership = leadership;
     this.routes = routes;
     this.link = link;
-    startupLag = new StartupLag(() -> applier.applied().index(), index -> reached(index, TIMEOUT));
+    startupLag = new StartupLag(() -> applier.applied().index(), index -> applied(index, TIMEOUT));
   }
 
   /// Implements [io.scheduleddb.api.log.Replicator#readable].
@@ -58,7 +59,7 @@ public final class ConsistentReads {
                     ? CompletableFuture.failedFuture(
                         new ProblemException(
                             Problem.Kind.UNAVAILABLE, CommandForwarder.CATCHING_UP))
-                    : reached(index, TIMEOUT));
+                    : applied(index, TIMEOUT));
   }
 
   /// Returns whether this node is known to be far behind the leader after its start.
@@ -74,6 +75,14 @@ public final class ConsistentReads {
 
   /// Implements [io.scheduleddb.api.log.Replicator#reached].
   public CompletableFuture<Long> reached(long index, Duration timeout) {
+    if (applier.applied().index() < index) {
+      // The request makes the leader send its commit index over Raft; its response isn't needed.
+      var _ = commitRequest.ask();
+    }
+    return applied(index, timeout);
+  }
+
+  private CompletableFuture<Long> applied(long index, Duration timeout) {
     CompletableFuture<Long> reached = applier.reached(index);
     return reached.isDone()
         ? reached
@@ -111,7 +120,9 @@ public final class ConsistentReads {
       return CompletableFuture.failedFuture(
           new ProblemException(Problem.Kind.UNAVAILABLE, "there is no leader"));
     }
-    byte[] message = PeerMessages.write(new PeerMessages.Read(cluster, unconfirmed));
+    byte[] message =
+        PeerMessages.write(
+            new PeerMessages.Read(cluster, unconfirmed, 0, routes.self(), leader.term()));
     return link.send(leader.address(), PeerLink.Topic.READ, message, Duration.ofSeconds(2))
         .thenApply(PeerMessages::readIndex);
   }

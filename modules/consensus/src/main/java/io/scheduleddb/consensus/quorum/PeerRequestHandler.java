@@ -8,6 +8,7 @@ import io.scheduleddb.consensus.address.PeerAddresses;
 import io.scheduleddb.consensus.address.PeerAddresses.Place;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.consensus.leadership.CommitNotifier;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import io.scheduleddb.consensus.ratis.AddressAnnouncer;
 import io.scheduleddb.consensus.ratis.ReachabilityProbe;
@@ -28,6 +29,7 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   private final MemberRoutes routes;
   private final AddressAnnouncer announcer;
   private final ReachabilityProbe reach;
+  private final CommitNotifier commits;
   private volatile Function<byte[], CompletableFuture<byte[]>> calls = _ -> starting();
   private volatile Supplier<CompletableFuture<Void>> scan = PeerRequestHandler::starting;
 
@@ -40,7 +42,8 @@ public final class PeerRequestHandler implements PeerLink.Handler {
       PollResponder poll,
       MemberRoutes routes,
       AddressAnnouncer announcer,
-      ReachabilityProbe reach) {
+      ReachabilityProbe reach,
+      CommitNotifier commits) {
     this.cluster = options.cluster().toString();
     this.proposer = proposer;
     this.readIndex = readIndex;
@@ -48,6 +51,7 @@ public final class PeerRequestHandler implements PeerLink.Handler {
     this.routes = routes;
     this.announcer = announcer;
     this.reach = reach;
+    this.commits = commits;
   }
 
   /// Sets the handler for messages from members that make calls for the leader.
@@ -100,16 +104,26 @@ public final class PeerRequestHandler implements PeerLink.Handler {
 
   private CompletableFuture<byte[]> propose(PeerMessages.Propose propose) {
     requireCluster(propose.cluster());
-    return ForwardedBatch.propose(propose, proposer);
+    Runnable committed =
+        propose.isDeferred()
+            ? () -> {}
+            : () -> commits.notifyFollower(propose.sender(), Duration.ZERO);
+    return ForwardedBatch.propose(propose, proposer, committed);
   }
 
   private CompletableFuture<byte[]> read(PeerMessages.Read read) {
     requireCluster(read.cluster());
-    if (read.expediteMillis() > 0) {
-      proposer.expedite(Duration.ofMillis(read.expediteMillis()));
+    Duration span = Duration.ofMillis(read.expediteMillis());
+    if (span.isPositive()) {
+      proposer.expedite(span);
     }
-    return (read.unconfirmed() ? readIndex.unconfirmed() : readIndex.confirmed())
-        .thenApply(PeerMessages::write);
+    return (read.unconfirmed()
+            ? readIndex.unconfirmed()
+            : readIndex.confirmed(read.sender(), read.term()))
+        .thenApply(index -> {
+          commits.notifyFollower(read.sender(), span);
+          return PeerMessages.write(index);
+        });
   }
 
   private CompletableFuture<byte[]> pulse(PeerMessages.Pulse asked) {

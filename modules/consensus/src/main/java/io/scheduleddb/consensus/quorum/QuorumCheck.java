@@ -4,7 +4,9 @@ import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -54,31 +56,46 @@ public final class QuorumCheck {
     Round round = new Round(term, now);
     round.count(division.getId(), true);
     byte[] message = question.write(term);
-    for (RaftPeer peer : now.getAllPeers(RaftPeerRole.FOLLOWER)) {
-      ask(peer.getId(), message, round);
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    List<CompletableFuture<?>> requests = new ArrayList<>();
+    for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
+      now.getAllPeers(role).forEach(peer -> requests.add(ask(peer.getId(), message, round)));
     }
-    for (RaftPeer peer : now.getAllPeers(RaftPeerRole.LISTENER)) {
-      ask(peer.getId(), message, round);
-    }
-    return round.confirmed.completeOnTimeout(false, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    // The requests time out by themselves, so only a round that they leave open needs a timer.
+    var _ =
+        CompletableFuture.allOf(requests.toArray(CompletableFuture<?>[]::new))
+            .whenComplete((_, _) ->
+                round.confirmed.completeOnTimeout(
+                    false, deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+    return round.confirmed;
   }
 
-  private void ask(RaftPeerId peer, byte[] message, Round round) {
+  /// Returns whether this node is in `term`, and is a majority together with `peer`.
+  public boolean isConfirmedBy(String peer, long term) {
+    if (peer.isEmpty()) {
+      return false;
+    }
+    Round round = new Round(term, division.getRaftConf());
+    round.count(division.getId(), division.getInfo().getCurrentTerm() == term);
+    round.count(RaftPeerId.valueOf(peer), true);
+    return round.confirmed.getNow(false);
+  }
+
+  private CompletableFuture<?> ask(RaftPeerId peer, byte[] message, Round round) {
     String address = peer.equals(division.getId()) ? null : routes.address(peer);
     if (address == null) {
-      return;
+      return CompletableFuture.completedFuture(null);
     }
     long sent = System.nanoTime();
     // A member that doesn't respond isn't counted.
-    var _ =
-        link.send(address, PeerLink.Topic.PULSE, message, TIMEOUT)
-            .thenApply(PeerMessages::readPulseResponse)
-            .thenAccept(response -> {
-              if (response.peer().equals(peer.toString())) {
-                responses.add(peer, response, sent);
-                round.count(peer, response.term() == round.term);
-              }
-            });
+    return link.send(address, PeerLink.Topic.PULSE, message, TIMEOUT)
+        .thenApply(PeerMessages::readPulseResponse)
+        .thenAccept(response -> {
+          if (response.peer().equals(peer.toString())) {
+            responses.add(peer, response, sent);
+            round.count(peer, response.term() == round.term);
+          }
+        });
   }
 
   private static final class Round {

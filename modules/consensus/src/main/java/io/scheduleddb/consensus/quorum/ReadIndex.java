@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.consensus.leadership.Leadership;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
@@ -17,22 +18,26 @@ public final class ReadIndex {
   private final LongSupplier appliedIndex;
   private final BooleanSupplier alone;
   private final LongFunction<CompletableFuture<Boolean>> confirmation;
+  private final BiPredicate<String, Long> isConfirmedBy;
   private final CoalescedQuery<Long> question = new CoalescedQuery<>(this::ask);
 
   /// @param alone returns whether this node is the only member. In that case it needs no
   ///   confirmation, and every acknowledged write is already applied here
   /// @param confirmation checks with a majority whether a term is still the highest
+  /// @param isConfirmedBy returns whether this node and one other that is in a term are a majority
   public ReadIndex(
       Leadership leadership,
       LongSupplier commitIndex,
       LongSupplier appliedIndex,
       BooleanSupplier alone,
-      LongFunction<CompletableFuture<Boolean>> confirmation) {
+      LongFunction<CompletableFuture<Boolean>> confirmation,
+      BiPredicate<String, Long> isConfirmedBy) {
     this.leadership = leadership;
     this.commitIndex = commitIndex;
     this.appliedIndex = appliedIndex;
     this.alone = alone;
     this.confirmation = confirmation;
+    this.isConfirmedBy = isConfirmedBy;
   }
 
   /// Returns the commit index of this leader, which may have been deposed without knowing it.
@@ -45,6 +50,16 @@ public final class ReadIndex {
   /// call.
   CompletableFuture<Long> confirmed() {
     return alone.getAsBoolean() || !leadership.leads() ? unconfirmed() : question.ask();
+  }
+
+  /// Like [#confirmed()], for a member that was in `term` after its read began. That counts as its
+  /// confirmation, so a cluster of three voters needs no further message.
+  CompletableFuture<Long> confirmed(String peer, long term) {
+    boolean leads = term != Leadership.NONE && term == leadership.term();
+    long index = commitIndex.getAsLong();
+    return leads && isConfirmedBy.test(peer, term)
+        ? CompletableFuture.completedFuture(index)
+        : confirmed();
   }
 
   private CompletableFuture<Long> ask() {

@@ -35,7 +35,9 @@ public final class WaitAnnouncer {
     MemberRoutes.Leader leader = routes.leader();
     if (leader != null && extend(leader.term(), wait)) {
       int millis = Math.toIntExact(wait.plus(SLACK).toMillis());
-      byte[] message = PeerMessages.write(new PeerMessages.Read(cluster, true, millis));
+      byte[] message =
+          PeerMessages.write(
+              new PeerMessages.Read(cluster, true, millis, routes.self(), leader.term()));
       var _ = link.send(leader.address(), PeerLink.Topic.READ, message, TIMEOUT);
     }
   }

@@ -1,5 +1,6 @@
 package io.scheduleddb.consensus.ratis;
 
+import io.scheduleddb.consensus.leadership.CommitNotifier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.rpc.RpcFactory;
@@ -11,6 +12,9 @@ import org.apache.ratis.server.leader.LogAppender;
 
 /// Ratis' gRPC transport with [PromptLogAppender]s. Ratis instantiates it by class name.
 public final class PromptGrpc implements RpcType {
+  /// The key of the [CommitNotifier] among the parameters.
+  static final String COMMITS = CommitNotifier.class.getName();
+
   @Override
   public String name() {
     return getClass().getName();
@@ -18,11 +22,12 @@ public final class PromptGrpc implements RpcType {
 
   @Override
   public RpcFactory newFactory(Parameters parameters) {
+    CommitNotifier commits = parameters.getNonNull(COMMITS, CommitNotifier.class);
     return new GrpcFactory(parameters) {
       @Override
       public LogAppender newLogAppender(
           RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-        return new PromptLogAppender(server, state, follower);
+        return new PromptLogAppender(server, state, follower, commits);
       }
     };
   }

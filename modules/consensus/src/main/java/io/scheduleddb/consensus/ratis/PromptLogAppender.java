@@ -1,5 +1,9 @@
 package io.scheduleddb.consensus.ratis;
 
+import io.scheduleddb.consensus.leadership.CommitDelay;
+import io.scheduleddb.consensus.leadership.CommitNotifier;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
@@ -10,40 +14,97 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/// Replicates the log to a follower and sends each new commit index immediately. Ratis' own
-/// appender sends the index only with the next entry or heartbeat. On an idle cluster, a follower
-/// would then wait hundreds of milliseconds before it could apply an entry and respond to its
-/// client.
-final class PromptLogAppender extends GrpcLogAppender {
-  /// The commit index last sent to the follower. If that message is lost, a heartbeat repeats it.
-  private long sentCommitIndex;
+/// Replicates the log to a follower, and sends the commit index as its [CommitDelay] decides.
+/// Ratis' own appender sends the index only with the next entry or heartbeat. On an idle cluster, a
+/// follower would then wait hundreds of milliseconds before it could apply an entry and respond to
+/// its client.
+final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.Follower {
+  private final CommitNotifier commits;
+  private final CommitDelay delay = new CommitDelay(System::nanoTime);
+  private final AwaitForSignal signal;
 
   /// The earliest time for the next snapshot notification.
   private long nextNotificationNanos = System.nanoTime();
 
-  PromptLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
+  PromptLogAppender(
+      RaftServer.Division server,
+      LeaderState state,
+      FollowerInfo follower,
+      CommitNotifier commits) {
     super(server, state, follower);
+    this.commits = commits;
+    signal = new LatchedSignal(follower.getName());
+  }
+
+  @Override
+  public void start() {
+    commits.add(getFollowerId().toString(), this);
+    super.start();
+  }
+
+  @Override
+  public CompletableFuture<LifeCycle.State> stopAsync() {
+    commits.remove(getFollowerId().toString(), this);
+    return super.stopAsync();
+  }
+
+  @Override
+  public void sendCommits(Duration span) {
+    delay.want(getRaftLog().getLastCommittedIndex(), span);
+    if (owesCommit()) {
+      signal.signal();
+    }
+  }
+
+  /// Returns whether the commit index needs a heartbeat now. While entries are in flight, a
+  /// heartbeat carries no log position, so the follower couldn't use the index.
+  private boolean owesCommit() {
+    return delay.isNew(getRaftLog().getLastCommittedIndex())
+        && (delay.isOver() || !commits.mayDelay())
+        && !hasPendingDataRequests();
+  }
+
+  /// Wakes the thread only if it has something to send. Ratis calls this after every response and
+  /// whenever the commit index of any member changes.
+  @Override
+  public void notifyLogAppender() {
+    if (owesCommit() || !isRunning() || shouldSendAppendEntries()) {
+      signal.signal();
+    }
+  }
+
+  @Override
+  public AwaitForSignal getEventAwaitForSignal() {
+    return signal;
+  }
+
+  @Override
+  public long getWaitTimeMs() {
+    return Math.min(super.getWaitTimeMs(), delay.remainingMillis());
   }
 
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat)
       throws RaftLogIOException {
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(call, heartbeat);
-    // Send a heartbeat with the new commit index, but only if no entries are in flight. While
-    // entries are in flight, a heartbeat carries no log position, so the follower couldn't use the
-    // index.
-    if (request == null
-        && getRaftLog().getLastCommittedIndex() > sentCommitIndex
-        && !hasPendingDataRequests()) {
+    if (request == null && owesCommit()) {
       request = super.newAppendEntriesRequest(call, true);
     }
-    if (request != null && request.hasPreviousLog()) {
-      long end = request.getPreviousLog().getIndex() + request.getEntriesCount();
-      sentCommitIndex = Math.min(request.getLeaderCommit(), end);
+    if (request == null || !request.hasPreviousLog()) {
+      return request;
     }
-    return request;
+    long end = request.getPreviousLog().getIndex() + request.getEntriesCount();
+    long commit = Math.min(request.getLeaderCommit(), end);
+    // A follower that is catching up applies its entries as they arrive.
+    boolean mayDelay = request.getEntriesCount() > 0 && commit < end && commits.mayDelay();
+    long sent = mayDelay ? delay.withEntries(commit) : commit;
+    // If the message is lost, the next heartbeat repeats the index.
+    delay.sent(sent, end);
+    return sent == commit ? request : request.toBuilder().setLeaderCommit(sent).build();
   }
 
   /// Limits the rate of snapshot notifications. Ratis repeats one as soon as the follower has

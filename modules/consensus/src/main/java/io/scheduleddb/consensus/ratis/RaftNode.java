@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.consensus.codec.EntryCodec;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.consensus.leadership.CommitNotifier;
 import io.scheduleddb.consensus.logfile.GroupDirectory;
 import io.scheduleddb.consensus.logfile.LogTail;
 import io.scheduleddb.consensus.logfile.SingleVoterConfiguration;
@@ -79,12 +80,16 @@ public final class RaftNode implements AutoCloseable {
   private final RaftGroupId group;
   private final ClientId client = ClientId.randomId();
   private final TransferGate transferGate = new TransferGate();
+  private final RaftRequestExecutor requests = new RaftRequestExecutor();
   private final RaftServer server;
   private final RaftServer.Division division;
 
   /// @param syncs receives the duration of each log sync
   public RaftNode(
-      ConsensusOptions options, RatisStateMachine stateMachine, Consumer<Duration> syncs) {
+      ConsensusOptions options,
+      RatisStateMachine stateMachine,
+      CommitNotifier commits,
+      Consumer<Duration> syncs) {
     // Keep Ratis from calling System.exit; the watchdog detects the attempt and ends the process.
     ExitUtils.disableSystemExit();
     ExitUtils.clear();
@@ -102,7 +107,10 @@ public final class RaftNode implements AutoCloseable {
               .setProperties(properties)
               .setParameters(
                   RatisSettings.parameters(
-                      options, () -> stateMachine.getLastAppliedTermIndex().getIndex()))
+                      options,
+                      () -> stateMachine.getLastAppliedTermIndex().getIndex(),
+                      commits,
+                      requests))
               .setStateMachineRegistry(_ -> {
                 RatisSettings.betweenServerAndGroup(properties, options.timing());
                 return stateMachine;
@@ -139,6 +147,7 @@ public final class RaftNode implements AutoCloseable {
   public void start() {
     try {
       server.start();
+      requests.watch(division);
       RatisMeters.onSync(division.getRaftLog(), syncs);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot open the log", e);

@@ -1,11 +1,13 @@
 package io.scheduleddb.consensus.ratis;
 
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.consensus.leadership.CommitNotifier;
 import io.scheduleddb.consensus.logfile.GroupDirectory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.ratis.RaftConfigKeys;
@@ -149,9 +151,12 @@ public final class RatisSettings {
   /// gRPC servers that have no services and listen on ephemeral loopback ports.
   ///
   /// @param applied supplies this node's applied index
-  static Parameters parameters(ConsensusOptions options, LongSupplier applied) {
+  /// @param requests runs the incoming requests
+  static Parameters parameters(
+      ConsensusOptions options, LongSupplier applied, CommitNotifier commits, Executor requests) {
     String self = options.self().id();
     Parameters parameters = new Parameters();
+    parameters.put(PromptGrpc.COMMITS, commits, CommitNotifier.class);
     ConsensusOptions.Certificates certificates = options.certificates();
     if (certificates != null) {
       GrpcConfigKeys.TLS.setConf(parameters, tls(certificates));
@@ -161,6 +166,7 @@ public final class RatisSettings {
         (builder, types) ->
             types.contains(GrpcServices.Type.SERVER)
                 ? builder
+                    .executor(requests)
                     .intercept(new SnapshotNotificationFilter(applied))
                     .intercept(new LostReplyFilter())
                     .intercept(new MisdirectedRequestFilter(self))

@@ -244,7 +244,7 @@ public final class CommandForwarder implements AutoCloseable {
         append(out, request, leader.term());
       }
     }
-    byte[] message = PeerMessages.endPropose(out, isDeferred);
+    byte[] message = PeerMessages.endPropose(out, isDeferred, routes.self());
     // The response lists only rejected commands; the others complete when they are applied.
     var _ =
         link.send(leader.address(), PeerLink.Topic.PROPOSE, message, timeout)

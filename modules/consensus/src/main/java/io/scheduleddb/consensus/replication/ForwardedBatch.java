@@ -11,15 +11,20 @@ import java.util.concurrent.CompletableFuture;
 public final class ForwardedBatch {
   private final CompletableFuture<byte[]> response = new CompletableFuture<>();
   private final List<PeerMessages.Rejected> rejected = new ArrayList<>();
+  private final Runnable committed;
   private int remaining;
 
-  private ForwardedBatch(int commands) {
+  private ForwardedBatch(int commands, Runnable committed) {
+    this.committed = committed;
     remaining = commands;
   }
 
   /// Proposes the forwarded commands, and completes with those that were rejected.
-  public static CompletableFuture<byte[]> propose(PeerMessages.Propose propose, Proposer proposer) {
-    ForwardedBatch batch = new ForwardedBatch(propose.items().size() + 1);
+  ///
+  /// @param committed runs when any of them is committed
+  public static CompletableFuture<byte[]> propose(
+      PeerMessages.Propose propose, Proposer proposer, Runnable committed) {
+    ForwardedBatch batch = new ForwardedBatch(propose.items().size() + 1, committed);
     proposer.together(() -> batch.offerAll(propose, proposer));
     batch.ended();
     return batch.response;
@@ -77,6 +82,11 @@ public final class ForwardedBatch {
     public void onRetryableRejection(String why) {
       note(new PeerMessages.Rejected(number, null, why));
       ForwardedBatch.this.ended();
+    }
+
+    @Override
+    public void committed() {
+      committed.run();
     }
 
     @Override

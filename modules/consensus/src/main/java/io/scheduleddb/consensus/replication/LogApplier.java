@@ -50,6 +50,7 @@ public final class LogApplier implements AutoCloseable {
   private final Thread thread;
   private volatile LogPosition applied;
   private volatile LongConsumer termReached = _ -> {};
+  private volatile Runnable urgentEffects = () -> {};
   private volatile boolean closed;
 
   /// A unit of work for the applier thread.
@@ -111,6 +112,11 @@ public final class LogApplier implements AutoCloseable {
   /// Sets the listener that receives the term of the last applied entry after each transaction.
   public void onTerm(LongConsumer listener) {
     termReached = listener;
+  }
+
+  /// Sets the listener for transactions that all nodes should repeat immediately.
+  public void onUrgentEffects(Runnable listener) {
+    urgentEffects = listener;
   }
 
   /// Adds a step, blocking while the queue is full.
@@ -222,6 +228,9 @@ public final class LogApplier implements AutoCloseable {
     Duration took = Duration.ofNanos(System.nanoTime() - start);
     LogPosition last = run.getLast().entry.position();
     applied = last;
+    if (stateMachine.hasUrgentEffects()) {
+      urgentEffects.run();
+    }
     for (int i = 0; i < replies.size(); i++) {
       requests.respond(run.get(i).origins, replies.get(i), run.get(i).entry.position(), took);
       ProposalBatch batch = run.get(i).batch;

@@ -31,6 +31,9 @@ record Proposal(
     /// another.
     void onRetryableRejection(String why);
 
+    /// Called when the command is committed, or when its append has failed.
+    default void committed() {}
+
     /// Called when the command is applied, or when its outcome is unknown.
     void ended();
   }

@@ -45,7 +45,10 @@ public final class ProposalBatch implements Message {
   /// Signals that the entry is committed and about to be applied here, or that the append has
   /// finished, whether or not it succeeded.
   public void commit() {
-    committed.complete(null);
+    if (!committed.isDone()) {
+      proposals.forEach(proposal -> proposal.listener().committed());
+      committed.complete(null);
+    }
   }
 
   /// Returns a future that [#commit] completes.

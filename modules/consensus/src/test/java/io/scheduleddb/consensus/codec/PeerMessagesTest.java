@@ -40,14 +40,14 @@ class PeerMessagesTest {
     ProtoWriter out =
         PeerMessages.beginPropose(propose.cluster(), propose.term(), propose.process());
     propose.items().forEach(each -> PeerMessages.append(out, each.number(), each.command()));
-    return PeerMessages.endPropose(out, propose.isDeferred());
+    return PeerMessages.endPropose(out, propose.isDeferred(), propose.sender());
   }
 
   @Test
   void proposalsRoundTripAndMatchTheSchema() throws Exception {
     List<Item> items = new ArrayList<>();
     LogSamples.all().values().forEach(command -> items.add(new Item(items.size() + 7, command)));
-    Propose propose = new Propose(CLUSTER, 12, -5, true, items);
+    Propose propose = new Propose(CLUSTER, "n2~x", 12, -5, true, items);
     byte[] bytes = write(propose);
     assertFits("Propose", bytes);
     assertEquals(propose, PeerMessages.readPropose(bytes));
@@ -77,7 +77,7 @@ class PeerMessagesTest {
 
   @Test
   void requestsAndResponsesRoundTripAndMatchTheSchema() throws Exception {
-    Read read = new Read(CLUSTER, true, 5_000);
+    Read read = new Read(CLUSTER, true, 5_000, "n2~x", 12);
     assertFits("Read", PeerMessages.write(read));
     assertEquals(read, PeerMessages.readRead(PeerMessages.write(read)));
     assertFits("ReadIndex", PeerMessages.write(4711));
@@ -145,7 +145,7 @@ class PeerMessagesTest {
     List<byte[]> messages =
         LogSamples.all().values().stream()
             .map(command ->
-                write(new Propose(CLUSTER, 12, -5, false, List.of(new Item(1, command)))))
+                write(new Propose(CLUSTER, "", 12, -5, false, List.of(new Item(1, command)))))
             .toList();
     long seed = System.nanoTime();
     Random random = new Random(seed);

@@ -78,6 +78,8 @@ public final class SchedulerStateMachine implements StateMachine {
   /// unknown: after startup, and after installing another node's snapshot.
   private volatile Instant newest = Instant.MAX;
 
+  private boolean hasUrgentEffects;
+
   /// Creates a state machine. It shares `jobLocks`, `fence` and `inbox` with the dispatcher.
   public SchedulerStateMachine(
       SchedulerOptions options,
@@ -179,7 +181,13 @@ public final class SchedulerStateMachine implements StateMachine {
     if (waiting != null) {
       waiting.applied(entries);
     }
+    hasUrgentEffects = UrgencyRules.isUrgent(entries, effects);
     return replies;
+  }
+
+  @Override
+  public boolean hasUrgentEffects() {
+    return hasUrgentEffects;
   }
 
   private List<List<Reply>> applyAll(

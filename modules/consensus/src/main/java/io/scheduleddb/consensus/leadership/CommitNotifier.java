@@ -1,0 +1,50 @@
+package io.scheduleddb.consensus.leadership;
+
+import io.scheduleddb.api.log.LogFormat;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Tells followers the leader's commit index immediately, when something on them waits for it.
+/// Otherwise they learn it after a [CommitDelay]. Does nothing on a follower. Thread-safe and
+/// non-blocking.
+public final class CommitNotifier {
+  private final FormatNegotiation formats;
+  private final Map<String, Follower> followers = new ConcurrentHashMap<>();
+
+  /// The sender of the log to one follower.
+  @FunctionalInterface
+  public interface Follower {
+    /// Sends the current commit index immediately, and every later one during `span`.
+    void sendCommits(Duration span);
+  }
+
+  public CommitNotifier(FormatNegotiation formats) {
+    this.formats = formats;
+  }
+
+  /// Returns whether all members say when they wait. Releases before 1.3 don't.
+  public boolean mayDelay() {
+    return formats.used() >= LogFormat.VERSION_1_3;
+  }
+
+  public void add(String peer, Follower follower) {
+    followers.put(peer, follower);
+  }
+
+  public void remove(String peer, Follower follower) {
+    followers.remove(peer, follower);
+  }
+
+  /// Notifies the follower with this peer ID, if there is one, now and during `span`.
+  public void notifyFollower(String peer, Duration span) {
+    Follower follower = followers.get(peer);
+    if (follower != null) {
+      follower.sendCommits(span);
+    }
+  }
+
+  public void notifyAllFollowers() {
+    followers.values().forEach(follower -> follower.sendCommits(Duration.ZERO));
+  }
+}
