@@ -669,6 +669,7 @@
       <id>portable</id>
       <modules>
         <module>jlink/portable</module>
+        <module>jlink/dev</module>
       </modules>
     </profile>
     <profile>

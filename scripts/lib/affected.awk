@@ -7,7 +7,7 @@ BEGIN {
   reads["modules/testing/testkit"] = "^modules/scheduler/src/main/"
   reads["modules/server"] = "\\.java$"
   reads["typescript"] = "^modules/sdks/typescript/|^(docs|examples)/|^README|^package|^scripts/test-typescript"
-  reads["installation"] = "^modules/(sdks|testing/installation)/|^(docs|scripts|k8s/helm|jlink/packages)/|^package"
+  reads["installation"] = "^modules/(sdks|testing/installation)/|^(docs|scripts|k8s/helm|jlink/(packages|portable|dev))/|^package"
   reads["faults"] = "^modules/(scheduler|testing/testkit)/src/|^scripts/mutate"
   # The suites outside Maven, and the modules that they run.
   needs["typescript", "scheduled-db-image"]

@@ -33,7 +33,7 @@ function localRepository() {
 const firstXml = (page) => /^```xml\n(.*?)^```/ms.exec(read(`${ROOT}/docs/${page}.md`))[1];
 
 export function mavenTests() {
-  it('lets a new Spring Boot project pass its tests', async (t) => {
+  it('lets a new Spring Boot project pass its tests, and run with its own node', async (t) => {
     await staged;
     const project = newProject('spring-boot');
     const pom = read(`${project}/pom.xml`).replace(/<!-- From docs\/([\w/-]+)\.md -->/g, (_, page) => firstXml(page));
@@ -47,14 +47,25 @@ export function mavenTests() {
       `-Drunning.url=${running.url}`,
       `-DargLine=${JAR_ARGUMENTS[0]}`,
     ];
-    const output = await run(project, [`${home}/bin/mvn`, '-B', '-ntp', 'test', ...options], {
+    const variables = {
       JAVA_HOME: JDK_17 ?? process.env.JAVA_HOME,
       // The extension has to find the JDK 25 by itself, unless that is in an unusual place.
       JAVA25_HOME: JAVA.startsWith('/usr/lib/jvm/') ? '' : process.env.JAVA_HOME,
       MAVEN_OPTS: `${JAR_ARGUMENTS[0]} -XX:+UseSerialGC`,
       XDG_CACHE_HOME: directory('cache'),
-    });
+      // The application's variables must not configure the node.
+      LOG_LEVEL: 'chatty',
+      KUBERNETES_SERVICE_HOST: undefined,
+    };
+    const build = (...goals) => run(project, [`${home}/bin/mvn`, '-B', '-ntp', ...goals, ...options], variables);
+    const output = await build('package', 'spring-boot:run');
     assert.match(output, /Tests run: 5, Failures: 0, Errors: 0, Skipped: 0$/m);
     assert.ok((await fetch(`${running.url}/test/clock`)).ok);
+
+    assert.match(output, /INV-1/);
+    await assert.rejects(fetch(/dashboard is at (\S+)/.exec(output)[1]));
+    assert.match(await build('spring-boot:run'), /INV-2/);
+    const packaged = [JAVA, JAR_ARGUMENTS[0], '-jar', 'target/shop-1.jar'];
+    await assert.rejects(run(project, packaged, variables), /scheduled-db.url is not set.*is packaged/);
   });
 }

@@ -14,7 +14,14 @@ export function releaseTests() {
     assert.deepEqual([...checked, 'SHA256SUMS'].sort(), files.sort());
     const cpu = process.arch === 'x64' ? 'amd64' : process.arch;
     const expected = [`scheduled-db_${VERSION}_${cpu}.deb`, `scheduled-db-${VERSION}-linux-${cpu}.tar.gz`];
-    for (const name of ['client', 'junit', 'outbox', 'scheduled-db-spring-boot-starter', 'scheduled-db-test']) {
+    for (const name of [
+      'client',
+      'junit',
+      'outbox',
+      'scheduled-db-spring-boot-starter',
+      'scheduled-db-test',
+      'scheduled-db-dev',
+    ]) {
       const base = `maven/io/scheduleddb/${name}/${VERSION}/${name}-${VERSION}`;
       expected.push(`${base}.jar`, `${base}-sources.jar`, `${base}-javadoc.jar`);
       assert.doesNotMatch(read(`${RELEASE}/${base}.pom`), /<parent>/);

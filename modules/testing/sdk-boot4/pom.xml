@@ -107,6 +107,21 @@
       <artifactId>postgresql</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-flyway</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-docker-compose</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-testcontainers</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -146,6 +161,7 @@
                 <SCHEDULED_DB_JVM_OPTIONS>${test.node.jvm}</SCHEDULED_DB_JVM_OPTIONS>
               </environmentVariables>
               <systemPropertyVariables>
+                <test.outbox>false</test.outbox>
                 <cron.expressions>150</cron.expressions>
                 <scheduled-db.image>${image.directory}</scheduled-db.image>
                 <scheduled-db.program>${image.directory}/bin/scheduled-db</scheduled-db.program>

@@ -23,4 +23,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+        <configuration>
+          <!-- Packages the development node, as Spring Boot 3 does by default. -->
+          <includeOptional>true</includeOptional>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,6 +1,7 @@
 package io.scheduleddb.junit;
 
 import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.launch.JavaFinder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

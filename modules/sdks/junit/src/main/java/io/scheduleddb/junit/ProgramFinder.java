@@ -1,6 +1,8 @@
 package io.scheduleddb.junit;
 
+import io.scheduleddb.client.launch.BundledJar;
 import java.io.File;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +19,9 @@ final class ProgramFinder {
    * finds an unknown variable with that prefix.
    */
   static final String VARIABLE = "SCHEDULED_DB";
+
+  /** The portable jar in the artifact {@code scheduled-db-test}. */
+  private static final String BUNDLED = "META-INF/scheduled-db/scheduled-db.jar";
 
   private static final String NAME = "scheduled-db";
   private static final Path PACKAGE_LOCATION = Path.of("/usr/bin", NAME);
@@ -47,9 +52,9 @@ final class ProgramFinder {
     if (variable != null && !variable.isBlank()) {
       return configuredProgram(variable, "the environment variable " + VARIABLE);
     }
-    Path bundled = BundledJar.find();
+    URL bundled = ProgramFinder.class.getClassLoader().getResource(BUNDLED);
     if (bundled != null) {
-      return bundled;
+      return BundledJar.unpack(bundled);
     }
     List<Path> candidates = new ArrayList<>();
     String path = environment.apply("PATH");

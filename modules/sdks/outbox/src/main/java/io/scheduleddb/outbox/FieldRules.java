@@ -77,7 +77,7 @@ final class FieldRules {
       case "max_occurrences" -> number(1, 1L << 53);
       case "pause_after_failures" -> number(1, 1000);
       case "retry.max_attempts", "retry.multiplier" -> number(1, 100);
-      case "delay", "retry.max_age" -> duration("PT0S", "P3650D");
+      case "delay", "max_delay", "retry.max_age" -> duration("PT0S", "P3650D");
       case "interval" -> duration("PT1S", "P3660D");
       case "fixed_delay", "unique_for" -> duration("PT1S", "P3650D");
       case "misfire_max_age" -> duration("PT10S", "P3650D");

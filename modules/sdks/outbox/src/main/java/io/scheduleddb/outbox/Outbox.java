@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class Outbox implements AutoCloseable {
   private final OutboxTransactions transactions;
   private final Confirmations confirmations;
   private final InstantSource clock;
+  private final OutboxParts parts;
   private final OutboxThread thread;
   private final Duration flushTimeout;
   private volatile boolean hasWrittenHiddenRows;
@@ -54,7 +56,11 @@ public final class Outbox implements AutoCloseable {
     transactions = new OutboxTransactions(builder.dataSource);
     confirmations = new Confirmations(client);
     clock = builder.clock;
-    thread = new OutboxThread(() -> sendUnlocked(Long.MAX_VALUE), builder.pollInterval);
+    parts = new OutboxParts(client, table, transactions, confirmations, new Deliveries(), clock);
+    thread =
+        new OutboxThread(
+            () -> OutboxRelay.sendUnlocked(parts, OutboxRelay.Scope.BACKGROUND),
+            builder.pollInterval);
     flushTimeout = builder.flushTimeout;
   }
 
@@ -101,24 +107,18 @@ public final class Outbox implements AutoCloseable {
   }
 
   /**
-   * Creates a job of a task, like {@link #create}. Use the handle only after the commit.
+   * Creates a job of a task, like {@link #create}. Use the handle only after the commit. If the job
+   * has a unique key, the handle stands for the job that holds the key, and its {@code id} and
+   * {@code isDuplicate} wait up to ten seconds for the row to be sent.
    *
    * @param settings the time and further fields, such as {@code NewJob.now().id("order-7")}
-   * @throws IllegalArgumentException if the job is invalid, or has a unique key. The ID of such a
-   *     job is unknown until it is sent, so pass it to {@link #create}
+   * @throws IllegalArgumentException if the job is invalid
    */
   public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
       Connection connection, Task<P, R> task, P payload, NewJob settings) throws SQLException {
     JsonObject fields = task.job(payload, settings).toJson(client.payloadCodec());
-    if (fields.value("unique_key") != null) {
-      throw new IllegalArgumentException(
-          "the outbox cannot return a handle for a job with the unique_key \""
-              + fields.value("unique_key")
-              + "\", because a duplicate is detected only after the commit; use an id instead,"
-              + " or create(task.job(payload, settings)) if nothing refers to the job");
-    }
     WrittenRow row = writeCreate(connection, fields);
-    return handle(task, row.jobId(), row.key());
+    return new OutboxJobHandle<>(parts, thread, task, row.jobId(), row.delivery());
   }
 
   /**
@@ -126,13 +126,25 @@ public final class Outbox implements AutoCloseable {
    * {@link IllegalStateException} if there is no such job. Its cancellation is committed at once.
    */
   public <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
-    return handle(task, id, null);
+    return new OutboxJobHandle<>(parts, thread, task, id, null);
   }
 
-  private <R extends @Nullable Object> JobHandle<R> handle(
-      Task<?, R> task, String id, @Nullable String rowKey) {
-    return new OutboxJobHandle<>(
-        client.job(task, id), rowKey, client.jobs(), table, transactions, thread, clock);
+  /**
+   * Lends a connection to the outbox while this thread uses its handles, which then need no other.
+   * Without this, threads that wait for results while they hold all connections of a pool would
+   * keep their own jobs from being sent.
+   *
+   * <pre>{@code
+   * connection.commit();
+   * String number = outbox.using(connection, () -> invoice.result(timeout));
+   * }</pre>
+   *
+   * @param connection a connection from the outbox's data source. It must have no open transaction,
+   *     because the outbox commits on it
+   * @return the result of {@code action}
+   */
+  public <T extends @Nullable Object> T using(Connection connection, Supplier<T> action) {
+    return transactions.using(connection, action);
   }
 
   /**
@@ -168,6 +180,7 @@ public final class Outbox implements AutoCloseable {
   /**
    * Creates a job, or replaces the one with its ID, when the connection's transaction commits. A
    * job that has finished or was cancelled runs again, unless it has already run for the same time.
+   * The delay of a {@linkplain NewJob#debounced debounced} job counts from when its row is sent.
    *
    * @return the job's ID
    * @throws IllegalArgumentException if the job is invalid or has no ID
@@ -184,7 +197,7 @@ public final class Outbox implements AutoCloseable {
     return fields;
   }
 
-  private record WrittenRow(String jobId, String key) {}
+  private record WrittenRow(String jobId, Deliveries.Delivery delivery) {}
 
   private WrittenRow write(Connection connection, Operation operation, JsonObject job)
       throws SQLException {
@@ -196,8 +209,12 @@ public final class Outbox implements AutoCloseable {
       hasWrittenHiddenRows = true;
     }
     String key = job.value("id") == null ? confirmations.newKey(now) : UUID.randomUUID().toString();
-    table.insert(connection, operation, id, fixed, key, now);
-    return new WrittenRow(id, key);
+    // With auto-commit, the row can be sent before the insert returns.
+    Deliveries.Delivery delivery = parts.deliveries().expect(key, job);
+    boolean isDebounced = OutboxJobs.isDebounced(operation, job);
+    table.insert(
+        connection, operation, id, isDebounced ? OutboxJobs.withId(job, id) : fixed, key, now);
+    return new WrittenRow(id, delivery);
   }
 
   /**
@@ -209,6 +226,14 @@ public final class Outbox implements AutoCloseable {
   public void cancel(Connection connection, String jobId) throws SQLException {
     FieldRules.check("id", Objects.requireNonNullElse(jobId, ""));
     table.insertCancellation(connection, jobId, clock.instant());
+  }
+
+  /**
+   * Cancels the job of a handle when the connection's transaction commits. Unlike its ID, this is
+   * possible before a job with a unique key has been sent.
+   */
+  public void cancelHandle(Connection connection, JobHandle<?> handle) throws SQLException {
+    cancel(connection, handle instanceof OutboxJobHandle<?> own ? own.knownId() : handle.id());
   }
 
   /** Has the thread look for new rows now. Call this after a commit to avoid the poll interval. */
@@ -228,7 +253,7 @@ public final class Outbox implements AutoCloseable {
     long waitedNanos = 0;
     while (last.isPresent()) {
       long start = System.nanoTime();
-      boolean hasProgressed = sendUnlocked(last.get());
+      boolean hasProgressed = OutboxRelay.sendUnlocked(parts, OutboxRelay.Scope.flush(last.get()));
       last = lastPending(last.get());
       if (last.isEmpty()) {
         confirmations.await();
@@ -260,25 +285,6 @@ public final class Outbox implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while sending the outbox", e);
     }
-  }
-
-  /** Sends the rows up to an ID that nobody else is sending, and returns whether there were any. */
-  private boolean sendUnlocked(long maxId) throws SQLException {
-    boolean hasProgressed = false;
-    OutboxRelay pass;
-    do {
-      pass = new OutboxRelay(client.jobs().async(), table, transactions, confirmations, maxId);
-      boolean hasMore = true;
-      while (hasMore) {
-        hasMore = pass.sendPage();
-      }
-      hasProgressed |= pass.settled() > 0;
-      // Settling a row can make the next row of its job sendable.
-    } while (pass.settled() > 0 && !Thread.currentThread().isInterrupted());
-    if (pass.failure() != null) {
-      throw pass.failure();
-    }
-    return hasProgressed;
   }
 
   /** Returns why the thread's latest attempt to send failed, or empty if it succeeded. */

@@ -3,104 +3,128 @@ package io.scheduleddb.outbox;
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.JobHandle;
 import io.scheduleddb.client.JobOutcomeException;
-import io.scheduleddb.client.Jobs;
 import io.scheduleddb.client.ResultTimeoutException;
+import io.scheduleddb.client.Task;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The handle of a job that may still be in the table. A row is deleted only after it was sent, so
- * reading the table before the cluster can't miss the job.
- */
+/** The handle of a job that may still be in the table. */
 final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> {
-  private static final long LONGEST_PAUSE_MS = 500;
-
-  /** How long an event waits for its job to leave the table. */
+  /** How long the methods without a timeout wait for the job to leave the table. */
   private static final Duration RELAY_TIMEOUT = Duration.ofSeconds(10);
 
-  private final JobHandle<R> sent;
-
-  /** The key of the row that creates the job, or null if the handle was made from an ID. */
-  private final @Nullable String rowKey;
-
-  private final Jobs jobs;
-  private final OutboxTable table;
-  private final OutboxTransactions transactions;
+  private final OutboxParts parts;
   private final OutboxThread thread;
-  private final InstantSource clock;
+  private final Task<?, R> task;
+
+  /** The ID in the row. If another job holds the unique key, no job ever has it. */
+  private final String rowJobId;
+
+  /** Null if the handle was made from an ID. */
+  private final Deliveries.@Nullable Delivery delivery;
+
+  private volatile JobHandle<R> sent;
 
   /** Tells a deleted job from one whose transaction is open, and which would still run. */
   private volatile boolean hasSeenOutcome;
 
   OutboxJobHandle(
-      JobHandle<R> sent,
-      @Nullable String rowKey,
-      Jobs jobs,
-      OutboxTable table,
-      OutboxTransactions transactions,
+      OutboxParts parts,
       OutboxThread thread,
-      InstantSource clock) {
-    this.sent = sent;
-    this.rowKey = rowKey;
-    this.jobs = jobs;
-    this.table = table;
-    this.transactions = transactions;
+      Task<?, R> task,
+      String id,
+      Deliveries.@Nullable Delivery delivery) {
+    this.parts = parts;
     this.thread = thread;
-    this.clock = clock;
+    this.task = task;
+    this.rowJobId = id;
+    this.delivery = delivery;
+    sent = parts.client().job(task, id);
   }
 
   @Override
   public String id() {
-    return sent.id();
+    return receipt().jobId();
   }
 
   @Override
   public boolean isDuplicate() {
-    return false;
+    return receipt().isDuplicate();
+  }
+
+  private Deliveries.Receipt receipt() {
+    if (delivery == null || !delivery.hasUniqueKey) {
+      return new Deliveries.Receipt(rowJobId, false);
+    }
+    if (delivery.receipt == null) {
+      awaitRelay(RELAY_TIMEOUT);
+    }
+    if (delivery.receipt == null) {
+      // Another process has sent the row, and it leaves duplicates to this one.
+      try {
+        delivery.receipt = new Deliveries.Receipt(parts.client().jobs().get(rowJobId).id(), false);
+      } catch (ApiException e) {
+        throw explained(e);
+      }
+    }
+    return Objects.requireNonNull(delivery.receipt);
+  }
+
+  /** Returns the ID as far as it is known, without waiting. */
+  String knownId() {
+    Deliveries.Receipt receipt = delivery == null ? null : delivery.receipt;
+    return receipt == null ? rowJobId : receipt.jobId();
+  }
+
+  /**
+   * The end of a wait for the relay.
+   *
+   * @param rejection the problem of an earlier row, which matters only if the job is missing
+   */
+  private record Relayed(Duration timeLeft, Optional<String> rejection) {}
+
+  private Relayed awaitRelay(Duration timeout) {
+    RelayWait wait = new RelayWait(parts, thread, rowJobId, delivery, timeout);
+    Optional<String> rejection = wait.await();
+    if (delivery != null) {
+      rejection.ifPresent(this::throwRejected);
+    }
+    if (!sent.id().equals(knownId())) {
+      sent = parts.client().job(task, knownId());
+    }
+    return new Relayed(wait.left(), rejection);
+  }
+
+  private void throwRejected(String problem) {
+    throw new IllegalStateException("the job \"" + rowJobId + "\" was rejected: " + problem);
   }
 
   @Override
   public R result(Duration timeout) {
-    long start = System.nanoTime();
-    awaitRelay(start, timeout);
+    Relayed relayed = awaitRelay(timeout);
     try {
-      R result = sent.result(timeout.minusNanos(System.nanoTime() - start));
+      R result = sent.result(relayed.timeLeft());
       hasSeenOutcome = true;
       return result;
     } catch (JobOutcomeException e) {
       hasSeenOutcome = true;
       throw e;
     } catch (ResultTimeoutException e) {
-      throw new ResultTimeoutException(id(), timeout, e.state());
+      throw new ResultTimeoutException(knownId(), timeout, e.state());
     } catch (ApiException e) {
       if (e.isNotFound()) {
-        requireNotRejected();
+        relayed.rejection().ifPresent(this::throwRejected);
       }
       throw explained(e);
     }
   }
 
-  private void awaitRelay(long start, Duration timeout) {
-    thread.wake();
-    for (long pauseMs = 5; isPending(); pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
-      Duration left = timeout.minusNanos(System.nanoTime() - start);
-      if (left.isNegative()) {
-        String problem = thread.failure().map(e -> ": " + e.getMessage()).orElse("");
-        throw new ResultTimeoutException(id(), timeout, "still in the outbox" + problem);
-      }
-      pause(Math.min(pauseMs - 1, TimeUnit.MILLISECONDS.convert(left)) + 1);
-    }
-    if (rowKey != null) {
-      requireNotRejected();
-    }
-  }
-
   @Override
   public boolean sendEvent(String name, @Nullable Object value) {
-    awaitRelay(System.nanoTime(), RELAY_TIMEOUT);
+    awaitRelay(RELAY_TIMEOUT);
     try {
       return sent.sendEvent(name, value);
     } catch (ApiException e) {
@@ -108,25 +132,14 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
     }
   }
 
-  private void requireNotRejected() {
-    run(connection -> table.rejection(connection, id(), rowKey))
-        .ifPresent(problem -> {
-          throw new IllegalStateException("the job \"" + id() + "\" was rejected: " + problem);
-        });
-  }
-
   @Override
   public void cancel() {
-    if (isPending()) {
-      run(connection -> {
-        table.insertCancellation(connection, id(), clock.instant());
-        return true;
-      });
+    if (cancelIfPending()) {
       thread.wake();
       return;
     }
     try {
-      jobs.cancel(id());
+      parts.client().jobs().cancel(knownId());
     } catch (ApiException e) {
       Refusal refusal = Refusal.of(e);
       if (refusal != Refusal.FINISHED && !(refusal == Refusal.NO_SUCH_JOB && hasSeenOutcome)) {
@@ -135,15 +148,27 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
     }
   }
 
-  private boolean isPending() {
-    return run(connection -> table.hasPending(connection, id()));
+  private boolean cancelIfPending() {
+    try {
+      return parts
+          .transactions()
+          .run(connection -> {
+            boolean isPending = parts.table().hasPending(connection, rowJobId);
+            if (isPending) {
+              parts.table().insertCancellation(connection, knownId(), parts.clock().instant());
+            }
+            return isPending;
+          });
+    } catch (SQLException e) {
+      throw new IllegalStateException("cannot access the outbox: " + e.getMessage(), e);
+    }
   }
 
   private RuntimeException explained(ApiException e) {
     return e.isNotFound()
         ? new IllegalStateException(
             "the job \""
-                + id()
+                + knownId()
                 + "\" is neither in the outbox nor in the cluster: its transaction has not"
                 + " committed, another job held its unique key, or it was deleted, as at the"
                 + " end of its retention",
@@ -151,25 +176,8 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
         : e;
   }
 
-  private <T> T run(OutboxTransactions.Work<T> work) {
-    try {
-      return transactions.run(work);
-    } catch (SQLException e) {
-      throw new IllegalStateException("cannot access the outbox: " + e.getMessage(), e);
-    }
-  }
-
-  private static void pause(long millis) {
-    try {
-      Thread.sleep(millis);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while waiting for the outbox", e);
-    }
-  }
-
   @Override
   public String toString() {
-    return sent.toString();
+    return "job " + knownId();
   }
 }

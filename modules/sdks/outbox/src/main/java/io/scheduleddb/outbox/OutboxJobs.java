@@ -11,6 +11,7 @@ import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class OutboxJobs {
       List.of(
           "type",
           "delay",
+          "max_delay",
           "cron_expression",
           "cron_dialect",
           "interval",
@@ -57,10 +59,7 @@ final class OutboxJobs {
 
   /** Returns the job with an ID, and with its delay converted to a timestamp. */
   static JsonObject fixed(JsonObject job, Instant now) {
-    if (job.value("max_delay") != null) {
-      throw new IllegalArgumentException(
-          "max_delay is not supported in the outbox, which converts a delay to a timestamp");
-    }
+    checkMaxDelay(job);
     NewJob copy = NewJob.fromJson(job);
     FieldRules.check("id", job.value("id"));
     copy.id(job.string("id").orElseGet(() -> UUID.randomUUID().toString()));
@@ -73,6 +72,30 @@ final class OutboxJobs {
       copy.set("delay", null).set("timestamp", timestamp(due, delay));
     }
     return copy.toJson(PayloadCodec.plain());
+  }
+
+  private static void checkMaxDelay(JsonObject job) {
+    Object max = job.value("max_delay");
+    if (max == null) {
+      return;
+    }
+    FieldRules.check("max_delay", max);
+    if (job.value("delay") == null || job.value("after") != null) {
+      throw new IllegalArgumentException("max_delay requires delay, without after");
+    }
+    if (Objects.requireNonNull(Durations.parse(max)).compareTo(delay(job.value("delay"))) < 0) {
+      throw FieldRules.invalid("max_delay", max, "at least the delay, " + job.value("delay"));
+    }
+  }
+
+  /** Returns whether the job must keep its delay, because the server debounces no timestamp. */
+  static boolean isDebounced(Operation operation, JsonObject job) {
+    return job.value("max_delay") != null
+        || (operation == Operation.REPLACE && "queue".equals(job.value("overlap_policy")));
+  }
+
+  static JsonObject withId(JsonObject job, String id) {
+    return NewJob.fromJson(job).id(id).toJson(PayloadCodec.plain());
   }
 
   private static Instant roundedUp(Instant instant) {

@@ -1,15 +1,19 @@
 package io.scheduleddb.outbox;
 
 import io.scheduleddb.client.ApiException;
-import io.scheduleddb.client.AsyncJobs;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +34,8 @@ final class OutboxRelay {
   private final OutboxTable table;
   private final OutboxTransactions transactions;
   private final Confirmations confirmations;
-  private final long maxId;
+  private final Deliveries deliveries;
+  private final Scope scope;
   private long lastId = Long.MIN_VALUE;
 
   /** The jobs of the previous page. Their other rows have to wait, so the next page skips them. */
@@ -39,35 +44,66 @@ final class OutboxRelay {
   /** The rows that the current transaction deletes. */
   private final List<OutboxRow> deleted = new ArrayList<>();
 
+  /** The number of rows that this pass has deleted or marked as rejected. */
   private int settled;
+
   private boolean isUnreachable;
   private @Nullable RuntimeException failure;
 
-  OutboxRelay(
-      AsyncJobs jobs,
-      OutboxTable table,
-      OutboxTransactions transactions,
-      Confirmations confirmations,
-      long maxId) {
-    this.confirmations = confirmations;
-    this.sender = new RowSender(jobs);
-    this.maxId = maxId;
-    this.table = table;
-    this.transactions = transactions;
+  /**
+   * What a pass does.
+   *
+   * @param maxId the ID of the last row to send
+   * @param isFlush whether it also deletes the rows that their writer awaits
+   * @param timeLeft returns how much longer it may wait for the cluster
+   */
+  record Scope(long maxId, boolean isFlush, Supplier<Duration> timeLeft) {
+    static final Scope BACKGROUND =
+        new Scope(Long.MAX_VALUE, false, ChronoUnit.FOREVER::getDuration);
+
+    static Scope flush(long maxId) {
+      return new Scope(maxId, true, ChronoUnit.FOREVER::getDuration);
+    }
   }
 
-  /** Returns the number of rows that this pass has deleted or marked as rejected. */
-  int settled() {
-    return settled;
+  private OutboxRelay(OutboxParts parts, Scope scope) {
+    this.scope = scope;
+    confirmations = parts.confirmations();
+    deliveries = parts.deliveries();
+    sender = new RowSender(parts.client().jobs().async(), deliveries);
+    table = parts.table();
+    transactions = parts.transactions();
   }
 
-  /** Returns a temporary failure that left a row in the table, or null if there was none. */
-  @Nullable RuntimeException failure() {
-    return failure;
+  /**
+   * Sends the rows that nobody else is sending, and returns whether there were any.
+   *
+   * @throws RuntimeException if a temporary failure has left a row in the table
+   */
+  static boolean sendUnlocked(OutboxParts parts, Scope scope) throws SQLException {
+    boolean hasProgressed = false;
+    OutboxRelay pass;
+    do {
+      pass = new OutboxRelay(parts, scope);
+      boolean hasMore = true;
+      while (hasMore) {
+        hasMore = pass.sendPage() && pass.mayContinue();
+      }
+      hasProgressed |= pass.settled > 0;
+      // Settling a row can make the next row of its job sendable.
+    } while (pass.settled > 0 && pass.mayContinue());
+    if (pass.failure != null) {
+      throw pass.failure;
+    }
+    return hasProgressed;
+  }
+
+  private boolean mayContinue() {
+    return !Thread.currentThread().isInterrupted() && !scope.timeLeft().get().isNegative();
   }
 
   /** Sends the next page of rows in one transaction, and returns whether more may follow. */
-  boolean sendPage() throws SQLException {
+  private boolean sendPage() throws SQLException {
     deleted.clear();
     boolean hasMore = sendAndCommitPage();
     confirmations.add(deleted);
@@ -77,7 +113,7 @@ final class OutboxRelay {
   private boolean sendAndCommitPage() throws SQLException {
     return transactions.run(connection -> {
       List<OutboxTable.Position> candidates =
-          table.pending(connection, lastId, maxId, previousJobs, PAGE_ROWS);
+          table.pending(connection, lastId, scope.maxId(), previousJobs, PAGE_ROWS);
       if (candidates.isEmpty()) {
         return false;
       }
@@ -125,7 +161,9 @@ final class OutboxRelay {
       OutboxRow row = rows.get(i);
       RuntimeException thrown = failureOf(requests.get(i));
       if (thrown == null) {
-        done.add(row);
+        if (scope.isFlush() || !deliveries.isAwaitedElsewhere(row)) {
+          done.add(row);
+        }
       } else if (thrown instanceof IllegalArgumentException) {
         reject(connection, row, "the row is invalid: " + thrown.getMessage());
       } else if (thrown instanceof ApiException problem
@@ -160,8 +198,11 @@ final class OutboxRelay {
 
   private @Nullable RuntimeException failureOf(CompletableFuture<?> request) {
     try {
-      request.get();
+      request.get(TimeUnit.NANOSECONDS.convert(scope.timeLeft().get()), TimeUnit.NANOSECONDS);
       return null;
+    } catch (TimeoutException e) {
+      sender.abort();
+      return new IllegalStateException("the cluster did not answer in time", e);
     } catch (ExecutionException e) {
       return e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
     } catch (CancellationException e) {

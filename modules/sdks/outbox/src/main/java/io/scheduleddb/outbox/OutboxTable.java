@@ -120,6 +120,12 @@ final class OutboxTable {
     return !lines(connection, List.of(jobId)).isEmpty();
   }
 
+  /** Returns the ID of a job's last pending row, or 0. */
+  long lastPendingOf(Connection connection, String jobId) throws SQLException {
+    String sql = "SELECT MAX(id) FROM {table} WHERE job_id = ? AND " + IS_PENDING;
+    return query(connection, row -> row.getLong(1), sql, jobId).get(0);
+  }
+
   /** Returns the problem of a job's last rejected row, or of only the row with this key. */
   Optional<String> rejection(Connection connection, String jobId, @Nullable String rowKey)
       throws SQLException {

@@ -3,16 +3,32 @@ package io.scheduleddb.outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the outbox's own transactions, without any effect on those of the application. */
 final class OutboxTransactions {
   /** Unlike {@link Connection#setTransactionIsolation}, this doesn't outlast the transaction. */
   private static final String READ_COMMITTED = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
+  /** How long the relay waits for a connection before the pool counts as empty. */
+  private static final Duration STARVATION = Duration.ofMillis(50);
+
   private final DataSource dataSource;
+
+  /** The connection that a caller has lent for the work on its thread. */
+  @SuppressWarnings("ThreadLocalUsage") // It belongs to this data source, and is set only briefly.
+  private final ThreadLocal<Connection> lent = new ThreadLocal<>();
+
+  /** Since when each of the outbox's threads has been waiting for a connection. */
+  private final Map<Thread, Long> waitingSinceNanos = new ConcurrentHashMap<>();
 
   @FunctionalInterface
   interface Work<T> {
@@ -31,9 +47,50 @@ final class OutboxTransactions {
     this.dataSource = dataSource;
   }
 
+  /** Makes all transactions of this thread use a connection while {@code action} runs. */
+  <T extends @Nullable Object> T using(Connection connection, Supplier<T> action) {
+    Connection outer = lent.get();
+    lent.set(connection);
+    try {
+      return action.get();
+    } finally {
+      if (outer == null) {
+        lent.remove();
+      } else {
+        lent.set(outer);
+      }
+    }
+  }
+
+  boolean hasLentConnection() {
+    return lent.get() != null;
+  }
+
+  /** Returns whether the pool keeps a thread of the outbox waiting. */
+  boolean isStarved() {
+    long now = System.nanoTime();
+    return waitingSinceNanos.values().stream()
+        .anyMatch(since -> now - since > STARVATION.toNanos());
+  }
+
+  /** Starts a transaction whose wait for the pool doesn't block the caller. */
+  <T> Future<T> start(Work<T> work) {
+    FutureTask<T> task = new FutureTask<>(() -> run(work));
+    if (hasLentConnection()) {
+      task.run();
+    } else {
+      new OwnThread(task).start();
+    }
+    return task;
+  }
+
   <T> T run(Work<T> work) throws SQLException {
-    try (Connection connection = dataSource.getConnection()) {
-      // This comes first, because it makes a lazy proxy fetch the real connection.
+    Connection own = lent.get();
+    if (own != null) {
+      return inTransaction(own, own.getMetaData().getDatabaseProductName(), work);
+    }
+    try (Connection connection = connect()) {
+
       String product = connection.getMetaData().getDatabaseProductName();
       if (connection.getAutoCommit() || Thread.currentThread() instanceof OwnThread) {
         return inTransaction(connection, product, work);
@@ -43,9 +100,25 @@ final class OutboxTransactions {
     return onOwnThread(work);
   }
 
+  private Connection connect() throws SQLException {
+    waitingSinceNanos.put(Thread.currentThread(), System.nanoTime());
+    try {
+      Connection connection = dataSource.getConnection();
+      try {
+        // This makes a lazy proxy fetch the real connection.
+        connection.getMetaData();
+        return connection;
+      } catch (SQLException | RuntimeException e) {
+        connection.close();
+        throw e;
+      }
+    } finally {
+      waitingSinceNanos.remove(Thread.currentThread());
+    }
+  }
+
   private <T> T onOwnThread(Work<T> work) throws SQLException {
-    FutureTask<T> task = new FutureTask<>(() -> run(work));
-    new OwnThread(task).start();
+    Future<T> task = start(work);
     try {
       return task.get();
     } catch (ExecutionException e) {

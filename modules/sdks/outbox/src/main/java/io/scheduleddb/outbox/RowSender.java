@@ -31,10 +31,12 @@ final class RowSender {
       Set.of(JobStatus.COMPLETED, JobStatus.FAILED, JobStatus.TIMEOUT, JobStatus.CANCELLED);
 
   private final AsyncJobs jobs;
+  private final Deliveries deliveries;
   private final Set<Runnable> cancellations = ConcurrentHashMap.newKeySet();
   private volatile boolean isAborted;
 
-  RowSender(AsyncJobs jobs) {
+  RowSender(AsyncJobs jobs, Deliveries deliveries) {
+    this.deliveries = deliveries;
     this.jobs = jobs;
   }
 
@@ -81,7 +83,12 @@ final class RowSender {
     if (row.operation() == Operation.REPLACE) {
       return replace(row, job);
     }
-    CompletableFuture<Job> created = tracked(jobs.create(job, key(row)));
+    CompletableFuture<Job> created =
+        tracked(jobs.create(job, key(row)))
+            .thenApply(stored -> {
+              deliveries.record(row, stored);
+              return stored;
+            });
     return tolerating(
         row.operation() == Operation.CREATE_IF_ABSENT
             ? tolerating(created, Refusal.ID_TAKEN)

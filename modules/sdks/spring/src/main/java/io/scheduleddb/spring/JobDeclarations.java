@@ -25,6 +25,7 @@ public final class JobDeclarations {
   private final ApplicationQueue queue;
   private volatile DeclaredJobs declared = DeclaredJobs.NONE;
   private volatile @Nullable Worker worker;
+  private volatile Runnable cleanup = () -> {};
   private volatile SyncResult latest = SyncResult.initial(DeclaredJobs.NONE);
 
   JobDeclarations(ScheduledDbClient client, ApplicationQueue queue) {
@@ -48,12 +49,14 @@ public final class JobDeclarations {
   /**
    * Creates or updates the declared jobs now, even if another running version declares them
    * differently, and waits until the cluster has heard from the worker. The starter stores the jobs
-   * in the background; call this in a test after the node has been reset.
+   * in the background; call this in a test after the node has been reset. That also deletes the
+   * records of exactly-once steps from earlier tests.
    *
    * @throws io.scheduleddb.client.NoAnswerException if the cluster is unreachable
    * @throws IllegalStateException if a job was rejected; the other jobs are still stored
    */
   public void synchronize() {
+    cleanup.run();
     SyncResult result = compare(SyncRound.Trigger.EXPLICIT, Set.of());
     if (!result.rejected().isEmpty()) {
       throw new IllegalStateException("scheduled jobs were rejected: " + result.rejected());
@@ -62,6 +65,10 @@ public final class JobDeclarations {
     if (running != null && running.running() == 0) {
       running.pollNow(POLL_TIMEOUT);
     }
+  }
+
+  void onSynchronize(Runnable action) {
+    cleanup = action;
   }
 
   void use(@Nullable Worker running) {

@@ -126,7 +126,11 @@ final class JobMethods {
               new ScheduledJobAttributes(method, annotation, this::resolve);
           String id =
               attributes.id(
-                  queue.name() + "." + unmocked(type).getSimpleName() + "." + method.getName());
+                  queue.name()
+                      + "."
+                      + unmocked(type).getSimpleName()
+                      + "."
+                      + KotlinMethods.sourceName(method));
           attributes
               .job()
               .ifPresentOrElse(

@@ -123,6 +123,10 @@ final class MethodAttempt {
     isRolledBack = true;
   }
 
+  boolean isRolledBack() {
+    return isRolledBack;
+  }
+
   /** Throws if the attempt was stopped, which makes Spring roll back instead of committing. */
   void requireMayCommit() {
     job.stopReason()

@@ -7,7 +7,7 @@ import io.scheduleddb.client.WorkHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
-import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -16,11 +16,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.GenericTypeResolver;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
@@ -39,6 +41,9 @@ final class MethodHandler implements WorkHandler {
   private final Method method;
   private final Class<?> beanClass;
   private final @Nullable Task<?, ?> task;
+
+  /** The index of the parameter for the payload, or -1. */
+  private final int payloadIndex;
 
   /**
    * Checks the method's signature.
@@ -64,13 +69,27 @@ final class MethodHandler implements WorkHandler {
     this.bean = bean;
     this.beanClass = beanClass;
     this.method = method;
-    long payloads =
-        Arrays.stream(method.getParameterTypes()).filter(type -> type != JobContext.class).count();
-    if (payloads > (allowsPayload ? 1 : 0)) {
+    if (KotlinMethods.isSuspending(method)) {
       throw new IllegalArgumentException(
-          allowsPayload
-              ? "the method can have one parameter for the payload, and a JobContext"
-              : "the method can have no parameter other than a JobContext");
+          "a suspend function is not supported, because steps, transactions and stops belong to the"
+              + " handler's thread; remove suspend, and wrap the body in runBlocking");
+    }
+    List<Integer> others =
+        IntStream.range(0, method.getParameterCount())
+            .filter(index -> method.getParameterTypes()[index] != JobContext.class)
+            .boxed()
+            .toList();
+    payloadIndex = allowsPayload && !others.isEmpty() ? others.get(0) : -1;
+    if (others.stream()
+        .skip(allowsPayload ? 1 : 0)
+        .anyMatch(index -> !KotlinMethods.isOptional(method, index))) {
+      throw new IllegalArgumentException(
+          (allowsPayload
+                  ? "the method can have one parameter for the payload, and a JobContext"
+                  : "the method can have no parameter other than a JobContext")
+              + (KotlinDetector.isKotlinType(beanClass)
+                  ? "; any other needs a default value, and kotlin-reflect on the class path"
+                  : ""));
     }
     if (endsAfterReturning(method)) {
       throw new IllegalArgumentException(
@@ -88,9 +107,7 @@ final class MethodHandler implements WorkHandler {
     return AnnotatedElementUtils.hasAnnotation(method, Async.class)
         || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class)
         || Flow.Publisher.class.isAssignableFrom(returned)
-        || ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned) != null
-        || Arrays.stream(method.getParameterTypes())
-            .anyMatch(type -> type.getName().equals("kotlin.coroutines.Continuation"));
+        || ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned) != null;
   }
 
   @Override
@@ -99,12 +116,18 @@ final class MethodHandler implements WorkHandler {
     Method invocable =
         task != null ? TaskBeans.HANDLE : AopUtils.selectInvocableMethod(method, target.getClass());
     ReflectionUtils.makeAccessible(invocable);
-    Object[] arguments =
-        Arrays.stream(method.getGenericParameterTypes()).map(type -> argument(type, job)).toArray();
+    @Nullable Object[] arguments =
+        IntStream.range(0, method.getParameterCount())
+            .mapToObj(index -> argument(index, job))
+            .toArray();
     MethodAttempt attempt = new MethodAttempt(job, toString());
     Runnable unbind = attempt.bind();
     try {
-      Object result = awaited(attempt.returned(invocable.invoke(target, arguments)), attempt);
+      Object returned =
+          task != null
+              ? invocable.invoke(target, arguments)
+              : KotlinMethods.invoke(invocable, target, arguments);
+      Object result = awaited(attempt.returned(returned), attempt);
       attempt.requireFinished();
       if (result != null) {
         keep(result, job);
@@ -137,15 +160,19 @@ final class MethodHandler implements WorkHandler {
     }
   }
 
-  private @Nullable Object argument(Type type, JobContext job) {
+  private @Nullable Object argument(int index, JobContext job) {
+    Type type = method.getGenericParameterTypes()[index];
     if (type == JobContext.class) {
       return job;
     }
     if (task != null) {
       return task.payloadOf(job);
     }
+    if (index != payloadIndex) {
+      return null;
+    }
     Object payload = job.payload(GenericTypeResolver.resolveType(type, beanClass));
-    if (payload == null) {
+    if (payload == null && !KotlinMethods.isOptional(method, index)) {
       throw new JobFailedException("the job has no payload; expected a " + type.getTypeName());
     }
     return payload;

@@ -6,11 +6,14 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.support.ResourceTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Configures the outbox on the application's primary data source. It deliberately has no other
@@ -20,17 +23,35 @@ import org.springframework.transaction.support.ResourceTransactionManager;
 @ConditionalOnProperty(name = "scheduled-db.outbox.enabled", havingValue = "true")
 final class OutboxConfiguration {
   @Bean
+  static CommitTracker scheduledDbCommitTracker() {
+    return new CommitTracker();
+  }
+
+  @Bean
+  OutboxClock scheduledDbOutboxClock(
+      ScheduledDbClient client,
+      ObjectProvider<InstantSource> clock,
+      ConfigurableListableBeanFactory beans) {
+    return new OutboxClock(
+        client,
+        SingletonSupplier.of(() -> clock.getIfUnique(InstantSource::system)),
+        beans.getBeanClassLoader());
+  }
+
+  /** Follows the migrations, because Flyway refuses a schema that has a table but no history. */
+  @Bean
+  @DependsOnDatabaseInitialization
   Outbox scheduledDbOutbox(
       ScheduledDbClient client,
       DataSource dataSource,
       ScheduledDbProperties properties,
-      ObjectProvider<InstantSource> clock)
+      OutboxClock clock)
       throws SQLException {
     Outbox outbox =
         Outbox.builder(client, dataSource)
             .table(properties.outbox().table())
             .pollInterval(properties.outbox().pollInterval())
-            .clock(clock.getIfUnique(InstantSource::system))
+            .clock(clock::instant)
             .build();
     if (properties.outbox().createTable()) {
       outbox.createTable();
@@ -38,18 +59,34 @@ final class OutboxConfiguration {
     return outbox;
   }
 
+  /**
+   * Gets the outbox on first use, because an entity listener or a migration may inject the jobs.
+   */
   @Bean
   TransactionalOutbox scheduledDbTransactionalOutbox(
-      Outbox outbox,
+      ConfigurableListableBeanFactory beans,
       DataSource dataSource,
       ScheduledDbProperties properties,
+      CommitTracker commits,
+      OutboxClock clock) {
+    return new TransactionalOutbox(
+        SingletonSupplier.of(() -> beans.getBean("scheduledDbOutbox", Outbox.class)),
+        dataSource,
+        properties.outbox().table(),
+        commits,
+        clock::isTestNode);
+  }
+
+  /** Starts sending once all beans exist. */
+  @Bean
+  SmartInitializingSingleton scheduledDbOutboxStart(
+      TransactionalOutbox outbox,
+      CommitTracker commits,
       ObjectProvider<PlatformTransactionManager> managers) {
-    boolean hasGlobalTransactions =
-        managers.stream().anyMatch(each -> !(each instanceof ResourceTransactionManager));
-    TransactionalOutbox transactional =
-        new TransactionalOutbox(
-            outbox, dataSource, properties.outbox().table(), hasGlobalTransactions);
-    managers.forEach(transactional::observe);
-    return transactional;
+    return () -> {
+      // A manager may be in a parent context, or have been registered as a finished object.
+      managers.forEach(commits::observe);
+      outbox.start();
+    };
   }
 }

@@ -43,6 +43,14 @@ final class OutboxLocation {
         .join();
   }
 
+  boolean isOfRelay(Connection connection) throws SQLException {
+    boolean isSame = of(connection).equals(relayLocation);
+    if (!connection.getAutoCommit()) {
+      connection.commit();
+    }
+    return isSame;
+  }
+
   void check(Connection connection) throws SQLException {
     String location = of(connection);
     if (location.equals(relayLocation)) {

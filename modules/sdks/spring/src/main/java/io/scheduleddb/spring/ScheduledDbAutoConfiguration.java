@@ -2,6 +2,8 @@ package io.scheduleddb.spring;
 
 import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.client.ScheduledDbClient;
+import java.util.List;
+import java.util.Objects;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -18,7 +20,12 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnProperty(name = "scheduled-db.enabled", havingValue = "true", matchIfMissing = true)
 @EnableConfigurationProperties(ScheduledDbProperties.class)
-@Import({OutboxConfiguration.class, TransactionConfiguration.class, ActuatorConfiguration.class})
+@Import({
+  OutboxConfiguration.class,
+  StepRecordsConfiguration.class,
+  TransactionConfiguration.class,
+  ActuatorConfiguration.class
+})
 public final class ScheduledDbAutoConfiguration {
   ScheduledDbAutoConfiguration() {}
 
@@ -32,17 +39,28 @@ public final class ScheduledDbAutoConfiguration {
     return new HiddenMethods();
   }
 
+  /** It starts only if the client has no other URL, and stops after the client's users. */
+  @Bean
+  DevelopmentNode scheduledDbDevelopmentNode(
+      Environment environment, ConfigurableListableBeanFactory beans) {
+    return new DevelopmentNode(environment, Objects.requireNonNull(beans.getBeanClassLoader()));
+  }
+
   @Bean
   @ConditionalOnMissingBean
   ScheduledDbClient scheduledDbClient(
-      ScheduledDbProperties properties, ObjectProvider<PayloadCodec> codec, BeanFactory beans) {
-    if (properties.url().isEmpty()) {
-      throw new IllegalStateException(
-          "scheduled-db.url is not set; set it to a URL such as http://localhost:8080, or set"
-              + " scheduled-db.enabled=false");
+      ScheduledDbProperties properties,
+      ObjectProvider<ScheduledDbConnectionDetails> details,
+      DevelopmentNode development,
+      ObjectProvider<PayloadCodec> codec,
+      BeanFactory beans) {
+    // Docker Compose provides one bean for each node of a cluster.
+    List<String> urls = details.orderedStream().flatMap(each -> each.getUrls().stream()).toList();
+    if (urls.isEmpty()) {
+      urls = properties.url().isEmpty() ? List.of(development.start()) : properties.url();
     }
     ScheduledDbClient.Builder builder =
-        ScheduledDbClient.builder(properties.url().toArray(String[]::new))
+        ScheduledDbClient.builder(urls.toArray(String[]::new))
             .namespace(properties.namespace())
             .timeLimit(properties.timeLimit())
             .payloadCodec(codec.getIfAvailable(() -> MapperCodecs.find(beans)));

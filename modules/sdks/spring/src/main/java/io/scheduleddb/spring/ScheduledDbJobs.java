@@ -59,16 +59,16 @@ public final class ScheduledDbJobs {
 
   /**
    * Creates a job of a task, like {@link #create}. With the outbox, ask for its result only after
-   * the commit.
+   * the commit. The same applies to the ID of a job with a unique key.
    *
    * @param settings the time and further fields, such as {@code NewJob.now().id("order-7")}
-   * @throws IllegalArgumentException if the job has a unique key and the outbox is enabled
    */
   public <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
       Task<P, R> task, P payload, NewJob settings) {
     NewJob job = inQueue(task.job(payload, settings));
     NewJob completed = NewJob.fromJson(JsonObject.parse("{}"));
-    job.toJson(client.payloadCodec())
+    JsonObject fields = job.toJson(client.payloadCodec());
+    fields
         .asMap()
         .forEach((field, value) -> {
           if (!field.equals("handler") && !field.equals("payload")) {
@@ -77,7 +77,7 @@ public final class ScheduledDbJobs {
         });
     return outbox == null
         ? client.enqueue(task, payload, completed)
-        : outbox.enqueue(task, payload, completed);
+        : outbox.enqueue(task, payload, completed, fields.value("unique_key") != null);
   }
 
   /** Returns the handle of an existing job of a task. */

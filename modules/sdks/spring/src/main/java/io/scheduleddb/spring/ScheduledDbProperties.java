@@ -20,6 +20,7 @@ record ScheduledDbProperties(
     @Nullable String queue,
     @DefaultValue WorkerProperties worker,
     @DefaultValue OutboxProperties outbox,
+    @DefaultValue StepProperties steps,
     @DefaultValue HealthProperties health) {
 
   record WorkerProperties(
@@ -38,6 +39,12 @@ record ScheduledDbProperties(
   }
 
   record HealthProperties(@DefaultValue("false") boolean strict) {}
+
+  record StepProperties(
+      @Nullable Boolean transactional,
+      @DefaultValue("false") boolean exactlyOnce,
+      @DefaultValue("scheduled_db_steps") String table,
+      @DefaultValue("false") boolean createTable) {}
 
   record OutboxProperties(
       @DefaultValue("false") boolean enabled,

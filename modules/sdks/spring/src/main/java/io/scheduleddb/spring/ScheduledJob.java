@@ -32,6 +32,12 @@ public @interface ScheduledJob {
   /** The time zone of {@link #cron}. The default is the JVM's time zone. */
   String zone() default "";
 
+  /**
+   * How often a time of {@link #cron} runs when the clocks move back and repeat it: {@code once} or
+   * {@code twice}. The default is twice, as in Spring, with a warning for a job at a fixed hour.
+   */
+  String dstOverlap() default "";
+
   /** The time between the starts of executions, at least one second. */
   String fixedRate() default "";
 

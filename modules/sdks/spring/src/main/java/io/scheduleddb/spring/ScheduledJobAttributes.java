@@ -3,6 +3,8 @@ package io.scheduleddb.spring;
 import io.scheduleddb.client.NewJob;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -59,14 +61,32 @@ final class ScheduledJobAttributes {
     if (schedules.get(0).equals("-")) {
       return Optional.empty();
     }
+    String overlap = placeholders.apply(annotation.dstOverlap());
+    if (!overlap.matches(cron.isEmpty() ? "" : "|once|twice")) {
+      throw new IllegalArgumentException(
+          "dstOverlap is \"" + overlap + "\"; expected once or twice, and only with cron");
+    }
     if (!cron.isEmpty()) {
-      return CronSchedule.job(cron, zone(zone)).map(this::withLimits);
+      return CronSchedule.job(cron, zone(zone))
+          .map(job ->
+              overlap.isEmpty() || zone(zone).getRules().isFixedOffset()
+                  ? job
+                  : job.set("dst_overlap", overlap))
+          .map(this::withLimits);
     }
     return Optional.of(
         withLimits(
             fixedRate.isEmpty()
                 ? NewJob.fixedDelay(duration("fixedDelay", fixedDelay))
                 : NewJob.every(duration("fixedRate", fixedRate)).set("anchor", ANCHOR)));
+  }
+
+  /** Returns the next time at which the job would run twice without having asked for that. */
+  Optional<LocalDateTime> unchosenRepeat(Instant now) {
+    String cron = placeholders.apply(annotation.cron());
+    return cron.isEmpty() || !placeholders.apply(annotation.dstOverlap()).isEmpty()
+        ? Optional.empty()
+        : CronSchedule.nextRepeat(cron, zone(placeholders.apply(annotation.zone())), now);
   }
 
   /**

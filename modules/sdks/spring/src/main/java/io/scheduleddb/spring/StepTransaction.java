@@ -6,9 +6,11 @@ import io.scheduleddb.client.StepScope;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -16,10 +18,19 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class StepTransaction implements StepScope, TransactionSynchronization {
   private final PlatformTransactionManager manager;
   private final String name;
+  private final DefaultTransactionDefinition definition;
+  private final StepGuard guard;
   private boolean isCommitted;
   private @Nullable RuntimeException callbackFailure;
 
-  StepTransaction(PlatformTransactionManager manager, String name) {
+  StepTransaction(
+      PlatformTransactionManager manager,
+      String name,
+      TransactionDefinition definition,
+      StepGuard guard) {
+    this.definition = new DefaultTransactionDefinition(definition);
+    this.definition.setName("step " + name);
+    this.guard = guard;
     this.manager = manager;
     this.name = name;
   }
@@ -35,21 +46,25 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
         || (attempt != null && !attempt.transactions().isEmpty())) {
       throw JobFailedException.permanent(
           call
-              + " was called inside a transaction; call it outside @Transactional methods and other steps, because each step has its own transaction");
+              + " was called inside a transaction; call it outside @Transactional methods and transactional steps, because a rollback would undo work that counts as done");
     }
   }
 
   @Override
   public void run(StepAction work) throws Exception {
-    DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
-    definition.setName("step " + name);
+    run(work, () -> {});
+  }
+
+  /** Runs the work and then {@code last}, which is skipped if the transaction can't commit. */
+  void run(StepAction work, Runnable last) throws Exception {
     TransactionStatus status = manager.getTransaction(definition);
     try {
       if (TransactionSynchronizationManager.isSynchronizationActive()) {
         TransactionSynchronizationManager.registerSynchronization(this);
       }
-      work.run();
+      guard.run(work);
       requireCommittable(status);
+      last.run();
     } catch (Throwable e) {
       try {
         manager.rollback(status);
@@ -66,6 +81,13 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
       }
       callbackFailure = e;
     }
+  }
+
+  /**
+   * Returns false for a manager such as that of JTA, which enlists any connection on its first use.
+   */
+  boolean isLocal() {
+    return manager instanceof ResourceTransactionManager;
   }
 
   private void requireCommittable(TransactionStatus status) {

@@ -2,13 +2,17 @@ package io.scheduleddb.spring;
 
 import io.scheduleddb.client.HandlerInterceptor;
 import io.scheduleddb.client.ScheduledDbClient;
+import java.util.Optional;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.TransactionManagementConfigurer;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -24,20 +28,43 @@ final class TransactionConfiguration {
   }
 
   @Bean
+  StepRunner scheduledDbStepRunner(BeanFactory beans, ScheduledDbProperties properties) {
+    return new StepRunner(
+        SingletonSupplier.of(() -> defaultManager(beans)),
+        SingletonSupplier.of(() ->
+            properties.steps().exactlyOnce()
+                ? Optional.of(beans.getBean(StepRecordTable.class))
+                : Optional.empty()),
+        beans,
+        properties.steps().transactional());
+  }
+
+  /** Returns the manager that an unqualified {@code @Transactional} would use. */
+  private static Optional<PlatformTransactionManager> defaultManager(BeanFactory beans) {
+    TransactionManagementConfigurer configurer =
+        beans.getBeanProvider(TransactionManagementConfigurer.class).getIfUnique();
+    return configurer != null
+            && configurer.annotationDrivenTransactionManager()
+                instanceof PlatformTransactionManager chosen
+        ? Optional.of(chosen)
+        : Optional.ofNullable(
+            beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique());
+  }
+
+  @Bean
+  SmartInitializingSingleton scheduledDbStepCheck(StepRunner runner) {
+    return runner::check;
+  }
+
+  @Bean
+  TransactionalSteps scheduledDbTransactionalSteps(StepRunner runner) {
+    return new TransactionalSteps(runner, TransactionDefinition.withDefaults());
+  }
+
+  @Bean
   @Order(Ordered.HIGHEST_PRECEDENCE)
-  HandlerInterceptor scheduledDbCheckpoints(
-      ScheduledDbClient client,
-      ObjectProvider<TransactionManagementConfigurer> configurers,
-      ObjectProvider<PlatformTransactionManager> managers) {
-    // Steps use the manager that an unqualified @Transactional would use.
-    TransactionManagementConfigurer configurer = configurers.getIfUnique();
-    PlatformTransactionManager manager =
-        configurer != null
-                && configurer.annotationDrivenTransactionManager()
-                    instanceof PlatformTransactionManager chosen
-            ? chosen
-            : managers.getIfUnique();
+  HandlerInterceptor scheduledDbCheckpoints(ScheduledDbClient client, StepRunner runner) {
     return (job, next) ->
-        next.handle(new TransactionalJobContext(job, client.payloadCodec(), manager));
+        next.handle(new TransactionalJobContext(job, client.payloadCodec(), runner));
   }
 }

@@ -6,8 +6,10 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHandle;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
@@ -37,6 +39,27 @@ record TransactionConnection(ConnectionHandle handle) {
       }
     }
     return connections;
+  }
+
+  /** Returns the lowest isolation level among those connections. */
+  static OptionalInt weakestIsolation() {
+    return bound().stream().mapToInt(TransactionConnection::isolation).min();
+  }
+
+  private int isolation() {
+    try {
+      return handle.getConnection().getTransactionIsolation();
+    } catch (SQLException e) {
+      throw new UncategorizedSQLException("reading the isolation level", null, e);
+    }
+  }
+
+  boolean isConnected() {
+    try {
+      return isOpen(handle.getConnection());
+    } catch (SQLException broken) {
+      return true;
+    }
   }
 
   /**

@@ -64,6 +64,9 @@ final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
     public @Nullable TransactionAttribute getTransactionAttribute(
         Method method, @Nullable Class<?> type) {
       TransactionAttribute declared = source.getTransactionAttribute(method, type);
+      if (declared != null) {
+        StepGuard.check(declared, method, type);
+      }
       return declared == null || MethodAttempt.current() == null
           ? declared
           : new RollbackOnStop(declared, ClassUtils.getQualifiedMethodName(method, type));

@@ -18,21 +18,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.PlatformTransactionManager;
 
 /**
  * The context that annotated methods get. Its checkpoints are part of the current transaction, and
- * each step has its own.
+ * its steps can have their own.
  */
 final class TransactionalJobContext implements JobContext {
   private final JobContext job;
   private final PayloadCodec codec;
   private final TransactionalCheckpoints checkpoints;
-  private final @Nullable PlatformTransactionManager manager;
+  private final StepRunner steps;
 
-  TransactionalJobContext(
-      JobContext job, PayloadCodec codec, @Nullable PlatformTransactionManager manager) {
-    this.manager = manager;
+  TransactionalJobContext(JobContext job, PayloadCodec codec, StepRunner steps) {
+    this.steps = steps;
     this.job = job;
     this.codec = codec;
     this.checkpoints = new TransactionalCheckpoints(job);
@@ -78,13 +76,7 @@ final class TransactionalJobContext implements JobContext {
   public @Nullable Object step(String name, Type type, Callable<?> work, StepScope scope)
       throws Exception {
     StepTransaction.requireNone("step(\"" + name + "\")");
-    if (manager == null) {
-      return job.step(name, type, work, scope);
-    }
-    StepTransaction transaction = new StepTransaction(manager, name);
-    Object value = job.step(name, type, work, action -> scope.run(() -> transaction.run(action)));
-    transaction.throwIfCallbackFailed();
-    return value;
+    return steps.run(job, new StepRunner.Call(name, type, work, scope));
   }
 
   @Override

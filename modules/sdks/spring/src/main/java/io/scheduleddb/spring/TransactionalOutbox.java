@@ -6,168 +6,203 @@ import io.scheduleddb.client.Task;
 import io.scheduleddb.outbox.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.IllegalTransactionStateException;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Writes to the outbox in Spring's current transaction, and wakes it after the commit. */
-final class TransactionalOutbox implements SmartInitializingSingleton {
-  private final Outbox outbox;
+final class TransactionalOutbox {
+  private static final Log LOG = LogFactory.getLog(TransactionalOutbox.class);
+
+  private final Supplier<Outbox> outbox;
   private final DataSource dataSource;
+
+  /** The data source by which Spring binds connections to threads. */
+  private final DataSource target;
+
   private final OutboxLocation location;
   private final CommitTracker commits;
+  private final IdleConnections idle;
   private final JdbcTemplate jdbc;
   private final DataSourceTransactionManager localTransactions;
-  private final boolean hasGlobalTransactions;
+  private final BooleanSupplier isTestNode;
 
   /** One instance, so that a transaction registers it only once. */
-  private final TransactionSynchronization wakeAfterCommit =
+  private final TransactionSynchronization sendAfterCommit =
       new TransactionSynchronization() {
+        // Precedes the application's callbacks, which may wait for the job or throw.
+        @Override
+        public int getOrder() {
+          return HIGHEST_PRECEDENCE + 1;
+        }
+
         @Override
         public void afterCommit() {
-          outbox.wake();
+          send();
         }
       };
 
-  /**
-   * Creates the wrapper.
-   *
-   * @param hasGlobalTransactions whether a transaction manager, such as that of JTA, may enlist
-   *     connections without Spring's knowledge
-   */
   TransactionalOutbox(
-      Outbox outbox, DataSource dataSource, String table, boolean hasGlobalTransactions) {
-    this.hasGlobalTransactions = hasGlobalTransactions;
+      Supplier<Outbox> outbox,
+      DataSource dataSource,
+      String table,
+      CommitTracker commits,
+      BooleanSupplier isTestNode) {
     this.localTransactions = new DataSourceTransactionManager(dataSource);
     localTransactions.setTransactionSynchronization(
         DataSourceTransactionManager.SYNCHRONIZATION_NEVER);
     this.outbox = outbox;
     this.dataSource = dataSource;
+    this.target = Objects.requireNonNull(localTransactions.getDataSource());
     this.location = new OutboxLocation(dataSource, table);
-    this.commits = new CommitTracker(Objects.requireNonNull(localTransactions.getDataSource()));
+    this.commits = commits;
+    this.idle = new IdleConnections(target, commits);
     this.jdbc = new JdbcTemplate(dataSource);
+    this.isTestNode = isTestNode;
   }
 
-  /** Has a manager report its transactions, so that no row is written to one that has ended. */
-  void observe(PlatformTransactionManager manager) {
-    if (manager instanceof ConfigurableTransactionManager configurable) {
-      configurable.addListener(commits);
-    }
-  }
-
-  /** Starts sending once all beans exist, which includes those that migrate the schema. */
-  @Override
-  public void afterSingletonsInstantiated() {
+  void start() {
+    Outbox created = outbox.get();
     location.prepare();
-    outbox.start();
+    created.start();
   }
 
   <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
-      Task<P, R> task, P payload, NewJob settings) {
-    return transactional(write(connection -> outbox.enqueue(connection, task, payload, settings)));
+      Task<P, R> task, P payload, NewJob settings, boolean hasUniqueKey) {
+    JobHandle<R> written =
+        write(connection -> outbox.get().enqueue(connection, task, payload, settings));
+    var handle = new TransactionalJobHandle<>(this, written, hasUniqueKey);
+    if (TransactionSynchronizationManager.isSynchronizationActive() && joins()) {
+      handle.awaitTransaction();
+    }
+    return handle;
   }
 
   String create(NewJob job) {
-    return write(connection -> outbox.create(connection, job));
+    return write(connection -> outbox.get().create(connection, job));
   }
 
   String createIfAbsent(NewJob job) {
-    return write(connection -> outbox.createIfAbsent(connection, job));
+    return write(connection -> outbox.get().createIfAbsent(connection, job));
   }
 
   String replace(NewJob job) {
-    return write(connection -> outbox.replace(connection, job));
+    return write(connection -> outbox.get().replace(connection, job));
   }
 
   void cancel(String id) {
     write(connection -> {
-      outbox.cancel(connection, id);
+      outbox.get().cancel(connection, id);
       return id;
     });
   }
 
-  <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
-    return transactional(outbox.job(task, id));
+  void cancel(JobHandle<?> handle) {
+    write(connection -> {
+      outbox.get().cancelHandle(connection, handle);
+      return handle;
+    });
   }
 
-  /** Returns a handle whose cancellation joins the current transaction. */
-  private <R extends @Nullable Object> JobHandle<R> transactional(JobHandle<R> handle) {
-    String id = handle.id();
-    return new JobHandle<R>() {
-      @Override
-      public String id() {
-        return id;
-      }
+  <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
+    return new TransactionalJobHandle<>(
+        this, outbox.get().job(task, id), /* hasUniqueKey= */ false);
+  }
 
-      @Override
-      public boolean isDuplicate() {
-        return handle.isDuplicate();
-      }
+  /** Lends the thread's connection to the outbox, if it holds one that reaches the table. */
+  <T extends @Nullable Object> T withIdleConnection(Supplier<T> action) {
+    Connection held = translating(() -> Optional.ofNullable(usable(idle.find()))).orElse(null);
+    return held == null ? action.get() : outbox.get().using(held, action);
+  }
 
-      @Override
-      public R result(Duration timeout) {
-        return handle.result(timeout);
-      }
+  private @Nullable Connection usable(@Nullable Connection held) throws SQLException {
+    return held != null && location.isOfRelay(held) ? held : null;
+  }
 
-      @Override
-      public boolean sendEvent(String name, @Nullable Object value) {
-        return handle.sendEvent(name, value);
+  /**
+   * A test node's clock must not pass a job that is in the table, so such a node gets it at once.
+   */
+  private void send() {
+    Outbox started = outbox.get();
+    if (isTestNode.getAsBoolean() && started.failure().isEmpty()) {
+      try {
+        withIdleConnection(() ->
+            translating(() -> {
+              started.flush();
+              return true;
+            }));
+      } catch (RuntimeException e) {
+        LOG.warn("The outbox was not sent to the test node: " + e);
       }
+    }
+    started.wake();
+  }
 
-      @Override
-      public void cancel() {
-        TransactionalOutbox.this.cancel(id);
-      }
+  /** Returns whether a write becomes part of the current transaction. */
+  private boolean joins() {
+    // A manager whose synchronization is turned off doesn't report its transaction as active.
+    return (TransactionSynchronizationManager.isActualTransactionActive() || isManaged())
+        && !commits.hasEnded(target)
+        && !isReadOnly();
+  }
 
-      @Override
-      public String toString() {
-        return handle.toString();
-      }
-    };
+  /** Returns whether the transaction would refuse the row. It has no writes to be atomic with. */
+  private boolean isReadOnly() {
+    return TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+        && Boolean.TRUE.equals(jdbc.execute((Connection connection) -> connection.isReadOnly()));
   }
 
   private <T> T write(ConnectionCallback<T> insert) {
-    // A manager whose synchronization is turned off doesn't report its transaction as active.
-    boolean isInTransaction =
-        TransactionSynchronizationManager.isActualTransactionActive() || isManaged();
-    if (isInTransaction && !commits.hasEnded()) {
+    // During the startup, this creates the table, which must precede taking a connection.
+    Objects.requireNonNull(outbox.get());
+    if (joins()) {
       return Objects.requireNonNull(
           jdbc.execute((Connection connection) -> joined(connection, insert)));
     }
+    T written = translating(() -> committed(insert));
+    send();
+    return written;
+  }
+
+  private interface SqlAction<T> {
+    T run() throws SQLException;
+  }
+
+  private <T> T translating(SqlAction<T> action) {
     try {
-      return committed(insert);
+      return action.run();
     } catch (SQLException e) {
-      String task = "writing to the outbox";
+      String task = "accessing the outbox";
       RuntimeException translated = jdbc.getExceptionTranslator().translate(task, null, e);
       throw translated != null ? translated : new UncategorizedSQLException(task, null, e);
     }
   }
 
   private <T> T joined(Connection connection, ConnectionCallback<T> insert) throws SQLException {
-    if (connection.getAutoCommit() || !(hasGlobalTransactions || isManaged())) {
+    if (connection.getAutoCommit() || !(commits.hasGlobalTransactions() || isManaged())) {
       throw new IllegalTransactionStateException(
           "the current transaction does not include the outbox's DataSource, so a rollback would"
               + " not remove the job");
     }
     location.check(connection);
     if (TransactionSynchronizationManager.isSynchronizationActive()) {
-      TransactionSynchronizationManager.registerSynchronization(wakeAfterCommit);
+      TransactionSynchronizationManager.registerSynchronization(sendAfterCommit);
     }
     return Objects.requireNonNull(insert.doInConnection(connection));
   }
@@ -177,7 +212,6 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
    * a connection to the transaction of another data source, but then only closes it.
    */
   private boolean isManaged() {
-    DataSource target = Objects.requireNonNull(localTransactions.getDataSource());
     if (TransactionSynchronizationManager.getResource(target) instanceof ConnectionHolder holder
         && !holder.isSynchronizedWithTransaction()) {
       // A manager such as that of JPA has exposed the connection of its own transaction.
@@ -193,19 +227,11 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     }
   }
 
-  /** Writes a row outside a transaction, and commits nothing else with it. */
+  /** Writes a row outside a transaction. */
   private <T> T committed(ConnectionCallback<T> insert) throws SQLException {
-    DataSource target = Objects.requireNonNull(localTransactions.getDataSource());
-    if (TransactionSynchronizationManager.hasResource(target)) {
-      // Using the thread's connection where possible keeps a busy pool from running out.
-      Connection bound = DataSourceUtils.doGetConnection(target);
-      try {
-        if (bound.getAutoCommit()) {
-          return committed(bound, insert);
-        }
-      } finally {
-        DataSourceUtils.releaseConnection(bound, target);
-      }
+    Connection held = idle.find();
+    if (held != null) {
+      return committed(held, insert);
     }
     try (Connection own = withoutTransactionAwareness().getConnection()) {
       return committed(own, insert);
@@ -219,7 +245,6 @@ final class TransactionalOutbox implements SmartInitializingSingleton {
     if (!connection.getAutoCommit()) {
       connection.commit();
     }
-    outbox.wake();
     return written;
   }
 

@@ -12,12 +12,18 @@ import io.scheduleddb.client.Task;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Proxy;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Flow;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.BeanInitializationException;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -126,6 +132,16 @@ class JobMethodsTest {
     void run() {}
   }
 
+  static class Nightly {
+    @ScheduledJob(id = "once", cron = "0 30 2 * * *", zone = "Europe/Berlin", dstOverlap = "once")
+    void run() {}
+  }
+
+  static class UnclearOverlap {
+    @ScheduledJob(cron = "@daily", dstOverlap = "never")
+    void run() {}
+  }
+
   static class NeverDue {
     @ScheduledJob(id = "never", cron = "0 0 5 31 2 ?")
     void run() {}
@@ -191,6 +207,30 @@ class JobMethodsTest {
     NewJob job = NewJob.now();
     methods.options().get("post").applyTo(job);
     assertEquals(false, job.toJson(PayloadCodec.plain()).value("hold_key"));
+  }
+
+  @Test
+  void aJobInTheRepeatedHourCanRunOnce() {
+    assertEquals(
+        "once",
+        find(Nightly.class).jobs().get("once").toJson(PayloadCodec.plain()).value("dst_overlap"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0 30 2 * * *,Europe/Berlin,2027-10-31T02:30",
+    "0 0 1 * * SUN,America/New_York,2027-11-07T01:00",
+    "0 0 2 25 10 *,Europe/Berlin,2037-10-25T02:00",
+    "0 0 3 * * *,Europe/Berlin,",
+    "0 30 2 * * MON-FRI,Europe/Berlin,",
+    "0 30 * * * *,Europe/Berlin,",
+    "@hourly,Europe/Berlin,",
+    "0 30 2 * * *,UTC,"
+  })
+  void onlyAFixedHourThatRepeatsIsWorthAWarning(String cron, ZoneId zone, LocalDateTime repeated) {
+    assertEquals(
+        Optional.ofNullable(repeated),
+        CronSchedule.nextRepeat(cron, zone, Instant.parse("2027-01-01T00:00:00Z")));
   }
 
   @Test
@@ -270,6 +310,8 @@ class JobMethodsTest {
             "the name is \"mial\"",
             WithoutSlots.class,
             "concurrency is 0",
+            UnclearOverlap.class,
+            "dstOverlap is \"never\"",
             UnclearKeyPolicy.class,
             "holdKey is \"yes\"")
         .forEach((type, expected) -> {

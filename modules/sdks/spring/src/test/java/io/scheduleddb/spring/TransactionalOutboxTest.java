@@ -19,6 +19,7 @@ import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -53,7 +54,16 @@ class TransactionalOutboxTest {
 
   private static void cancel(DataSource dataSource, boolean hasGlobalTransactions) {
     Outbox outbox = Outbox.builder(ScheduledDbClient.of("http://127.0.0.1:1"), dataSource).build();
-    new TransactionalOutbox(outbox, dataSource, "outbox", hasGlobalTransactions).cancel("job");
+    CommitTracker commits = new CommitTracker();
+    if (hasGlobalTransactions) {
+      commits.observe(
+          (PlatformTransactionManager)
+              Proxy.newProxyInstance(
+                  Outbox.class.getClassLoader(),
+                  new Class<?>[] {PlatformTransactionManager.class},
+                  (_, _, _) -> null));
+    }
+    new TransactionalOutbox(() -> outbox, dataSource, "outbox", commits, () -> false).cancel("job");
   }
 
   private static void inTransactionOf(DataSource dataSource, Runnable work) {

@@ -39,6 +39,7 @@ public final class ChildProgram implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-Dspring.docker.compose.enabled=false",
                 "-cp",
                 classPath,
                 main));

@@ -15,6 +15,7 @@ public class ContractApplication {
     SpringApplication.run(
         ContractApplication.class,
         "--scheduled-db.url=" + System.getenv("SCHEDULED_DB_URL"),
+        "--spring.docker.compose.enabled=false",
         "--scheduled-db.queue=spring",
         "--scheduled-db.worker.concurrency=4",
         "--scheduled-db.worker.shutdown-timeout=0s");

@@ -214,7 +214,7 @@ class OutboxIT extends OutboxTestBase {
             job(Duration.ZERO).id("a/b"),
             job(Duration.ofSeconds(-1)),
             job(Duration.ZERO).payload("x".repeat(1 << 20)),
-            NewJob.debounced(Duration.ofMinutes(1), Duration.ofHours(1)))) {
+            NewJob.debounced(Duration.ofHours(1), Duration.ofMinutes(1)))) {
       assertThrows(IllegalArgumentException.class, () -> outbox.create(connection, job));
     }
     assertThrows(IllegalArgumentException.class, () -> outbox.cancel(connection, ".."));

@@ -1,16 +1,21 @@
 package io.scheduleddb.sdk.outbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobOutcomeException;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Outcome;
 import io.scheduleddb.client.ResultTimeoutException;
 import io.scheduleddb.client.Task;
+import io.scheduleddb.outbox.Outbox;
 import io.scheduleddb.sdk.TestDatabase;
+import io.scheduleddb.testkit.cluster.Await;
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,9 +28,7 @@ class OutboxTasksIT extends OutboxTestBase {
   @Test
   void aHandleGivesNoWrongAnswer() throws Exception {
     connect(TestDatabase.POSTGRESQL);
-    assertThrows(
-        IllegalArgumentException.class,
-        () -> outbox.enqueue(connection, LENGTH, "Ada", NewJob.now().uniqueKey("k")));
+
     var handle = outbox.enqueue(connection, LENGTH, "Ada");
     assertThrows(IllegalStateException.class, handle::cancel);
     commitAndFlush();
@@ -65,6 +68,45 @@ class OutboxTasksIT extends OutboxTestBase {
         assertThrows(IllegalStateException.class, rejected::result)
             .getMessage()
             .contains("was rejected"));
+  }
+
+  @Test
+  void aDuplicateThatAnotherInstanceSendsStillReachesItsHandle() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    String holder = NODE.client().enqueue(LENGTH, "Ada", NewJob.in(DAY).uniqueKey("k")).id();
+    var duplicate = outbox.enqueue(connection, LENGTH, "Grace", NewJob.now().uniqueKey("k"));
+    var first = outbox.enqueue(connection, LENGTH, "Grace", NewJob.in(DAY).uniqueKey("other"));
+    connection.commit();
+    try (Outbox _ = builder(NODE.client()).build().start()) {
+      Await.LONG.untilEquals("the pending rows", 1L, () -> outbox.status().pending());
+    }
+    NODE.client().jobs().cancel(holder);
+
+    outbox.flush();
+
+    assertEquals(holder, duplicate.id());
+    assertTrue(duplicate.isDuplicate());
+    assertFalse(first.isDuplicate());
+    assertEquals(Set.of(holder, first.id()), Set.copyOf(jobs().stream().map(Job::id).toList()));
+  }
+
+  @Test
+  void aCallerWithTheLastConnectionKeepsItsTimeoutOrLendsIt() throws Exception {
+    database.setMaximumPoolSize(1);
+    connect(TestDatabase.POSTGRESQL);
+    NODE.startWorker(NODE.client().worker("q").handle(LENGTH, (text, _) -> text.length()));
+    var handle = outbox.enqueue(connection, LENGTH, "Ada");
+    connection.commit();
+
+    try (Outbox started = outbox.start()) {
+      String message =
+          assertThrows(ResultTimeoutException.class, () -> handle.result(Duration.ZERO))
+              .getMessage();
+      assertTrue(message.contains("connection pool did not answer"), message);
+      assertEquals(3, started.<Integer>using(connection, handle::result));
+      assertEquals(3, started.job(LENGTH, handle.id()).result());
+      connection.close();
+    }
   }
 
   @Test

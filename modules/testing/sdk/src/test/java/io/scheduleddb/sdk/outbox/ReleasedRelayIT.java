@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.springframework.test.util.ReflectionTestUtils.invokeMethod;
 
 import io.scheduleddb.client.Job;
+import io.scheduleddb.client.JobFilter;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.Task;
 import io.scheduleddb.junit.ReceivedCall;
 import io.scheduleddb.outbox.Outbox;
 import io.scheduleddb.outbox.OutboxStatus;
@@ -19,17 +21,22 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs the outbox of release 1.1 and the current one on one table. `outbox-1.1.jar` holds the
-/// classes and resources of `modules/outbox` at that release, commit 8b1d8f01.
+/// Runs a released outbox and the current one on one table. `outbox-1.1.jar` and `outbox-1.2.jar`
+/// hold the classes and resources of that module at the commits 8b1d8f01 and 1f93f4fc.
 class ReleasedRelayIT extends OutboxTestBase {
   private URLClassLoader loader;
   private Object released;
 
   @Override
   void connect(TestDatabase kind) throws Exception {
+    connect(kind, "1.1");
+  }
+
+  private void connect(TestDatabase kind, String release) throws Exception {
     super.connect(kind);
-    URL[] jar = {Path.of("src/test/released/outbox-1.1.jar").toUri().toURL()};
+    URL[] jar = {Path.of("src/test/released/outbox-" + release + ".jar").toUri().toURL()};
     loader =
         new URLClassLoader(jar, null) {
           @Override
@@ -104,6 +111,36 @@ class ReleasedRelayIT extends OutboxTestBase {
     assertEquals(
         List.of("a", "c", "plain"),
         NODE.advance(DAY).stream().map(ReceivedCall::jobId).sorted().toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.1", "1.2"})
+  void aReleasedRelayAppliesOrLeavesDebouncedAndUniqueJobs(String release) throws Exception {
+    connect(TestDatabase.POSTGRESQL, release);
+    Task<Void, Void> task = Task.of("h", Void.class).withQueue("q");
+    for (String id : List.of("debounced", "debounced", "cancelled")) {
+      outbox.replace(connection, job(HOUR).id(id).set("max_delay", "PT90M"));
+    }
+    outbox.cancel(connection, "cancelled");
+    var first = outbox.enqueue(connection, task, null, NewJob.in(DAY).uniqueKey("k"));
+    connection.commit();
+    invokeMethod(released, "flush");
+    assertEquals(release.equals("1.1") ? 4 : 0, outbox.status().pending());
+    outbox.flush();
+    outbox.enqueue(connection, task, null, NewJob.in(DAY).uniqueKey("k"));
+    NODE.advance(Duration.ofMinutes(50));
+    outbox.replace(connection, job(HOUR).id("debounced").set("max_delay", "PT90M"));
+    connection.commit();
+    invokeMethod(released, "flush");
+    outbox.flush();
+
+    assertEquals(EMPTY, outbox.status());
+    assertEquals(START.plus(Duration.ofMinutes(90)), nextDue("debounced"));
+    assertEquals(
+        List.of(first.id()),
+        NODE.client().jobs().list(new JobFilter().queue("q")).map(Job::id).toList());
+    assertEquals(
+        List.of("debounced"), NODE.advance(HOUR).stream().map(ReceivedCall::jobId).toList());
   }
 
   @ParameterizedTest

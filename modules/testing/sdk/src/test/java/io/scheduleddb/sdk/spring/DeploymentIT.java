@@ -33,8 +33,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 @Tag("one-boot-release")
 @Timeout(120)
 class DeploymentIT {
-  @RegisterExtension
-  static final ScheduledDbExtension NODE = ScheduledDbExtension.startingAt("2027-03-01T00:10:00Z");
+  @RegisterExtension static final ScheduledDbExtension NODE = StarterSuite.NODE;
 
   private static final String OLD = "0 0 2 * * *";
   private static final String NEW = "0 0 5 * * *";
@@ -76,6 +75,7 @@ class DeploymentIT {
             "cron=" + cron)
         .and(properties)
         .applyTo(context);
+    StarterSuite.addOutbox(context);
     context.register(Reports.class, ScheduledDbAutoConfiguration.class);
     context.refresh();
     String witness = context.getEnvironment().getProperty("witness");

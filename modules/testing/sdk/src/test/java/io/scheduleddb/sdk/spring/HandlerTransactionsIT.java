@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// Stops and fails handlers in the middle of JPA transactions, on each database.
 @Timeout(120)
 class HandlerTransactionsIT {
-  @RegisterExtension static final ScheduledDbExtension NODE = ScheduledDbExtension.start();
+  @RegisterExtension static final ScheduledDbExtension NODE = StarterSuite.NODE;
 
   @Nested
   class OnPostgreSql extends TransactionScenarios {

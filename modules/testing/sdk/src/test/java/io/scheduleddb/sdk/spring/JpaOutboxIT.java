@@ -9,13 +9,17 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobFilter;
+import io.scheduleddb.client.JobHandle;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.Task;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.outbox.Outbox;
 import io.scheduleddb.sdk.TestDatabase;
+import io.scheduleddb.spring.JobHandler;
 import io.scheduleddb.spring.ScheduledDbAutoConfiguration;
 import io.scheduleddb.spring.ScheduledDbJobs;
+import io.scheduleddb.testkit.cluster.Await;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -25,6 +29,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +44,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -54,7 +67,13 @@ import org.springframework.transaction.support.TransactionTemplate;
 /// Tests `ScheduledDbJobs` with JPA and the data sources that applications use.
 @Timeout(120)
 class JpaOutboxIT {
-  @RegisterExtension static final ScheduledDbExtension NODE = ShopTestBase.NODE;
+  @RegisterExtension static final ScheduledDbExtension NODE = StarterSuite.NODE;
+
+  private static final Task<Integer, Integer> DOUBLE =
+      Task.of("double", Integer.class, Integer.class);
+
+  /// Shorter than the pool's wait for a connection.
+  private static final Duration PATIENCE = Duration.ofSeconds(25);
 
   private static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();
 
@@ -74,6 +93,13 @@ class JpaOutboxIT {
     }
   }
 
+  static class Doubler {
+    @JobHandler("double")
+    int twice(int number) {
+      return 2 * number;
+    }
+  }
+
   static class Listener {
     @TransactionalEventListener
     void afterCommit(Runnable event) {
@@ -89,16 +115,14 @@ class JpaOutboxIT {
   }
 
   private HikariDataSource pool(String url) {
-    HikariDataSource pool = new HikariDataSource();
-    pool.setJdbcUrl(url);
-    pool.setMinimumIdle(0);
+    HikariDataSource pool = StarterSuite.pool(url);
     pools.add(pool);
     return pool;
   }
 
   private void start(String... properties) {
     TestPropertyValues.of("scheduled-db.url=" + NODE.url()).and(properties).applyTo(context);
-    context.registerBean(Clock.class, NODE::clock);
+
     context.register(
         Listener.class,
         TransactionalEventListenerFactory.class,
@@ -131,14 +155,8 @@ class JpaOutboxIT {
 
   private List<String> sentJobs() {
     assertDoesNotThrow(context.getBean(Outbox.class)::flush);
-    // The cached contexts of other tests restore their declared jobs on the same node.
-    return NODE.client()
-        .jobs()
-        .list(new JobFilter())
-        .filter(job -> "remind".equals(job.handler().orElse(null)))
-        .map(Job::id)
-        .sorted()
-        .toList();
+
+    return NODE.client().jobs().list(new JobFilter()).map(Job::id).sorted().toList();
   }
 
   @Test
@@ -235,6 +253,95 @@ class JpaOutboxIT {
     TENANT.set("shared");
     transactions.execute(_ -> jobs.create(job("b")));
     assertEquals(List.of("b"), sentJobs());
+  }
+
+  /// The context can't see the JUnit extension, so the rows are relayed as in production. With an
+  /// hourly poll, only commits and waits cause that.
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void requestsThatHoldEveryConnectionGetTheirResults(boolean autoCommit) throws Exception {
+    context.setClassLoader(new FilteredClassLoader(ScheduledDbExtension.class));
+    TestPropertyValues.of("scheduled-db.outbox.poll-interval=1h").applyTo(context);
+    context.registerBean(Clock.class, NODE::clock);
+    context.register(Doubler.class);
+    HikariDataSource pool = pool(TestDatabase.url());
+    pool.setAutoCommit(autoCommit);
+    TransactionTemplate transactions = startWithJpa(pool);
+
+    List<IntFunction<JobHandle<Integer>>> ways =
+        List.of(
+            n -> transactions.execute(_ -> jobs.enqueue(DOUBLE, n)),
+            n -> jobs.enqueue(DOUBLE, n),
+            n -> jobs.job(DOUBLE, jobs.replace(DOUBLE.job(n, NewJob.now().id("job-" + n)))),
+            n ->
+                jobs.job(
+                    DOUBLE,
+                    transactions
+                        .execute(_ -> jobs.enqueue(DOUBLE, n, NewJob.now().uniqueKey("k" + n)))
+                        .id()),
+            n -> {
+              AtomicReference<JobHandle<Integer>> fromListener = new AtomicReference<>();
+              transactions.executeWithoutResult(_ ->
+                  context.publishEvent(
+                      (Runnable)
+                          () -> {
+                            fromListener.set(jobs.enqueue(DOUBLE, n));
+                            fromListener.get().result(PATIENCE);
+                          }));
+              return fromListener.get();
+            });
+    Phaser together = new Phaser(StarterSuite.POOL_SIZE);
+    IntFunction<Supplier<Boolean>> request =
+        n ->
+            () -> {
+              try {
+                for (IntFunction<JobHandle<Integer>> way : ways) {
+                  together.arriveAndAwaitAdvance();
+                  JobHandle<Integer> handle = way.apply(n);
+                  assertEquals(2 * n, handle.result(PATIENCE));
+                  assertEquals(2 * n, transactions.<Integer>execute(_ -> handle.result(PATIENCE)));
+                }
+                together.arriveAndAwaitAdvance();
+                return true;
+              } finally {
+                together.arriveAndDeregister();
+              }
+            };
+
+    try (var threads = Executors.newCachedThreadPool()) {
+      for (Future<Boolean> response :
+          IntStream.range(0, StarterSuite.POOL_SIZE)
+              .mapToObj(n -> threads.submit(() -> StarterSuite.inView(context, request.apply(n))))
+              .toList()) {
+        assertTrue(response.get());
+      }
+    }
+
+    transactions.execute(_ -> jobs.create(job("woken")));
+    Await.LONG.until(
+        "the commit has woken the relay", () -> NODE.client().jobs().find("woken").isPresent());
+  }
+
+  @Test
+  void aReadOnlyTransactionCanCreateAJobButHasNoIdForAUniqueKey() throws Exception {
+    TransactionTemplate transactions = startWithJpa(pool(TestDatabase.url()));
+    transactions.executeWithoutResult(status -> {
+      JobHandle<Integer> open = jobs.enqueue(DOUBLE, 1, NewJob.now().uniqueKey("k"));
+      assertTrue(
+          assertThrows(IllegalStateException.class, open::id)
+              .getMessage()
+              .contains("after the commit"));
+      assertTrue(
+          assertThrows(IllegalStateException.class, open::result)
+              .getMessage()
+              .contains("has not committed"));
+      open.cancel();
+      status.setRollbackOnly();
+    });
+    transactions.setReadOnly(true);
+    transactions.execute(_ -> jobs.create(job("a")));
+
+    assertEquals(List.of("a"), sentJobs());
   }
 
   @Test

@@ -27,6 +27,7 @@ import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -91,6 +92,11 @@ class LedgerApplication {
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     void inNewTransaction(JobContext job, WorkHandler work) throws Exception {
       work.handle(job);
+    }
+
+    @Transactional(isolation = Isolation.SERIALIZABLE)
+    void serializable(Runnable work) {
+      work.run();
     }
 
     @JobHandler("plain")

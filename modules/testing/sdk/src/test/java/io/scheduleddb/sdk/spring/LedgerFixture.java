@@ -11,11 +11,13 @@ import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.sdk.TestDatabase;
 import io.scheduleddb.spring.JobDeclarations;
 import io.scheduleddb.spring.ScheduledDbJobs;
+import io.scheduleddb.spring.TransactionalSteps;
 import io.scheduleddb.testkit.cluster.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,8 +25,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /// Runs the [LedgerApplication] on one database.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -35,6 +39,8 @@ abstract class LedgerFixture {
   final Semaphore waiting = new Semaphore(0);
   LedgerApplication.Ledger ledger;
   JdbcTemplate jdbc;
+  ScheduledDbJobs jobs;
+  TransactionalSteps transactional;
 
   LedgerFixture(ScheduledDbExtension node, TestDatabase database) {
     this.node = node;
@@ -43,13 +49,19 @@ abstract class LedgerFixture {
 
   @BeforeAll
   void start() throws Exception {
-    HikariDataSource pool = new HikariDataSource();
-    pool.setJdbcUrl(database.jdbcUrl());
-    pool.setMinimumIdle(1);
+    HikariDataSource pool = StarterSuite.pool(database.jdbcUrl());
+    // MariaDB is tested in only one run of the suite, and covers the other setting there.
+    TestPropertyValues.of(
+            StarterSuite.outbox(StarterSuite.HAS_OUTBOX != (database == TestDatabase.MARIADB)))
+        .applyTo(context);
     TestPropertyValues.of(
             "scheduled-db.url=" + node.url(),
             "scheduled-db.worker.heartbeat-interval=100ms",
             "scheduled-db.worker.stop-timeout=2s",
+            "scheduled-db.outbox.table=ledger_outbox",
+            "scheduled-db.steps.transactional=false",
+            "scheduled-db.steps.exactly-once=true",
+            "scheduled-db.steps.create-table=true",
             "scheduled-db.worker.shutdown-timeout=0s")
         .applyTo(context);
     context.registerBean(HikariDataSource.class, () -> pool);
@@ -57,6 +69,8 @@ abstract class LedgerFixture {
     context.refresh();
     ledger = context.getBean(LedgerApplication.Ledger.class);
     jdbc = new JdbcTemplate(pool);
+    jobs = context.getBean(ScheduledDbJobs.class);
+    transactional = context.getBean(TransactionalSteps.class);
     ledger.add("warm-up");
   }
 
@@ -78,7 +92,12 @@ abstract class LedgerFixture {
 
   void submit(String id, NewJob job, WorkHandler work) {
     ledger.define(id, work);
-    context.getBean(ScheduledDbJobs.class).create(job.id(id));
+    StarterSuite.inView(context, () -> jobs.create(job.id(id)));
+  }
+
+  <T> T inTransaction(Supplier<T> work) {
+    return new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+        .execute(_ -> work.get());
   }
 
   void blockUntilInterrupted() throws InterruptedException {

@@ -3,28 +3,26 @@ package io.scheduleddb.sdk.spring;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.sdk.TestDatabase;
 import io.scheduleddb.spring.JobDeclarations;
-import java.time.Clock;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.context.annotation.Bean;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /// The base class that the manual recommends. Its subclasses share a cached context.
 @Timeout(120)
 @SpringBootTest(
-    classes = {ShopApplication.class, ShopTestBase.NodeClock.class},
+    classes = ShopApplication.class,
     properties = {
       "spring.application.name=shop",
       "spring.main.banner-mode=off",
       "logging.level.root=error",
       "spring.jackson.property-naming-strategy=SNAKE_CASE",
       "spring.datasource.hikari.auto-commit=false",
-      "scheduled-db.outbox.enabled=true",
+      "spring.flyway.enabled=false",
       "scheduled-db.outbox.table=shop_outbox",
       "scheduled-db.outbox.create-table=true",
       "scheduled-db.outbox.poll-interval=1h"
@@ -37,13 +35,6 @@ abstract class ShopTestBase {
 
   @Autowired ShopApplication.Orders orders;
 
-  static class NodeClock {
-    @Bean
-    Clock clock() {
-      return NODE.clock();
-    }
-  }
-
   @BeforeAll
   static void startDatabase() throws Exception {
     database = TestDatabase.url();
@@ -52,6 +43,7 @@ abstract class ShopTestBase {
   @DynamicPropertySource
   static void connect(DynamicPropertyRegistry properties) {
     properties.add("scheduled-db.url", NODE::url);
+    properties.add("scheduled-db.outbox.enabled", () -> StarterSuite.HAS_OUTBOX);
     properties.add("spring.datasource.url", () -> database);
   }
 

@@ -44,8 +44,7 @@ import org.springframework.scheduling.annotation.EnableAsync;
 /// Starts, stops and redeploys instances of an application.
 @Timeout(120)
 class StarterLifecycleIT {
-  @RegisterExtension
-  static final ScheduledDbExtension NODE = ScheduledDbExtension.startingAt("2027-03-01T00:10:00Z");
+  @RegisterExtension static final ScheduledDbExtension NODE = StarterSuite.NODE;
 
   private final List<ConfigurableApplicationContext> instances = new ArrayList<>();
 
@@ -90,6 +89,7 @@ class StarterLifecycleIT {
     TestPropertyValues.of("scheduled-db.url=" + NODE.url(), "spring.application.name=shop")
         .and(properties)
         .applyTo(context);
+    StarterSuite.addOutbox(context);
     context.register(Reports.class, Stubborn.class, ScheduledDbAutoConfiguration.class);
     context.refresh();
     instances.add(context);
@@ -229,7 +229,7 @@ class StarterLifecycleIT {
                     .getFileName()
                     .toString()
                     .matches(
-                        ".*(jdbc|jpa|hibernate|-data-|-orm-|aspect|-tx-|-sql-|transaction|persistence|Hikari|actuator|health|micrometer-(core|jakarta|metrics)|boot-micrometer).*"))
+                        ".*(flyway|compose|testcontainers|jdbc|jpa|hibernate|-data-|-orm-|aspect|-tx-|-sql-|transaction|persistence|Hikari|actuator|health|micrometer-(core|jakarta|metrics)|boot-micrometer).*"))
             .collect(Collectors.joining(File.pathSeparator));
     try (ChildProgram program =
         ChildProgram.quickStart(

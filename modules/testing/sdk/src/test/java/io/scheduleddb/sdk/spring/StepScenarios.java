@@ -7,25 +7,187 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import io.scheduleddb.client.Execution;
+import io.scheduleddb.client.JobContext;
+import io.scheduleddb.client.StepScope;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.sdk.TestDatabase;
+import io.scheduleddb.spring.JobDeclarations;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.Type;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// Checks that a step is stored if and only if its transaction commits.
+/// Checks plain steps, and that a transactional one is stored if and only if it commits.
 abstract class StepScenarios extends LedgerFixture {
   StepScenarios(ScheduledDbExtension node, TestDatabase database) {
     super(node, database);
+  }
+
+  @Test
+  void aPlainStepHoldsNoConnectionAndLeavesTransactionsToItsServices() throws Exception {
+    List<Object> seen = new CopyOnWriteArrayList<>();
+    submit(
+        "job",
+        job("plain"),
+        job ->
+            seen.add(
+                job.step(
+                    "charge",
+                    String.class,
+                    () -> {
+                      seen.add(TransactionSynchronizationManager.getResourceMap().isEmpty());
+                      ledger.serializable(() -> seen.add(isolation()));
+                      try {
+                        ledger.serializable(() -> {
+                          throw new IllegalStateException("no funds");
+                        });
+                        return "charged";
+                      } catch (IllegalStateException e) {
+                        return "declined";
+                      }
+                    })));
+
+    awaitCompleted("job");
+
+    assertEquals(List.of(true, Connection.TRANSACTION_SERIALIZABLE, "declined"), seen);
+  }
+
+  private int isolation() {
+    return jdbc.execute(Connection::getTransactionIsolation);
+  }
+
+  @Test
+  void aPlainStepThatSwallowsItsRollbackIsNotStored() throws Exception {
+    submit(
+        "job",
+        job("plain"),
+        job ->
+            job.step(
+                "a",
+                () -> {
+                  try {
+                    ledger.inNewTransaction(
+                        job,
+                        _ -> {
+                          ledger.add("a" + job.attempt());
+                          if (job.attempt() == 1) {
+                            blockUntilInterrupted();
+                          }
+                        });
+                  } catch (InterruptedException e) {
+                    job.log("swallowed");
+                  }
+                }));
+    waiting.acquire();
+
+    restartWorker();
+    awaitCompleted("job");
+
+    assertEquals(List.of("a2"), entries());
+  }
+
+  /// Returns a context whose worker dies between a step's commit and its report.
+  private static JobContext crashing(JobContext job) {
+    return (JobContext)
+        Proxy.newProxyInstance(
+            JobContext.class.getClassLoader(),
+            new Class<?>[] {JobContext.class},
+            (_, method, arguments) -> {
+              if (!method.getName().equals("step")) {
+                return method.invoke(job, arguments);
+              }
+              StepScope scope = (StepScope) arguments[3];
+              return job.step(
+                  (String) arguments[0],
+                  (Type) arguments[1],
+                  (Callable<?>) arguments[2],
+                  work -> {
+                    scope.run(work);
+                    throw new IllegalStateException("crashed");
+                  });
+            });
+  }
+
+  private int records() {
+    context.getBean(JobDeclarations.class).synchronize();
+    return jdbc.queryForObject("SELECT count(*) FROM scheduled_db_steps", Integer.class);
+  }
+
+  @Test
+  void aCrashAfterTheCommitRepeatsNoWriteEvenInALateRedelivery() throws Exception {
+    List<String> values = new CopyOnWriteArrayList<>();
+    submit(
+        "job",
+        job("plain").set("retry", Map.of("max_attempts", 1)),
+        job -> {
+          values.clear();
+          for (String item : List.of("x", "y", "z")) {
+            JobContext worker = item.equals("y") && job.attempt() == 1 ? crashing(job) : job;
+            values.add(
+                transactional.step(
+                    worker,
+                    "book",
+                    String.class,
+                    () -> {
+                      ledger.add(item + job.attempt());
+                      return item + job.attempt();
+                    }));
+          }
+        });
+    node.advance(Duration.ofDays(7));
+    assertEquals(2, records());
+
+    node.client()
+        .executions()
+        .redeliver(node.client().jobs().executions("job").findFirst().orElseThrow());
+    awaitCompleted("job");
+
+    assertEquals(List.of("x1", "y1", "z2"), entries());
+    assertEquals(entries(), values);
+    assertEquals(0, records());
+  }
+
+  @Test
+  void ofTwoWorkersInOneStepOnlyTheFirstToCommitWrites() throws Exception {
+    List<String> values = new CopyOnWriteArrayList<>();
+    submit(
+        "job",
+        job("plain"),
+        job ->
+            values.add(
+                transactional.step(
+                    job,
+                    "book",
+                    String.class,
+                    () -> {
+                      ledger.add("loser");
+                      ledger.inNewTransaction(
+                          job,
+                          _ ->
+                              jdbc.update(
+                                  "INSERT INTO scheduled_db_steps VALUES (?, 'default', 'job', ?, '\"winner\"', 0)",
+                                  job.idempotencyKey("book"),
+                                  job.webhookId()));
+                      return "loser";
+                    })));
+
+    awaitCompleted("job");
+
+    assertEquals(List.of("winner"), values);
+    assertEquals(List.of(), entries());
   }
 
   @Test
@@ -60,7 +222,8 @@ abstract class StepScenarios extends LedgerFixture {
             id,
             job("plain"),
             job ->
-                job.step(
+                transactional.step(
+                    job,
                     "write",
                     () -> {
                       jdbc.update("INSERT INTO ledger_entry VALUES (?)", id + job.attempt());
@@ -86,7 +249,8 @@ abstract class StepScenarios extends LedgerFixture {
           observed.add(
               context.getBean(ObservationRegistry.class).getCurrentObservation().getContext());
           job.step("a", () -> ledger.add("a" + job.attempt()));
-          job.step(
+          transactional.step(
+              job,
               "b",
               () -> {
                 ledger.add("b" + job.attempt());
@@ -110,12 +274,16 @@ abstract class StepScenarios extends LedgerFixture {
     submit("step", job("transactional"), job -> job.step("a", () -> ledger.add("step")));
     submit("sleep", job("async"), job -> job.sleep("a", Duration.ofSeconds(1)));
     submit("children", job("transactional"), job -> job.children("a", Map.of()));
-    submit("snooze", job("plain"), job -> job.step("a", () -> job.snooze(Duration.ofSeconds(1))));
+    submit(
+        "snooze",
+        job("plain"),
+        job -> transactional.step(job, "a", () -> job.snooze(Duration.ofSeconds(1))));
     submit(
         "large",
         job("plain"),
         job ->
-            job.step(
+            transactional.step(
+                job,
                 "a",
                 String.class,
                 () -> {

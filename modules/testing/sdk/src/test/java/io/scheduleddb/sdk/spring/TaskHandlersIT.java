@@ -19,7 +19,6 @@ import io.scheduleddb.spring.ScheduledDbJobs;
 import io.scheduleddb.spring.ScheduledJob;
 import io.scheduleddb.spring.TaskHandler;
 import io.scheduleddb.testkit.cluster.Await;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -50,16 +49,15 @@ class TaskHandlersIT {
 
   private static final Task<Parcel, String> SHIP = Task.of("ship", Parcel.class, String.class);
 
-  @RegisterExtension
-  static final ScheduledDbExtension NODE = ScheduledDbExtension.startingAt("2027-03-01T00:00:00Z");
+  @RegisterExtension static final ScheduledDbExtension NODE = StarterSuite.NODE;
 
-  @EnableAutoConfiguration
-  static class Depot {
-    @Bean
-    Clock clock() {
-      return NODE.clock();
-    }
-  }
+  /// Hibernate would take most of the time of these tests.
+  @EnableAutoConfiguration(
+      excludeName = {
+        "org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration",
+        "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration"
+      })
+  static class Depot {}
 
   static class Shipping implements TaskHandler<Parcel, String> {
     @Override
@@ -119,36 +117,25 @@ class TaskHandlersIT {
             "spring.main.banner-mode=off",
             "logging.level.root=error",
             "spring.datasource.url=jdbc:h2:mem:depot",
+            "spring.data.jpa.repositories.enabled=false",
+            "spring.flyway.enabled=false",
             "scheduled-db.url=" + NODE.url())
+        .properties(StarterSuite.outbox(StarterSuite.HAS_OUTBOX))
         .properties(properties)
         .run();
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aTaskGoesThroughTheOutboxToATransactionalBean(boolean proxiesClasses) {
-    try (var context =
-        start(
-            Shipping.class,
-            "scheduled-db.outbox.enabled=true",
-            "scheduled-db.outbox.create-table=true",
-            "spring.aop.proxy-target-class=" + proxiesClasses)) {
+  void aTaskGoesFromATransactionToATransactionalBean(boolean proxiesClasses) {
+    try (var context = start(Shipping.class, "spring.aop.proxy-target-class=" + proxiesClasses)) {
+
       ScheduledDbJobs jobs = context.getBean(ScheduledDbJobs.class);
       TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
-      JobHandle<String> handle =
-          transactions.execute(_ -> {
-            JobHandle<String> open = jobs.enqueue(SHIP, new Parcel(7));
-            assertTrue(
-                assertThrows(IllegalStateException.class, open::result)
-                    .getMessage()
-                    .contains("has not committed"));
-            return open;
-          });
+      JobHandle<String> handle = transactions.execute(_ -> jobs.enqueue(SHIP, new Parcel(7)));
       assertEquals("7 " + Shipping.class.getName() + ".handle", handle.result());
       assertEquals(handle.id(), new BeanWrapperImpl(handle).getPropertyValue("id"));
-      assertThrows(
-          IllegalArgumentException.class,
-          () -> jobs.enqueue(SHIP, new Parcel(7), NewJob.now().uniqueKey("k")));
+
       Job stored = NODE.client().jobs().get(handle.id());
       assertEquals(Optional.of("parcels"), stored.queue());
       assertEquals(Optional.of(Duration.ofHours(2)), stored.workTimeout());
@@ -156,7 +143,7 @@ class TaskHandlersIT {
 
       JobHandle<String> cancelled =
           transactions.execute(_ -> {
-            JobHandle<String> open = jobs.enqueue(SHIP, new Parcel(8));
+            JobHandle<String> open = jobs.enqueue(SHIP, new Parcel(8), Duration.ofHours(1));
             open.cancel();
             return open;
           });

@@ -40,7 +40,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// The scenarios of [HandlerTransactionsIT], which share one application for each database.
-abstract class TransactionScenarios extends StepScenarios {
+abstract class TransactionScenarios extends EnqueueScenarios {
   TransactionScenarios(ScheduledDbExtension node, TestDatabase database) {
     super(node, database);
   }
@@ -74,21 +74,21 @@ abstract class TransactionScenarios extends StepScenarios {
             });
       }
     }
-    Jobs jobs = node.client().jobs();
+    Jobs stored = node.client().jobs();
     if (stop.equals("timeout")) {
       Await.LONG.until(
           "all have failed",
-          () -> ids.stream().allMatch(id -> jobs.get(id).lastOutcome().isPresent()));
+          () -> ids.stream().allMatch(id -> stored.get(id).lastOutcome().isPresent()));
     } else {
       waiting.acquire(ids.size());
       switch (stop) {
-        case "cancel" -> ids.forEach(jobs::cancel);
-        case "delete" -> ids.forEach(jobs::delete);
+        case "cancel" -> ids.forEach(stored::cancel);
+        case "delete" -> ids.forEach(stored::delete);
         default -> restartWorker();
       }
     }
     assertEquals(List.of(), entries());
-    assertEquals(0, jobs.list(new JobFilter().status(JobStatus.COMPLETED)).count());
+    assertEquals(0, stored.list(new JobFilter().status(JobStatus.COMPLETED)).count());
   }
 
   @ParameterizedTest

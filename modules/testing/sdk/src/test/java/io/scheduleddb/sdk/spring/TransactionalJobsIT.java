@@ -3,9 +3,11 @@ package io.scheduleddb.sdk.spring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.outbox.Outbox;
@@ -23,16 +25,12 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 
-/// The poll interval is an hour, so these tests pass only if a commit wakes the outbox.
+/// Creates jobs from transactions. The poll interval is an hour, and no test flushes the outbox or
+/// gives it a clock.
 class TransactionalJobsIT extends ShopTestBase {
   private static final Instant PLACED = Instant.parse("2027-02-28T10:00:00Z");
 
   @Autowired private ScheduledDbJobs jobs;
-  @Autowired private Outbox outbox;
-
-  private void awaitSent() throws Exception {
-    Await.LONG.untilValue("the outbox is sent", () -> outbox.status().pending(), it -> it == 0);
-  }
 
   private static String result(String id) {
     return NODE.client()
@@ -55,8 +53,8 @@ class TransactionalJobsIT extends ShopTestBase {
     assertThrows(
         IllegalStateException.class, () -> orders.place(new Reminder(1, PLACED), rollback));
     orders.place(new Reminder(2, PLACED), () -> {});
-    awaitSent();
-    assertTrue(NODE.client().jobs().find("order-1").isEmpty());
+    assertEquals(StarterSuite.HAS_OUTBOX, NODE.client().jobs().find("order-1").isEmpty());
+    jobs.cancel("order-1");
     assertEquals(
         Map.of("order_id", 2L, "placed_at", PLACED.toString()),
         NODE.client().jobs().get("order-2").payload());
@@ -71,7 +69,6 @@ class TransactionalJobsIT extends ShopTestBase {
   @Test
   void cancellingJoinsTheTransaction() throws Exception {
     orders.place(new Reminder(3, PLACED), () -> jobs.cancel("order-3"));
-    awaitSent();
     assertEquals(JobStatus.CANCELLED, NODE.client().jobs().get("order-3").status());
   }
 
@@ -80,7 +77,6 @@ class TransactionalJobsIT extends ShopTestBase {
     String id =
         jobs.create(
             NewJob.in(Duration.ZERO).handler("count").payload(List.of(new Reminder(42, PLACED))));
-    awaitSent();
     NODE.advance(Duration.ofSeconds(1));
     assertEquals("42", result(id));
   }
@@ -92,6 +88,7 @@ class TransactionalJobsIT extends ShopTestBase {
       @Autowired MeterRegistry meters,
       @Autowired HikariDataSource pool)
       throws Exception {
+    assumeTrue(StarterSuite.HAS_OUTBOX);
     var pending = meters.get("scheduled.db.outbox.pending").gauge();
     Await.LONG.untilEquals("the gauge", 0.0, pending::value);
     List<Connection> taken = new ArrayList<>();
@@ -112,8 +109,12 @@ class TransactionalJobsIT extends ShopTestBase {
   @Test
   void healthAndMetricsShowARejectedJob(
       @Autowired ApplicationContext context, @Autowired MeterRegistry meters) throws Exception {
+    if (!StarterSuite.HAS_OUTBOX) {
+      assertThrows(ApiException.class, () -> jobs.create(NewJob.after("missing")));
+      return;
+    }
+    Outbox outbox = context.getBean(Outbox.class);
     jobs.create(NewJob.after("missing").id("broken"));
-    awaitSent();
     Await.LONG.untilValue(
         "health shows the job",
         () -> HealthProbe.of(context),

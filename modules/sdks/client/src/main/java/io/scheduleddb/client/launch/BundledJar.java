@@ -1,37 +1,36 @@
-package io.scheduleddb.junit;
+package io.scheduleddb.client.launch;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
- * Unpacks the portable jar from the artifact {@code scheduled-db-test}. The file is cached under
- * its hash, because Windows can't delete a temporary file while a parked node still runs it.
+ * Unpacks the portable jar from a resource. The file is cached under its hash, because Windows
+ * can't delete a temporary file while a parked node still runs it.
  */
-final class BundledJar {
-  private static final String RESOURCE = "META-INF/scheduled-db/scheduled-db.jar";
-
-  private static @Nullable Path unpacked;
+public final class BundledJar {
+  private static final Map<String, Path> UNPACKED = new HashMap<>();
 
   private BundledJar() {}
 
-  /** Returns the jar, or null if the artifact is not on the class path. */
-  static synchronized @Nullable Path find() {
-    if (unpacked == null) {
-      try (InputStream in = BundledJar.class.getClassLoader().getResourceAsStream(RESOURCE)) {
-        if (in != null) {
-          unpacked = store(in.readAllBytes(), cache());
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException("can't unpack " + RESOURCE, e);
-      }
-    }
-    return unpacked;
+  /** Returns the file with a resource's content. */
+  public static synchronized Path unpack(URL resource) {
+    return UNPACKED.computeIfAbsent(
+        resource.toString(),
+        name -> {
+          try (InputStream in = resource.openStream()) {
+            return store(in.readAllBytes(), cache());
+          } catch (IOException e) {
+            throw new UncheckedIOException("can't unpack " + name, e);
+          }
+        });
   }
 
   private static Path cache() {

@@ -1,4 +1,4 @@
-package io.scheduleddb.junit;
+package io.scheduleddb.client.launch;
 
 import java.io.File;
 import java.io.IOException;
@@ -14,8 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Locates a Java that can run the portable jar. The tests themselves may run on an older one. */
-final class JavaFinder {
+/** Locates a Java that can run the portable jar. The caller may run on an older one. */
+public final class JavaFinder {
   private static final int VERSION = 25;
   private static final String VARIABLE = "JAVA25_HOME";
   private static final Pattern RELEASE = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d{1,4})");
@@ -45,7 +45,8 @@ final class JavaFinder {
 
   private JavaFinder() {}
 
-  static Path find() {
+  /** Returns the {@code java} executable, or throws an {@link IllegalStateException}. */
+  public static Path find() {
     return find(System.getenv(), System.getProperty("java.home"), System.getProperty("user.home"));
   }
 
@@ -63,7 +64,7 @@ final class JavaFinder {
         .or(() -> executable(installed(environment, userHome)))
         .orElseThrow(() ->
             new IllegalStateException(
-                "the test node needs a JDK %d or later, but none was found; install one, or set %s to its directory"
+                "the bundled node needs a JDK %d or later, but none was found; install one, or set %s to its directory"
                     .formatted(VERSION, VARIABLE)));
   }
 

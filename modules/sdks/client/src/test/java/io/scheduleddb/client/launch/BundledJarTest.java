@@ -1,4 +1,4 @@
-package io.scheduleddb.junit;
+package io.scheduleddb.client.launch;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,0 +1,74 @@
+package io.scheduleddb.outbox;
+
+import io.scheduleddb.client.Job;
+import io.scheduleddb.client.JsonObject;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the handles of this process what became of their rows. Thread-safe.
+ *
+ * <p>Only the response to a row's request names the job that holds its unique key. A relay that
+ * finds such a duplicate among the rows of another process therefore leaves it in the table for a
+ * while. The writer's relay repeats the request, and gets the same response.
+ */
+final class Deliveries {
+  /** Rows that are rolled back or sent elsewhere are forgotten only through this limit. */
+  private static final int MAX_ROWS = 10_000;
+
+  private static final Duration WAIT_FOR_WRITER = Duration.ofSeconds(10);
+
+  private final Map<String, Delivery> ownByKey = new LinkedHashMap<>();
+  private final Map<String, Long> foreignSinceNanos = new LinkedHashMap<>();
+
+  /** A row that creates a job. */
+  static final class Delivery {
+    final String key;
+    final boolean hasGeneratedId;
+    final boolean hasUniqueKey;
+
+    /** Null until this process has sent the row. */
+    volatile @Nullable Receipt receipt;
+
+    private Delivery(String key, JsonObject job) {
+      this.key = key;
+      hasGeneratedId = job.value("id") == null;
+      hasUniqueKey = job.value("unique_key") != null;
+    }
+  }
+
+  record Receipt(String jobId, boolean isDuplicate) {}
+
+  /** Registers a row that this process has written. */
+  synchronized Delivery expect(String key, JsonObject job) {
+    Delivery delivery = new Delivery(key, job);
+    ownByKey.put(key, delivery);
+    trim(ownByKey);
+    return delivery;
+  }
+
+  synchronized void record(OutboxRow row, Job stored) {
+    boolean isOtherJob = !stored.id().equals(row.jobId());
+    Delivery own = ownByKey.remove(row.key());
+    if (own != null) {
+      own.receipt = new Receipt(stored.id(), isOtherJob || stored.isDuplicate());
+    } else if (isOtherJob) {
+      foreignSinceNanos.putIfAbsent(row.key(), System.nanoTime());
+      trim(foreignSinceNanos);
+    }
+  }
+
+  /** Returns whether a row that was sent must stay in the table for its writer. */
+  synchronized boolean isAwaitedElsewhere(OutboxRow row) {
+    Long since = foreignSinceNanos.get(row.key());
+    return since != null && System.nanoTime() - since < WAIT_FOR_WRITER.toNanos();
+  }
+
+  private static void trim(Map<String, ?> rows) {
+    if (rows.size() > MAX_ROWS) {
+      rows.remove(rows.keySet().iterator().next());
+    }
+  }
+}

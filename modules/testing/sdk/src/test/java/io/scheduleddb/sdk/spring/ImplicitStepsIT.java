@@ -1,0 +1,260 @@
+package io.scheduleddb.sdk.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.scheduleddb.client.JobContext;
+import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.JobOutcomeException;
+import io.scheduleddb.client.StepAction;
+import io.scheduleddb.client.Task;
+import io.scheduleddb.client.WorkHandler;
+import io.scheduleddb.junit.ScheduledDbExtension;
+import io.scheduleddb.spring.JobHandler;
+import io.scheduleddb.spring.ScheduledDbAutoConfiguration;
+import io.scheduleddb.spring.ScheduledDbJobs;
+import io.scheduleddb.spring.ScheduledJob;
+import io.scheduleddb.spring.TransactionalSteps;
+import jakarta.persistence.EntityManagerFactory;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.util.StringUtils;
+
+/// Runs steps in an application that hasn't set `scheduled-db.steps.transactional`, and whose data
+/// source routes by tenant.
+@Timeout(120)
+@ExtendWith(OutputCaptureExtension.class)
+class ImplicitStepsIT {
+  @RegisterExtension static final ScheduledDbExtension NODE = StarterSuite.NODE;
+
+  private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+
+  private final AnnotationConfigApplicationContext context =
+      new AnnotationConfigApplicationContext();
+  private final HikariDataSource main = StarterSuite.pool("jdbc:h2:mem:main");
+  private final HikariDataSource tenant = StarterSuite.pool("jdbc:h2:mem:tenant");
+  private Accounts accounts;
+  private JdbcTemplate jdbc;
+
+  @EnableTransactionManagement
+  static class Accounts {
+    private volatile WorkHandler handler;
+
+    void define(WorkHandler work) {
+      handler = work;
+    }
+
+    @JobHandler(value = "run", maxAttempts = "1")
+    void run(JobContext job) throws Exception {
+      handler.handle(job);
+    }
+
+    @Transactional(isolation = Isolation.READ_COMMITTED)
+    void joining(Runnable work) {
+      work.run();
+    }
+
+    @Transactional(isolation = Isolation.SERIALIZABLE)
+    void serializable(Runnable work) {
+      work.run();
+    }
+
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    void separate(Runnable work) {
+      work.run();
+    }
+
+    @Transactional(readOnly = true, timeout = 1)
+    void report() {}
+
+    @ScheduledJob(cron = "0 30 2 * * *", zone = "Europe/Berlin")
+    void nightly() {}
+
+    @ScheduledJob(cron = "0 30 2 * * *", zone = "Europe/Berlin", dstOverlap = "twice")
+    void chosen() {}
+  }
+
+  private void start(String manager) {
+    AbstractRoutingDataSource routing =
+        new AbstractRoutingDataSource() {
+          @Override
+          protected Object determineCurrentLookupKey() {
+            return TENANT.get();
+          }
+        };
+    routing.setDefaultTargetDataSource(main);
+    routing.setTargetDataSources(Map.of("separate", tenant, "shared", main));
+    routing.afterPropertiesSet();
+    DataSource source =
+        manager.equals("lazy") ? new LazyConnectionDataSourceProxy(routing) : routing;
+    Stream.of(main, tenant)
+        .forEach(pool -> new JdbcTemplate(pool).execute("CREATE TABLE entry (id varchar)"));
+    context.registerBean(DataSource.class, () -> source);
+    if (manager.equals("jpa")) {
+      context.registerBean(
+          LocalContainerEntityManagerFactoryBean.class,
+          () -> new LedgerApplication().entityManagerFactory(source));
+      context.registerBean(
+          JpaTransactionManager.class,
+          () -> new JpaTransactionManager(context.getBean(EntityManagerFactory.class)));
+    } else {
+      context.registerBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(source));
+    }
+    TestPropertyValues.of("scheduled-db.url=" + NODE.url())
+        .and(StarterSuite.outbox(StarterSuite.HAS_OUTBOX))
+        .applyTo(context);
+    LoggingSystem.get(getClass().getClassLoader())
+        .setLogLevel("io.scheduleddb.spring", LogLevel.WARN);
+    context.register(Accounts.class, ScheduledDbAutoConfiguration.class);
+    context.refresh();
+    accounts = context.getBean(Accounts.class);
+    jdbc = new JdbcTemplate(source);
+  }
+
+  @AfterEach
+  void stop() {
+    context.close();
+    main.close();
+    tenant.close();
+    LoggingSystem.get(getClass().getClassLoader()).setLogLevel("io.scheduleddb.spring", null);
+  }
+
+  private void run(WorkHandler handler) {
+    accounts.define(handler);
+    context.getBean(ScheduledDbJobs.class).enqueue(Task.of("run", Void.class), null).result();
+  }
+
+  private void step(StepAction work) {
+    run(job -> job.step("step", work));
+  }
+
+  private void assertFails(String message, Executable job) {
+    String failure = assertThrows(JobOutcomeException.class, job).getMessage();
+    assertTrue(failure.contains(message), failure);
+  }
+
+  private Runnable insert(String id) {
+    return () -> jdbc.update("INSERT INTO entry VALUES (?)", id);
+  }
+
+  private static List<String> entries(DataSource database) {
+    return new JdbcTemplate(database)
+        .queryForList("SELECT id FROM entry ORDER BY id", String.class);
+  }
+
+  private static void as(String key, StepAction work) throws Exception {
+    TENANT.set(key);
+    try {
+      work.run();
+    } finally {
+      TENANT.remove();
+    }
+  }
+
+  @Test
+  void warnsOnceAndFailsOnlyForAStricterIsolationLevel(CapturedOutput log) {
+    start("jdbc");
+    var strict = new DefaultTransactionDefinition();
+    strict.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+    var none = new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
+    TransactionalSteps steps = context.getBean(TransactionalSteps.class);
+
+    step(accounts::report);
+    step(accounts::report);
+    step(() -> accounts.joining(insert("same level")));
+    assertFails(
+        "serializable needs the isolation level SERIALIZABLE",
+        () ->
+            step(() -> {
+              insert("caught").run();
+              assertThrows(
+                  JobFailedException.class, () -> accounts.serializable(insert("lost update")));
+            }));
+    run(job ->
+        steps.with(strict).step(job, "a", () -> accounts.serializable(insert("strict step"))));
+    run(job -> steps.with(none).step(job, "a", () -> accounts.serializable(insert("plain step"))));
+
+    assertEquals(List.of("plain step", "same level", "strict step"), entries(main));
+    for (String warning :
+        List.of(
+            "Every step runs in a transaction",
+            "attribute readOnly of",
+            "attribute timeout of",
+            "will run twice")) {
+      assertEquals(1, StringUtils.countOccurrencesOf(log.getAll(), warning), warning);
+    }
+    assertTrue(log.getAll().contains("Accounts.nightly will run twice"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"jdbc", "jpa", "lazy"})
+  void neverWritesToTheDatabaseOfAnotherTenant(String manager) {
+    start(manager);
+
+    for (Runnable write : List.of(insert("wrong"), () -> accounts.joining(insert("wrong")))) {
+      assertFails(
+          "changed the routing key",
+          () ->
+              step(() -> {
+                insert("rolled back").run();
+                as("separate", write::run);
+              }));
+    }
+    assertFails(
+        "rollback-only",
+        () ->
+            step(() -> {
+              insert("rolled back").run();
+              assertThrows(
+                  ArithmeticException.class,
+                  () ->
+                      accounts.joining(() -> {
+                        throw new ArithmeticException();
+                      }));
+            }));
+    run(job -> as("separate", () -> job.step("step", insert("chosen before")::run)));
+    step(() -> {
+      accounts.joining(insert("joined"));
+      as("separate", () -> accounts.separate(insert("own transaction")));
+      as("shared", insert("same database")::run);
+    });
+    if (manager.equals("lazy")) {
+      step(() -> as("separate", insert("before connecting")::run));
+      assertEquals(
+          1, new JdbcTemplate(tenant).update("DELETE FROM entry WHERE id = 'before connecting'"));
+    }
+
+    assertEquals(List.of("joined", "same database"), entries(main));
+    assertEquals(List.of("chosen before", "own transaction"), entries(tenant));
+  }
+}
