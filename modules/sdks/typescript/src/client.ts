@@ -3,6 +3,7 @@ import type { ClientOptions } from './client-options.js';
 import { Executions } from './executions.js';
 import { byName, type HandlerMethods, type TaskHandler } from './handlers.js';
 import { JobHandle } from './job-handle.js';
+import { scheduledTimes } from './job-outcome.js';
 import { type EnqueuedJob, Jobs } from './jobs.js';
 import { LeaseReporter } from './lease-reporter.js';
 import type { Handler } from './leased-job.js';
@@ -54,7 +55,10 @@ export class ScheduledDb {
     ...job: TaskArguments<Fixed<Payload>, EnqueueOptions>
   ): Promise<JobHandle<ParsedResult> & EnqueuedJob> {
     const stored = await this.#tasks.enqueue(task, job[0], job[1]);
-    return Object.assign(this.job(task, stored.id), stored);
+    const handle = Object.assign(this.job(task, stored.id), stored);
+    // A duplicate can be another kind of job.
+    scheduledTimes.set(handle, stored.created ? scheduledTimes.get(stored) : undefined);
+    return handle;
   }
 
   /** Returns the handle of a task's one-time job, without sending a request. */

@@ -1,5 +1,5 @@
 import { ApiError, ConflictError, messageOf, NotFoundError, UnavailableError } from './errors.js';
-import { awaitJob } from './job-outcome.js';
+import { awaitJob, scheduledTimes } from './job-outcome.js';
 import type { Jobs } from './jobs.js';
 import { outcomeError, WaitTimeoutError } from './outcome-errors.js';
 import { inRange, type RequestOptions } from './request.js';
@@ -95,7 +95,7 @@ export class JobHandle<Result = unknown> {
   async #outcome(signal: AbortSignal): Promise<ExecutionDetails> {
     for (;;) {
       try {
-        return await awaitJob(this.#transport, this.id, { signal }, this.#task.name);
+        return await awaitJob(this.#transport, this.id, { signal }, this.#task.name, scheduledTimes.get(this));
       } catch (error) {
         if (isMissing(error)) {
           if (this.#finished) {

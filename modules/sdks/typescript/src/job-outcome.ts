@@ -8,17 +8,22 @@ const FIRST_PAUSE_MS = 25;
 const MAX_PAUSE_MS = 1000;
 const FINAL_STATUSES = ['completed', 'failed', 'timeout', 'cancelled'];
 
+/** The scheduled time of each enqueued job, which saves `awaitJob` from reading the job first. */
+export const scheduledTimes = new WeakMap<object, string | undefined>();
+
 /**
  * Waits for the outcome of a one-time job. The job is read again after each poll, because its execution can move, and
  * doesn't exist while the job is paused or waits for its predecessors.
  *
  * @param handler the handler that the job must have
+ * @param scheduledAt where its execution probably is
  */
 export async function awaitJob(
   transport: Transport,
   id: string,
   options?: RequestOptions,
   handler?: string,
+  scheduledAt?: string,
 ): Promise<ExecutionDetails> {
   const read = async (time: string | undefined) => {
     const request = { ...options, query: { wait: `${WAIT_MS / 1000}s` }, waitMs: WAIT_MS };
@@ -49,6 +54,12 @@ export async function awaitJob(
     const { executions } = await transport.send<{ executions: Execution[] }>('GET', '/executions', request);
     return executions[0]?.scheduled_at;
   };
+  const isResult = (execution: ExecutionDetails | undefined): execution is ExecutionDetails & { completed_job: true } =>
+    execution?.completed_job === true && (handler === undefined || execution.input?.handler === handler);
+  const expected = await read(scheduledAt);
+  if (isResult(expected)) {
+    return expected;
+  }
   for (let misses = 0; ; ) {
     const job = await transport.send<Job>('GET', path`/jobs/${id}`, options);
     if (job.type !== 'one_time') {
@@ -65,7 +76,7 @@ export async function awaitJob(
     const stopping = job.status === 'cancelled' ? await stillOpen() : undefined;
     // A trigger of a finished job adds an execution, so an outcome counts only once the job has ended.
     const execution = await read(hasEnded ? (stopping ?? (await latest())) : (job.timestamp ?? job.next_due));
-    if (hasEnded && execution?.outcome) {
+    if (isResult(execution) || (hasEnded && execution?.outcome)) {
       return execution;
     }
     if (hasEnded && !execution) {

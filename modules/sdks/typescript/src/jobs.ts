@@ -2,6 +2,7 @@ import { NotFoundError } from './errors.js';
 import type { ExecutionId } from './executions.js';
 import { encodeJob, JobCreator } from './job-creator.js';
 import { type JobInput, withTextDelay } from './job-input.js';
+import { scheduledTimes } from './job-outcome.js';
 import { type IdempotentOptions, once, path, type RequestOptions, type RevisionOptions } from './request.js';
 import { Listing, Resource } from './resource.js';
 import type * as Api from './schemas.js';
@@ -55,7 +56,9 @@ export class Jobs extends Resource {
    */
   async enqueue(job: JobInput, options?: IdempotentOptions): Promise<EnqueuedJob> {
     const { body, status } = await this.#creator().enqueue(job, options);
-    return { id: body.id, created: status === 201, duplicate: body.duplicate === true };
+    const stored = { id: body.id, created: status === 201, duplicate: body.duplicate === true };
+    scheduledTimes.set(stored, body.next_due);
+    return stored;
   }
 
   /** Creates up to 10,000 jobs in one request. Unless it is `atomic`, check `refused` in the result. */

@@ -932,6 +932,8 @@ export interface ExecutionDetails {
   result?: unknown;
   /** Present instead of a `result` that was not kept */
   result_truncated?: boolean;
+  /** Present if it has completed a one-time job that hasn't changed or run since, so that its result is the job's */
+  completed_job?: boolean;
   /** The deadline of a suspended execution */
   resumes_at?: string;
   parent?: ParentExecution;

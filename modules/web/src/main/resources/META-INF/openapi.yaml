@@ -3798,6 +3798,7 @@ components:
         log: {type: array, items: {type: string}, description: The last lines that the attempt in progress has reported}
         result: {description: The result that a worker or callback has completed it with}
         result_truncated: {type: boolean, description: Present instead of a `result` that was not kept}
+        completed_job: {type: boolean, description: 'Present if it has completed a one-time job that hasn''t changed or run since, so that its result is the job''s'}
         resumes_at: {type: string, format: date-time, description: 'The deadline of a suspended execution'}
         parent: {$ref: '#/components/schemas/ParentExecution'}
     AttemptRequest:

@@ -81,6 +81,7 @@ import io.scheduleddb.scheduler.service.ReplicatedQueueService;
 import io.scheduleddb.scheduler.service.ReplicatedRedeliveryService;
 import io.scheduleddb.scheduler.service.ReplicatedSecretService;
 import io.scheduleddb.scheduler.service.ReplicatedStepService;
+import io.scheduleddb.scheduler.service.ReportDeferral;
 import io.scheduleddb.scheduler.service.TestCallSender;
 import io.scheduleddb.scheduler.service.ZoneRescheduler;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
@@ -230,8 +231,9 @@ public final class Scheduler {
                         new LeaseRetryRules(retryRules(dueTimes)),
                         capacity,
                         fence.log(),
-                        polls,
+                        new ReportDeferral(store.reader(), polls, clock),
                         clock),
+                    polls,
                     stateMachine.workSignal(),
                     tracing)),
             notifications(commandClient, withCredentials(calls, cipher)),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.Await;
+import jakarta.json.JsonObject;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -274,6 +275,23 @@ final class LeaseEndpointsTest {
     for (String result : List.of("completed", "failed", "expired")) {
       assertEquals(1, scrape.value("scheduled_db_leases_total{result=\"" + result + "\"}"), result);
     }
+  }
+
+  @Test
+  void onlyTheLatestExecutionOfACompletedJobSaysSo() {
+    HttpWorker worker = new HttpWorker(admin);
+    worker.create("a", "");
+    JsonObject first = worker.take();
+    assertEquals("-", HttpWorker.at(worker.execution(first), "/completed_job"));
+    worker.report(200, first, "complete", "");
+    assertEquals("true", HttpWorker.at(worker.execution(first), "/completed_job"));
+    admin.expect(202, "POST", "/jobs/a/trigger", "");
+    worker.advance(1);
+    JsonObject second = worker.take();
+    assertEquals("-", HttpWorker.at(worker.execution(first), "/completed_job"));
+    worker.report(200, second, "complete", "");
+    assertEquals("-", HttpWorker.at(worker.execution(first), "/completed_job"));
+    assertEquals("true", HttpWorker.at(worker.execution(second), "/completed_job"));
   }
 
   @Test

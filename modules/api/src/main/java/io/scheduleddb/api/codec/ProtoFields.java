@@ -46,8 +46,16 @@ public final class ProtoFields {
 
   /// Returns the last value of a field, or null if it is absent.
   public <T> @Nullable T maybe(int field, Function<ProtoReader, T> value) {
-    List<T> values = all(field, value);
-    return values.isEmpty() ? null : values.getLast();
+    T last = null;
+    ProtoReader in = new ProtoReader(bytes, start, end);
+    while (in.next()) {
+      if (in.field() == field) {
+        last = value.apply(in);
+      } else {
+        in.skip();
+      }
+    }
+    return last;
   }
 
   public boolean has(int field) {

@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 /// @param omitted the attempts whose details weren't read, to limit the size of the response
 /// @param log the log of the attempt in progress, or null
 /// @param parent null unless the job is a child
+/// @param completedJob whether the execution has completed a one-time job, which is unchanged since
 public record ExecutionDetails(
     @Nullable Input input,
     Map<Integer, OfAttempt> attempts,
     Set<Integer> omitted,
     @Nullable String log,
-    @Nullable ParentLink parent) {
+    @Nullable ParentLink parent,
+    boolean completedJob) {
 
   /// What a handler received, or will receive.
   ///

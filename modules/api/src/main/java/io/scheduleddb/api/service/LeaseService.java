@@ -21,7 +21,7 @@ public interface LeaseService {
   /// Returns whether [#lease] may find something. Writes nothing to the log and reads no payload.
   boolean hasWork(LeaseRequest request, Consistency consistency);
 
-  /// Registers a poll that is about to wait. The caller must withdraw it.
+  /// Registers a poll that is about to wait. The caller must close it.
   ///
   /// @param isOpen returns whether the worker can still get a response. It must be quick
   StandbyPoll standBy(LeaseRequest request, BooleanSupplier isOpen);

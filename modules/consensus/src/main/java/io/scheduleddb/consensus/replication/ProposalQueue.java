@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Deferred proposals keep their place, but start no entry until the oldest has waited long enough.
 final class ProposalQueue {
+  /// Each deferred group may hold one of the few requests that an SDK has in flight.
+  private static final int MAX_DEFERRED_GROUPS = 3;
+
   private final Predicate<Proposal> admit;
   private final ScopedValue<List<Proposal>> openGroup = ScopedValue.newInstance();
   private final Lock lock = new ReentrantLock();
@@ -71,7 +74,8 @@ final class ProposalQueue {
     lock.lock();
     try {
       long now = System.nanoTime();
-      boolean isUrgent = !mayDefer || expeditedUntil - now > 0;
+      boolean isUrgent =
+          !mayDefer || groups.size() >= MAX_DEFERRED_GROUPS || expeditedUntil - now > 0;
       groups.add(new Group(proposals, isUrgent, now + Replicator.MAX_DEFERRAL.toNanos()));
       urgentGroups += isUrgent ? 1 : 0;
       if (isUrgent || groups.size() == 1) {

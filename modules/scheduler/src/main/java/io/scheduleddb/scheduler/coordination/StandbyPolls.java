@@ -85,13 +85,17 @@ public final class StandbyPolls {
     if (polls.isEmpty()) {
       byQueue.remove(poll.request.queue());
     }
-    counts.computeIfPresent(poll.identity.worker, (_, count) -> count == 1 ? null : count - 1);
     byIdentity.remove(poll.identity, poll);
     return true;
   }
 
-  /// Returns whether a poll of the named worker waits on this node.
-  public synchronized boolean isWaiting(String queue, String worker) {
+  private synchronized void end(Poll poll) {
+    remove(poll);
+    counts.computeIfPresent(poll.identity.worker, (_, count) -> count == 1 ? null : count - 1);
+  }
+
+  /// Returns whether this node is serving a poll of the named worker.
+  public synchronized boolean isPolling(String queue, String worker) {
     return counts.containsKey(new Worker(queue, worker));
   }
 
@@ -242,6 +246,11 @@ public final class StandbyPolls {
     @Override
     public boolean withdraw() {
       return remove(this);
+    }
+
+    @Override
+    public void close() {
+      end(this);
     }
 
     @Override

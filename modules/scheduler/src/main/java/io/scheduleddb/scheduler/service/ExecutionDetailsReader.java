@@ -3,16 +3,19 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.AttemptOutput;
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.ExecutionDetails;
 import io.scheduleddb.api.service.ExecutionService;
-import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
@@ -59,17 +62,26 @@ record ExecutionDetailsReader(
     if (open != null && (number == 0 ? attempts.isEmpty() : number == open.attempt())) {
       input = upcoming(open);
     }
+    Job job = reader.job(snapshot.job());
     return new ExecutionDetails(
         input,
         details,
         details.isEmpty() ? Set.of() : omitted,
         open == null ? null : note(ExecutionNote.log(open.attempt())),
-        parent());
+        job == null ? null : StepRecords.parentOf(reader.notes(), job),
+        job != null && hasCompleted(job));
   }
 
-  private @Nullable ParentLink parent() {
-    Job job = reader.job(snapshot.job());
-    return job == null ? null : StepRecords.parentOf(reader.notes(), job);
+  /// Returns whether the job's last change was its completion by this execution.
+  private boolean hasCompleted(Job job) {
+    Execution execution = snapshot.execution();
+    return job.status() == JobStatus.COMPLETED
+        && job.spec().schedule() instanceof Schedule.Once
+        && execution.outcome() == Outcome.COMPLETED
+        && job.updatedAt().equals(execution.recordedAt())
+        // A triggered execution can end in the same millisecond.
+        && reader.executions(job.number(), null, 1).stream()
+            .allMatch(newest -> newest.due().equals(execution.due()));
   }
 
   private ExecutionDetails.@Nullable Input upcoming(SlotEntry entry) {

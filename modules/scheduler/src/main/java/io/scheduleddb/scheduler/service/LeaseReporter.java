@@ -22,8 +22,6 @@ import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
-import io.scheduleddb.scheduler.coordination.StandbyPolls;
-import io.scheduleddb.scheduler.policy.DeferralRules;
 import io.scheduleddb.scheduler.policy.LateReports;
 import io.scheduleddb.scheduler.policy.LeaseRetryRules;
 import java.time.Duration;
@@ -42,16 +40,13 @@ public record LeaseReporter(
     LeaseRetryRules retries,
     Capacity capacity,
     AppliedLog log,
-    StandbyPolls polls,
+    ReportDeferral deferral,
     InstantSource clock) {
   /// The reports in one command. With their checkpoints and messages, they fit into a log entry.
   private static final int MAX_PER_COMMAND = 250;
 
   /// A command takes no further report once their output has reached this size.
   private static final int MAX_OUTPUT_BYTES = 512 << 10;
-
-  /// More completions than these are worth a log entry of their own.
-  private static final int MAX_DEFERRED = 4;
 
   List<ReportResult> report(List<LeaseReport> reports) {
     // The verdict on a failure is computed from this node's store, which must have the lease.
@@ -115,12 +110,7 @@ public record LeaseReporter(
         valid.add(limiter.fit(prepared(id, action, reports.get(i).output())));
       }
     }
-    List<ReportResult> applied =
-        mayDefer(valid)
-            ? commandClient.submitDeferred(new LeaseCommand.ReportLeases(valid)).results()
-            : isWorthLogging(valid)
-                ? commandClient.submit(new LeaseCommand.ReportLeases(valid)).results()
-                : Collections.nCopies(valid.size(), new ReportResult.Ended(null));
+    List<ReportResult> applied = apply(valid);
     for (int i = 0, next = 0; i < results.length; i++) {
       if (results[i] == null) {
         ReportResult result = applied.get(next);
@@ -134,27 +124,13 @@ public record LeaseReporter(
     return List.of(results);
   }
 
-  /// Returns whether the reports can wait for another command's log entry. Their workers must be
-  /// polling, because one that waits for the response before its next poll would be idle meanwhile.
-  private boolean mayDefer(List<LeaseCommand.Report> reports) {
-    return !reports.isEmpty()
-        && reports.size() <= MAX_DEFERRED
-        && reports.stream().allMatch(report -> report.action() instanceof LeaseReport.Complete)
-        && reports.stream().allMatch(report -> mayDefer(report.lease()));
-  }
-
-  private boolean mayDefer(LeaseId id) {
-    JobStore.Reader reader = commandClient.reader();
-    StoredLease lease = reader.leases().lease(id.job(), id.due());
-    if (lease == null || lease.phase() != Phase.OPEN || !lease.id().equals(id)) {
-      return false;
+  private List<ReportResult> apply(List<LeaseCommand.Report> reports) {
+    if (deferral.allows(reports)) {
+      return commandClient.submitDeferred(new LeaseCommand.ReportLeases(reports)).results();
     }
-    String worker = lease.holder().worker();
-    Job job =
-        worker != null && polls.isWaiting(lease.holder().queue(), worker)
-            ? reader.job(id.job())
-            : null;
-    return job != null && DeferralRules.blocksNothing(job, reader);
+    return isWorthLogging(reports)
+        ? commandClient.submit(new LeaseCommand.ReportLeases(reports)).results()
+        : Collections.nCopies(reports.size(), new ReportResult.Ended(null));
   }
 
   private ReportResult flagged(ReportResult result, AttemptOutput output) {

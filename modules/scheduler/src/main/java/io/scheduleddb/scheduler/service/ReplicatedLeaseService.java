@@ -34,6 +34,7 @@ import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
+import io.scheduleddb.scheduler.coordination.StandbyPolls;
 import io.scheduleddb.scheduler.coordination.WorkSignal;
 import io.scheduleddb.scheduler.policy.HoldProbes;
 import io.scheduleddb.scheduler.policy.Reservations;
@@ -56,6 +57,7 @@ public final class ReplicatedLeaseService implements LeaseService {
   private final CommandClient commandClient;
   private final JobStore.Reader reader;
   private final LeaseTokens tokens;
+  private final StandbyPolls polls;
   private final WorkSignal signal;
   private final AppliedLog log;
   private final LeaseReporter reporter;
@@ -64,11 +66,12 @@ public final class ReplicatedLeaseService implements LeaseService {
   private final InstantSource clock;
 
   public ReplicatedLeaseService(
-      String node, LeaseReporter reporter, WorkSignal signal, Tracing tracing) {
+      String node, LeaseReporter reporter, StandbyPolls polls, WorkSignal signal, Tracing tracing) {
     this.node = node;
     this.commandClient = reporter.commandClient();
     this.reader = commandClient.reader();
     this.tokens = reporter.tokens();
+    this.polls = polls;
     this.signal = signal;
     this.log = reporter.log();
     this.reporter = reporter;
@@ -95,9 +98,8 @@ public final class ReplicatedLeaseService implements LeaseService {
   public StandbyPoll standBy(LeaseRequest request, BooleanSupplier isOpen) {
     // The first ordinary poll creates the key.
     boolean hasKey = tokens.hasKey();
-    return reporter
-        .polls()
-        .add(request, () -> hasKey && isOpen.getAsBoolean(), reply -> granted(request, reply));
+    return polls.add(
+        request, () -> hasKey && isOpen.getAsBoolean(), reply -> granted(request, reply));
   }
 
   @Override

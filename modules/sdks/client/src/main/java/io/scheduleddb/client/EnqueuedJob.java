@@ -1,15 +1,25 @@
 package io.scheduleddb.client;
 
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
 /** A job that {@link Jobs#enqueue} has stored. */
 public final class EnqueuedJob {
   private final String id;
   private final boolean wasCreated;
   private final boolean isDuplicate;
+  private final Job receipt;
 
   EnqueuedJob(Job receipt) {
     id = receipt.id();
     wasCreated = receipt.wasCreated();
     isDuplicate = receipt.isDuplicate();
+    this.receipt = receipt;
+  }
+
+  /** Returns the scheduled time of a job that this call has created, or null. */
+  @Nullable Instant scheduledAt() {
+    return wasCreated ? receipt.nextDue().orElse(null) : null;
   }
 
   /** Returns the job's ID, which methods such as {@link Jobs#get} accept. */

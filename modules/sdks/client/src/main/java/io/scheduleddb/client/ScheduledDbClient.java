@@ -105,12 +105,13 @@ public final class ScheduledDbClient {
           task + " has no queue; define it with withQueue, or in Spring use ScheduledDbJobs");
     }
     EnqueuedJob stored = jobs.enqueue(job, options);
-    return new StoredJobHandle<>(requests, jobs, task, stored.id(), stored.isDuplicate());
+    return new StoredJobHandle<>(
+        requests, jobs, task, stored.id(), stored.isDuplicate(), stored.scheduledAt());
   }
 
   /** Returns the handle of an existing job of a task. This sends no request. */
   public <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
-    return new StoredJobHandle<>(requests, jobs, task, id, /* isDuplicate= */ false);
+    return new StoredJobHandle<>(requests, jobs, task, id, /* isDuplicate= */ false, null);
   }
 
   /** Returns the operations on jobs. */

@@ -39,10 +39,20 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   private final String id;
   private final boolean isDuplicate;
 
+  /** The scheduled time of a new job, until the first wait has tried it. */
+  private volatile @Nullable Instant expectedAt;
+
   /** Returns or throws the outcome of the latest read. It is null if that job was unfinished. */
   private volatile @Nullable Supplier<R> lastOutcome;
 
-  StoredJobHandle(Requests requests, Jobs jobs, Task<?, R> task, String id, boolean isDuplicate) {
+  StoredJobHandle(
+      Requests requests,
+      Jobs jobs,
+      Task<?, R> task,
+      String id,
+      boolean isDuplicate,
+      @Nullable Instant expectedAt) {
+    this.expectedAt = expectedAt;
     this.requests = requests;
     this.jobs = jobs;
     this.task = task;
@@ -66,6 +76,10 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
     for (long pauseMs = 1; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
       long polledAt = System.nanoTime();
       try {
+        Optional<Execution> expected = pollExpected(deadline);
+        if (expected.isPresent()) {
+          return completedWith(expected.get());
+        }
         Job first = read(deadline);
         // A cancelled job's attempt can still complete, even between these requests.
         boolean isCancelled = first.status() == JobStatus.CANCELLED;
@@ -83,7 +97,10 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
           Optional<Execution> open = current.flatMap(due -> execution(due, deadline));
           throw new ResultTimeoutException(id, timeout, state(job, open) + lastError(open));
         }
-        current.ifPresent(due -> poll(due, Math.min(deadline.leftMs(), LONGEST_POLL_MS)));
+        Optional<Execution> completed = current.flatMap(due -> poll(due, deadline));
+        if (completed.isPresent()) {
+          return completedWith(completed.get());
+        }
       } catch (ApiException | NoAnswerException e) {
         if (e instanceof ApiException refusal && isMissing(refusal)) {
           return remembered(refusal);
@@ -100,6 +117,18 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
       long spentMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - polledAt);
       pause(Math.min(deadline.leftMs(), pauseMs - spentMs));
     }
+  }
+
+  private Optional<Execution> pollExpected(ResultDeadline deadline) {
+    Instant due = expectedAt;
+    expectedAt = null;
+    return due == null || deadline.leftMs() == 0 ? Optional.empty() : poll(due, deadline);
+  }
+
+  private R completedWith(Execution execution) {
+    Supplier<R> outcome = () -> task.resultOf(execution.json(), requests.codec());
+    lastOutcome = outcome;
+    return outcome.get();
   }
 
   private static boolean isOutage(RuntimeException e) {
@@ -175,17 +204,32 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   }
 
   /** Waits for an execution to end. An overdue poll is abandoned, and the next read tells why. */
-  private void poll(Instant due, long waitMs) {
+  private Optional<Execution> poll(Instant due, ResultDeadline deadline) {
+    long waitMs = Math.min(deadline.leftMs(), LONGEST_POLL_MS);
     Duration wait = Duration.ofMillis(waitMs);
     ApiRequest request =
         executionRequest(due).parameter("wait", wait).timeLimit(requests.timeLimitForWaiting(wait));
-    var answered = requests.independent().send(request, response -> true);
+    var answered = requests.independent().send(request, this::completion);
     try {
-      Requests.await(
-          answered.copy().completeOnTimeout(false, waitMs + POLL_GRACE_MS, TimeUnit.MILLISECONDS));
+      return Requests.await(
+          answered
+              .copy()
+              .completeOnTimeout(Optional.empty(), waitMs + POLL_GRACE_MS, TimeUnit.MILLISECONDS));
     } finally {
       answered.cancel(true);
     }
+  }
+
+  /** Returns the execution if its result is that of the job. */
+  private Optional<Execution> completion(ApiResponse response) {
+    if (response.status() != 200) {
+      return Optional.empty();
+    }
+    JsonObject json = response.json();
+    String handler = json.object("input").flatMap(input -> input.string("handler")).orElse("");
+    return Boolean.TRUE.equals(json.value("completed_job")) && handler.equals(task.name())
+        ? Optional.of(new Execution(json, id))
+        : Optional.empty();
   }
 
   private ApiRequest executionRequest(Instant due) {

@@ -73,6 +73,9 @@ public record RequestHandler(
   /// and names its address in the body.
   private static final String JOIN = "POST /join";
 
+  /// This endpoint checks the caller's API key again itself, before it responds.
+  private static final String POLL = "POST /queues/{name}/leases";
+
   private static final Header NO_SNIFF =
       HeaderValues.createCached("X-Content-Type-Options", "nosniff");
   private static final Header NO_STORE =
@@ -124,6 +127,7 @@ public record RequestHandler(
 
   private static boolean keepsAlive(ServerRequest request, String path) {
     if (request.headers().contains(HeaderNames.CONNECTION)
+        && !request.headers().get(HeaderNames.CONNECTION).values().equals("keep-alive")
         && request.headers().containsToken(HeaderValues.CONNECTION_CLOSE)) {
       return false;
     }
@@ -224,7 +228,7 @@ public record RequestHandler(
     if (endpoint.permission() == Permission.NODE && !endpoint.route().equals(JOIN)) {
       peers.requireNode(request, null);
     }
-    if (rights.key() != null && endpoint.isWrite()) {
+    if (rights.key() != null && endpoint.isWrite() && !endpoint.route().equals(POLL)) {
       // The leader doesn't check the API key of a forwarded write, so catch up and check it here.
       exchange.catchUp(Consistency.LINEARIZABLE);
     } else if (request.headers().contains(ReadYourWrites.INDEX)) {

@@ -94,21 +94,29 @@ public final class Routes {
     }
 
     private Match(List<Resource> matching, String[] segments) {
-      this(
-          matching,
-          matching.stream()
-              .map(resource -> resource.names(segments))
-              .filter(some -> !some.isEmpty())
-              .findFirst()
-              .orElse(List.of()),
-          NamespaceName.DEFAULT,
-          false);
+      this(matching, names(matching, segments), NamespaceName.DEFAULT, false);
+    }
+
+    private static List<String> names(List<Resource> matching, String[] segments) {
+      for (Resource resource : matching) {
+        if (resource.variables.length > 0) {
+          return resource.names(segments);
+        }
+      }
+      return List.of();
     }
 
     /// Returns this match in a namespace, or null if none of its endpoints is available there.
     private @Nullable Match in(@Nullable NamespaceName other) {
       Match match = new Match(matching, names, other, true);
-      return match.methods().isEmpty() ? null : match;
+      for (Resource resource : matching) {
+        for (Endpoint endpoint : resource.byMethod.values()) {
+          if (endpoint.isIn(other)) {
+            return match;
+          }
+        }
+      }
+      return null;
     }
 
     /// Returns the request's namespace, or null for all namespaces.
@@ -158,11 +166,14 @@ public final class Routes {
   private static final class Resource {
     private final String template;
     private final String[] parts;
+    private final int[] variables;
     private final Map<String, Endpoint> byMethod = new LinkedHashMap<>();
 
     private Resource(String template) {
       this.template = template;
       this.parts = template.split("/", -1);
+      this.variables =
+          IntStream.range(1, parts.length).filter(i -> parts[i].startsWith("{")).toArray();
     }
 
     /// Returns the endpoint for a method, treating `HEAD` as `GET`.
@@ -175,7 +186,7 @@ public final class Routes {
         return false;
       }
       for (int i = 1; i < parts.length; i++) {
-        if (!parts[i].startsWith("{") && !parts[i].equals(segments[i])) {
+        if (!parts[i].equals(segments[i]) && !parts[i].startsWith("{")) {
           return false;
         }
       }
@@ -183,10 +194,11 @@ public final class Routes {
     }
 
     private List<String> names(String[] segments) {
-      return IntStream.range(1, parts.length)
-          .filter(i -> parts[i].startsWith("{"))
-          .mapToObj(i -> decoded(segments[i]))
-          .toList();
+      String[] names = new String[variables.length];
+      for (int i = 0; i < names.length; i++) {
+        names[i] = decoded(segments[variables[i]]);
+      }
+      return List.of(names);
     }
 
     private static String decoded(String segment) {

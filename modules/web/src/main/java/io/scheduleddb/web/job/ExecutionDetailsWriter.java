@@ -29,6 +29,9 @@ public record ExecutionDetailsWriter(
           details.attempts().get(execution.attempts().getLast().number());
       AttemptOutput.writeResult(last == null ? null : last.output().result(), out);
     }
+    if (details.completedJob()) {
+      out.name("completed_job").bool(true);
+    }
     lines("log", details.log(), out);
     if (details.input() != null) {
       write(details.input(), out.name("input"));

@@ -156,6 +156,7 @@ final class StandbyWorker {
       if (!isOver) {
         isOver = true;
         isWithdrawn = true;
+        standby.close();
         waiting = null;
         pollWithin(100, next);
       }

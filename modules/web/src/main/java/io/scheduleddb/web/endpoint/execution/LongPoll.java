@@ -6,6 +6,7 @@ import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.StandbyPoll;
+import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.web.connection.ClientConnection;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// Serves one poll, on its request's thread.
 ///
 /// While the poll waits, it reads only this node's store, because the log signals new work. Only an
-/// empty response needs the leader's confirmation.
+/// empty response needs the leader's confirmation. The caller's API key is checked again after
+/// that, or after the entry with its leases, when this node knows of every earlier revocation.
 final class LongPoll {
   /// The memory for a lease with the largest payload and results of predecessors.
   private static final long LEASE_BYTES = 1_280 << 10;
@@ -48,18 +50,30 @@ final class LongPoll {
       }
     }
     while (deadline - System.nanoTime() > 0) {
-      List<GrantedLease> leases = standBy(deadline);
-      if (leases == null || !leases.isEmpty()) {
-        return leases == null ? List.of() : leases;
+      try (StandbyPoll standby =
+          service.standBy(request, () -> !isDisconnected && !poll.isSuperseded())) {
+        List<GrantedLease> leases = look(standby, deadline);
+        if (leases == null || !leases.isEmpty()) {
+          return leases == null ? endEarly() : leases;
+        }
       }
     }
     // Finding nothing takes a round trip to the leader, during which no memory may be reserved.
-    return service.hasWork(request, Consistency.LINEARIZABLE) ? lease() : List.of();
+    if (service.hasWork(request, Consistency.LINEARIZABLE)) {
+      return lease();
+    }
+    exchange.confirmKey();
+    return List.of();
+  }
+
+  /// The worker or the node is stopping, and must not wait for deferred reports.
+  private List<GrantedLease> endEarly() {
+    exchange.parts().replicator().expedite(Replicator.MAX_DEFERRAL);
+    return List.of();
   }
 
   /// Looks for work, and otherwise waits for one signal. Returns null if the poll must end early.
-  private @Nullable List<GrantedLease> standBy(long deadline) {
-    StandbyPoll standby = service.standBy(request, () -> !isDisconnected && !poll.isSuperseded());
+  private @Nullable List<GrantedLease> look(StandbyPoll standby, long deadline) {
     boolean hasWork;
     boolean goesOn;
     try {
@@ -91,7 +105,7 @@ final class LongPoll {
   private List<GrantedLease> lease() {
     reserveMemory();
     isDisconnected = ClientConnection.isDisconnected();
-    return isDisconnected ? List.of() : unlessDisconnected(service.lease(request));
+    return isDisconnected ? List.of() : deliver(service.lease(request));
   }
 
   private List<GrantedLease> leasesOf(StandbyPoll chosen) {
@@ -100,7 +114,7 @@ final class LongPoll {
     } catch (RuntimeException e) {
       throw abandon(chosen, e);
     }
-    return unlessDisconnected(chosen.leases());
+    return deliver(chosen.leases());
   }
 
   /// Releases the leases of a chosen poll that fails, unless its repetition will get them.
@@ -115,7 +129,14 @@ final class LongPoll {
     return failure;
   }
 
-  private List<GrantedLease> unlessDisconnected(List<GrantedLease> leases) {
+  /// Returns the leases, or releases them if the caller has gone or its key was revoked.
+  private List<GrantedLease> deliver(List<GrantedLease> leases) {
+    try {
+      exchange.confirmKey();
+    } catch (ProblemException refusal) {
+      release(leases);
+      throw refusal;
+    }
     // With a request ID, the worker may be getting the same leases from another node.
     if (leases.isEmpty() || request.requestId() != null || !ClientConnection.isDisconnected()) {
       return leases;
