@@ -226,6 +226,16 @@ class ClientRetryTest {
     }
   }
 
+  @Test
+  void repeatsASilentWaitForAnExecution() throws IOException {
+    try (ScriptedNode node =
+        new ScriptedNode(HANGS, response(200, "{\"outcome\":\"completed\"}"))) {
+      Executions executions = client(Duration.ofSeconds(2), node.url()).executions();
+      assertEquals(
+          Outcome.COMPLETED, executions.await("a", "a@0", Duration.ZERO).outcome().orElseThrow());
+    }
+  }
+
   /** A TCP load balancer without a backend accepts connections, and closes or resets them. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -78,6 +78,10 @@ class PayloadCodecTest {
         () -> Payloads.decode(1L << 40, Integer.class, PayloadCodec.plain()));
   }
 
+  static class Item {}
+
+  static class Parcel extends Item {}
+
   sealed interface Message {}
 
   record Mail(String to) implements Message {}
@@ -96,6 +100,19 @@ class PayloadCodecTest {
             Task.of("send", Message.class).job(new Mail("ada")).toJson(PayloadCodec.plain());
         assertEquals(Map.of("to", "ada"), json.value("payload"));
       }
+      PayloadCodec items =
+          new PayloadCodec() {
+            @Override
+            public String toJson(Object value) {
+              return "0";
+            }
+
+            @Override
+            public Object fromJson(String json, Type type) {
+              return new Item();
+            }
+          };
+      Task.of("pack", Item.class).job(new Parcel()).toJson(items);
       assertTrue(BackgroundLog.flush());
       handler.flush();
     } finally {
@@ -104,7 +121,8 @@ class PayloadCodecTest {
     }
     List<String> warnings =
         log.toString(UTF_8).lines().filter(line -> line.contains("read back")).toList();
-    assertEquals(1, warnings.size(), warnings::toString);
+    assertEquals(2, warnings.size(), warnings::toString);
+    assertTrue(warnings.get(1).endsWith("subclass " + Parcel.class.getName()), warnings::toString);
     assertTrue(warnings.get(0).contains(Message.class.getName()), warnings::toString);
   }
 
