@@ -45,7 +45,7 @@ class ClientArchitectureTest {
             .map(Exports::source)
             .collect(toSet()));
     assertEquals(
-        Set.of("io.scheduleddb.cli"),
+        Set.of("io.scheduleddb.cli", "io.scheduleddb.junit", "io.scheduleddb.spring"),
         client.exports().stream().flatMap(each -> each.targets().stream()).collect(toSet()));
   }
 

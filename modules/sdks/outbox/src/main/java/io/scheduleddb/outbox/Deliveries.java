@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the handles of this process what became of their rows. Thread-safe.
+ * Records the outcome of rows for the handles of this process. Thread-safe.
  *
  * <p>Only the response to a row's request names the job that holds its unique key. A relay that
  * finds such a duplicate among the rows of another process therefore leaves it in the table for a

@@ -76,7 +76,7 @@ final class OutboxRelay {
   }
 
   /**
-   * Sends the rows that nobody else is sending, and returns whether there were any.
+   * Sends the rows that no other relay is sending, and returns whether there were any.
    *
    * @throws RuntimeException if a temporary failure has left a row in the table
    */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The callers that wait may hold all connections of the pool. One that has lent its connection
  * therefore sends the rows itself if the relay gets none. Any other reads the table on another
- * thread, and settles for what the cluster says while that thread waits for the pool.
+ * thread, and settles for what the cluster reports while that thread waits for the pool.
  */
 final class RelayWait {
   private static final long LONGEST_PAUSE_MS = 500;

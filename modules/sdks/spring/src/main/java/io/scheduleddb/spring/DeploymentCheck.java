@@ -12,7 +12,7 @@ import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.core.env.Environment;
 
 /**
- * Tells a deployed application, which must never get a development node, from one under
+ * Distinguishes a deployed application, which must never get a development node, from one under
  * development.
  */
 final class DeploymentCheck {

@@ -20,8 +20,8 @@ import org.springframework.util.ReflectionUtils;
  * choose another database. Confined to the transaction's thread.
  *
  * <p>Spring has no callback for that. But each use begins with a lookup of the connection's holder,
- * which asks it {@link #isVoid}, so this class stands in for the holder during a step. A lookup
- * that is followed by a suspension belongs to a new transaction, which gets the right connection.
+ * which asks it {@link #isVoid}, so this class replaces the holder during a step. A lookup that is
+ * followed by a suspension belongs to a new transaction, which gets the right connection.
  */
 final class RoutingWatch extends ConnectionHolder {
   private static final Method DETERMINE_TARGET =

@@ -134,7 +134,7 @@ final class StepGuard implements TransactionSynchronization {
             .formatted(attribute, method));
   }
 
-  /** Returns the transaction's level. Most databases have READ_COMMITTED if nothing tells. */
+  /** Returns the transaction's level. Without a connection, it assumes READ_COMMITTED. */
   private int isolation() {
     if (isolation == TransactionDefinition.ISOLATION_DEFAULT) {
       Integer chosen = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();

@@ -71,7 +71,7 @@ final class StepRecordTable implements AutoCloseable {
   private final String namespace;
   private final ScheduledExecutorService cleaner =
       Executors.newSingleThreadScheduledExecutor(StepRecordTable::daemon);
-  private boolean hasWarned;
+  private volatile boolean hasWarned;
 
   private record Row(String key, String jobId, String execution) {}
 
@@ -215,7 +215,7 @@ final class StepRecordTable implements AutoCloseable {
   /**
    * Checks the records that are due at this time, in each database that the data source routes to.
    */
-  private synchronized void cleanUp(long dueAtMillis) {
+  private void cleanUp(long dueAtMillis) {
     try {
       cleanUp(jdbc, dueAtMillis);
       hasWarned = false;
@@ -279,7 +279,7 @@ final class StepRecordTable implements AutoCloseable {
           .outcome()
           .equals(Optional.of(Outcome.COMPLETED));
     } catch (ApiException e) {
-      // A proxy's 404 has no type, and says nothing about the execution.
+      // A proxy's 404 has no type, and doesn't concern the execution.
       if (e.isNotFound() && !e.type().isEmpty()) {
         return true;
       }

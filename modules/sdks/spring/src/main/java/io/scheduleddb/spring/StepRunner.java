@@ -71,7 +71,8 @@ final class StepRunner {
   }
 
   /**
-   * Runs a step as {@code scheduled-db.steps.transactional} says, unless it has its own definition.
+   * Runs a step as {@code scheduled-db.steps.transactional} specifies, unless it has its own
+   * definition.
    */
   @Nullable Object run(JobContext job, Call call) throws Exception {
     if (call.scope() instanceof Chosen) {

@@ -31,7 +31,7 @@ public final class TransactionalSteps {
   /**
    * Returns a copy whose steps have this isolation level, timeout and read-only flag. With the
    * propagation {@code NOT_SUPPORTED} or {@code NEVER}, they have no transaction, whatever {@code
-   * scheduled-db.steps.transactional} says.
+   * scheduled-db.steps.transactional} specifies.
    *
    * @throws IllegalArgumentException if the propagation is {@code SUPPORTS} or {@code MANDATORY}
    */

@@ -13,7 +13,7 @@ class HandlerTransactionsIT {
   @RegisterExtension static final ScheduledDbExtension NODE = StarterSuite.NODE;
 
   @Nested
-  class OnPostgreSql extends TransactionScenarios {
+  class OnPostgreSql extends StopScenarios {
     OnPostgreSql() {
       super(NODE, TestDatabase.POSTGRESQL);
     }

@@ -73,7 +73,7 @@ class JpaOutboxIT {
       Task.of("double", Integer.class, Integer.class);
 
   /// Shorter than the pool's wait for a connection.
-  private static final Duration PATIENCE = Duration.ofSeconds(25);
+  private static final Duration TIMEOUT = Duration.ofSeconds(25);
 
   private static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();
 
@@ -286,7 +286,7 @@ class JpaOutboxIT {
                       (Runnable)
                           () -> {
                             fromListener.set(jobs.enqueue(DOUBLE, n));
-                            fromListener.get().result(PATIENCE);
+                            fromListener.get().result(TIMEOUT);
                           }));
               return fromListener.get();
             });
@@ -298,8 +298,8 @@ class JpaOutboxIT {
                 for (IntFunction<JobHandle<Integer>> way : ways) {
                   together.arriveAndAwaitAdvance();
                   JobHandle<Integer> handle = way.apply(n);
-                  assertEquals(2 * n, handle.result(PATIENCE));
-                  assertEquals(2 * n, transactions.<Integer>execute(_ -> handle.result(PATIENCE)));
+                  assertEquals(2 * n, handle.result(TIMEOUT));
+                  assertEquals(2 * n, transactions.<Integer>execute(_ -> handle.result(TIMEOUT)));
                 }
                 together.arriveAndAwaitAdvance();
                 return true;

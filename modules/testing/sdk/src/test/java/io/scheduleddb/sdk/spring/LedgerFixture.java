@@ -50,10 +50,7 @@ abstract class LedgerFixture {
   @BeforeAll
   void start() throws Exception {
     HikariDataSource pool = StarterSuite.pool(database.jdbcUrl());
-    // MariaDB is tested in only one run of the suite, and covers the other setting there.
-    TestPropertyValues.of(
-            StarterSuite.outbox(StarterSuite.HAS_OUTBOX != (database == TestDatabase.MARIADB)))
-        .applyTo(context);
+    TestPropertyValues.of(StarterSuite.outbox(StarterSuite.HAS_OUTBOX)).applyTo(context);
     TestPropertyValues.of(
             "scheduled-db.url=" + node.url(),
             "scheduled-db.worker.heartbeat-interval=100ms",

@@ -248,7 +248,7 @@ abstract class StepScenarios extends LedgerFixture {
         job -> {
           observed.add(
               context.getBean(ObservationRegistry.class).getCurrentObservation().getContext());
-          job.step("a", () -> ledger.add("a" + job.attempt()));
+          transactional.step(job, "a", () -> ledger.add("a" + job.attempt()));
           transactional.step(
               job,
               "b",
@@ -261,6 +261,7 @@ abstract class StepScenarios extends LedgerFixture {
           job.sleep("rest", Duration.ofSeconds(10));
         });
     waiting.acquire();
+    assertEquals(1, records(), "a running execution keeps its record");
     restartWorker();
     awaitCompleted("job");
     assertEquals(List.of("a1", "b2"), entries());
