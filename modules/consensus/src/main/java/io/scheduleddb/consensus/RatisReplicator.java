@@ -372,8 +372,8 @@ public final class RatisReplicator implements Replicator {
   }
 
   @Override
-  public void expedite(Duration wait) {
-    waits.announce(wait);
+  public void expedite(CompletableFuture<?> end) {
+    waits.announceUntil(end);
   }
 
   @Override

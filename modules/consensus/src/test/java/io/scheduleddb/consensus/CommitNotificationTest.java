@@ -13,7 +13,7 @@ import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.leadership.CommitDelay;
 import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -56,8 +56,10 @@ final class CommitNotificationTest {
       nodes.machines.forEach(machine -> machine.hasUrgentEffects = true);
       assertPrompt("an urgent effect", writeAndWatch);
       nodes.machines.forEach(machine -> machine.hasUrgentEffects = false);
-      follower.expedite(Duration.ofMinutes(1));
+      CompletableFuture<Boolean> wait = new CompletableFuture<>();
+      follower.expedite(wait);
       assertPrompt("an announced wait", writeAndWatch);
+      wait.complete(true);
     }
   }
 

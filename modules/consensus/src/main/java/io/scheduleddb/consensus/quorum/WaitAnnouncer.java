@@ -5,11 +5,16 @@ import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import io.scheduleddb.consensus.replication.Proposer;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
-/// Implements [io.scheduleddb.api.log.Replicator#expedite]. A lost message or a change of leader
-/// only delays a waiting request by one deferral. Thread-safe.
+/// Implements [io.scheduleddb.api.log.Replicator#expedite]. Most waits end long before their
+/// timeout, so an announcement is short, and is renewed while any request waits. The renewal also
+/// makes up for a lost message or a change of leader. Thread-safe.
 public final class WaitAnnouncer {
-  /// Each message covers this much more than its wait, so that many waits share it.
+  private static final Duration SPAN = Duration.ofMillis(500);
+
+  /// Each message covers this much more than the span, so that many announcements share it.
   private static final Duration SLACK = Duration.ofSeconds(1);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -19,6 +24,8 @@ public final class WaitAnnouncer {
   private final MemberRoutes routes;
   private final PeerLink link;
 
+  private int waits;
+  private boolean isRenewing;
   private long announcedTerm;
   private long announcedUntil = System.nanoTime();
 
@@ -29,12 +36,46 @@ public final class WaitAnnouncer {
     this.link = link;
   }
 
-  /// Announces a wait to this node's proposer, and to the leader if that is another node.
-  public void announce(Duration wait) {
-    proposer.expedite(wait);
+  /// Announces a wait that lasts until `end` completes.
+  public void announceUntil(CompletableFuture<?> end) {
+    announce();
+    boolean isFirst;
+    synchronized (this) {
+      waits++;
+      isFirst = !isRenewing;
+      isRenewing = true;
+    }
+    var _ = end.whenComplete((_, _) -> ended());
+    if (isFirst) {
+      renewLater();
+    }
+  }
+
+  private synchronized void ended() {
+    waits--;
+  }
+
+  private void renewLater() {
+    CompletableFuture.delayedExecutor(SPAN.toMillis() / 2, TimeUnit.MILLISECONDS)
+        .execute(() -> {
+          if (keepsRenewing()) {
+            renewLater();
+            announce();
+          }
+        });
+  }
+
+  private synchronized boolean keepsRenewing() {
+    isRenewing = waits > 0;
+    return isRenewing;
+  }
+
+  /// Tells this node's proposer, and the leader if that is another node.
+  private void announce() {
+    proposer.expedite(SPAN);
     MemberRoutes.Leader leader = routes.leader();
-    if (leader != null && extend(leader.term(), wait)) {
-      int millis = Math.toIntExact(wait.plus(SLACK).toMillis());
+    if (leader != null && extend(leader.term())) {
+      int millis = Math.toIntExact(SPAN.plus(SLACK).toMillis());
       byte[] message =
           PeerMessages.write(
               new PeerMessages.Read(cluster, true, millis, routes.self(), leader.term()));
@@ -42,9 +83,9 @@ public final class WaitAnnouncer {
     }
   }
 
-  /// Returns false if an earlier message covers the wait.
-  private synchronized boolean extend(long term, Duration wait) {
-    long until = System.nanoTime() + wait.toNanos();
+  /// Returns false if an earlier message covers the span.
+  private synchronized boolean extend(long term) {
+    long until = System.nanoTime() + SPAN.toNanos();
     if (term == announcedTerm && announcedUntil - until >= 0) {
       return false;
     }

@@ -117,9 +117,9 @@ public final class ExecutionEndpoints {
       if (snapshot.open() == null || !mayWait || !left.isPositive()) {
         return snapshot;
       }
-      exchange.parts().replicator().expedite(left);
       CompletableFuture<Void> change = executions.nextChange(snapshot);
       try {
+        exchange.parts().replicator().expedite(change);
         mayWait = exchange.await(change, left);
       } finally {
         change.cancel(false);

@@ -6,7 +6,6 @@ import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.StandbyPoll;
-import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.web.connection.ClientConnection;
@@ -68,7 +67,7 @@ final class LongPoll {
 
   /// The worker or the node is stopping, and must not wait for deferred reports.
   private List<GrantedLease> endEarly() {
-    exchange.parts().replicator().expedite(Replicator.MAX_DEFERRAL);
+    exchange.parts().replicator().expedite(CompletableFuture.completedFuture(true));
     return List.of();
   }
 
