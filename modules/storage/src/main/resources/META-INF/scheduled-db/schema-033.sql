@@ -58,3 +58,6 @@ CREATE TABLE write_budget (
   held_until   INTEGER,
   checksum     INTEGER
 ) STRICT;
+
+-- See TurnStore.QueueState.
+ALTER TABLE queue_state ADD COLUMN resumed_key TEXT;

@@ -321,7 +321,7 @@ CREATE TABLE queue_state (
   job          INTEGER,
   due          INTEGER,
   checksum     INTEGER
-) STRICT, WITHOUT ROWID;
+, resumed_key TEXT) STRICT, WITHOUT ROWID;
 CREATE TABLE quota_wait (
   namespace  TEXT NOT NULL,
   number     INTEGER NOT NULL,

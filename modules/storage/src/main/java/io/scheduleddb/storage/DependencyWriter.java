@@ -7,6 +7,7 @@ import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.DependencyTable;
@@ -158,6 +159,11 @@ final class DependencyWriter implements DependencyStore.Writer {
   @Override
   public @Nullable OutcomeSignal firstSignal() {
     return runs.firstSignal();
+  }
+
+  @Override
+  public List<OutcomeSignal> signals(Front front) {
+    return runs.signals(front);
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.step.WaitDeadline;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.storage.table.LeaseTable;
 import java.time.Instant;
@@ -46,13 +47,13 @@ record LeaseReader(SqliteJobStore store) implements LeaseStore.Reader {
   }
 
   @Override
-  public List<QueueTicket> ticketDeadlines(int limit) {
-    return read(table -> table.ticketDeadlines(limit));
+  public List<QueueTicket> ticketDeadlines(Front front) {
+    return read(table -> table.ticketDeadlines(front));
   }
 
   @Override
-  public List<WaitDeadline> waitDeadlines(int limit) {
-    return read(table -> table.waitDeadlines(limit));
+  public List<WaitDeadline> waitDeadlines(Front front) {
+    return read(table -> table.waitDeadlines(front));
   }
 
   @Override
@@ -66,8 +67,8 @@ record LeaseReader(SqliteJobStore store) implements LeaseStore.Reader {
   }
 
   @Override
-  public List<StoredLease> expiring(int limit) {
-    return read(table -> table.expiring(limit));
+  public List<StoredLease> expiring(Front front) {
+    return read(table -> table.expiring(front));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.namespace.CarrierTurns;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -88,16 +89,19 @@ public final class SqliteJobStore implements JobStore {
   ///
   /// @param namespace the namespace to search, or null for all
   <T> T search(@Nullable NamespaceName namespace, Function<Session, T> step) {
-    return searches.step(namespace, () -> query(step));
+    CarrierTurns.await();
+    return searches.step(namespace, () -> read(open -> open.readers().read(step)));
   }
 
   /// Runs a single statement in a session of the reader pool.
   <T extends @Nullable Object> T ask(Function<Session, T> statement) {
+    CarrierTurns.await();
     return read(open -> open.readers().ask(statement));
   }
 
   /// Runs statements in one read transaction of the reader pool.
   <T extends @Nullable Object> T query(Function<Session, T> statements) {
+    CarrierTurns.await();
     return read(open -> open.readers().read(statements));
   }
 

@@ -19,6 +19,7 @@ import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.JobScan;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
@@ -191,8 +192,8 @@ record SqliteReader(SqliteJobStore store) implements JobStore.Reader {
   }
 
   @Override
-  public List<JobStore.PauseEnd> pauseEnds(int limit) {
-    return store.query(session -> new JobTable(session).pauseEnds(limit));
+  public List<JobStore.PauseEnd> pauseEnds(Front front) {
+    return store.query(session -> new JobTable(session).pauseEnds(front));
   }
 
   @Override

@@ -180,7 +180,8 @@ class CopyTest {
       writer.queues().settings().hold("mail", at(9));
       TurnStore turns = writer.queues().turns();
       turns.put(
-          "mail", new TurnStore.QueueState(7, 1, TurnStore.Position.before(QueueTicket.Stage.KEY)));
+          "mail",
+          new TurnStore.QueueState(7, 1, TurnStore.Position.before(QueueTicket.Stage.KEY), "k"));
       turns.put(new TurnStore.KeyLimit("mail", "eve", 1, 2, at(3), at(4)));
       turns.put(new QuotaWait("mail", 0, at(5)));
       writer.put(StoreSamples.entry(100, number));

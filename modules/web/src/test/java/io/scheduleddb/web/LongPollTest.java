@@ -170,6 +170,25 @@ final class LongPollTest {
   }
 
   @Test
+  void callersThatWaitForResultsLeaveRoomForAWorker() throws Exception {
+    server.scheduler.services().namespaces().put(new NamespaceName("team"), Quota.NONE);
+    server.post(
+        "/namespaces/team/jobs",
+        "{\"id\":\"a\",\"timestamp\":\"2100-01-01T00:00:00Z\",\"queue\":\"q\",\"handler\":\"h\"}");
+    String result = "/namespaces/team/jobs/a/executions/2100-01-01T00:00:00Z?wait=30s";
+    for (int i = 1; i <= 3; i++) {
+      Socket socket = RawHttp.connect(server.rest.port());
+      sockets.add(socket);
+      RawHttp.send(socket, "GET " + result + " HTTP/1.1\r\nHost: h\r\n\r\n");
+      awaitLongPolls(i);
+    }
+    String refusal = server.get(result).body();
+    assertTrue(refusal.contains("too many waits for results for this namespace"), refusal);
+    waiting("/namespaces/team" + POLL, BODY);
+    assertEquals(4, longPolls());
+  }
+
+  @Test
   void slowReportsWithoutAKeyUseUpNeitherTheNodeNorATeamsShare() throws Exception {
     server.scheduler.services().namespaces().put(new NamespaceName("team"), Quota.NONE);
     for (int i = 0; i < 2; i++) {

@@ -125,6 +125,10 @@ public enum LogFeature {
   /// A pause, a new time or a trigger also stops an execution that may already have been called.
   STOPS_UNCERTAIN_CALLS(VERSION_1_3),
 
+  /// Namespaces take turns in ending waits and passing signals, and the holds of a queue's keys end
+  /// one page at a time.
+  BACKLOGS_TAKE_TURNS(VERSION_1_3),
+
   /// Executions that have begun may exceed the quotas of their namespace in order to finish.
   QUOTA_OVERDRAFT(VERSION_1_3);
 

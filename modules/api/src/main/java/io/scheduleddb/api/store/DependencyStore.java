@@ -52,6 +52,9 @@ public interface DependencyStore {
   }
 
   interface Writer extends Reader {
+    /// Returns the oldest signals.
+    List<OutcomeSignal> signals(Front front);
+
     /// Returns false only if there is no edge, run or signal. It needs no query, and may differ
     /// between replicas, so use it only to skip lookups.
     boolean mayBeInUse();

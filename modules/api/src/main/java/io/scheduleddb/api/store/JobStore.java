@@ -316,7 +316,11 @@ public interface JobStore extends AutoCloseable {
     }
 
     /// Returns up to `limit` paused jobs that resume automatically, earliest first.
-    List<PauseEnd> pauseEnds(int limit);
+    List<PauseEnd> pauseEnds(Front front);
+
+    default List<PauseEnd> pauseEnds(int limit) {
+      return pauseEnds(Front.of(limit));
+    }
 
     /// Returns up to `limit` finished executions of all jobs after `after` (null for the first
     /// page), most recently recorded first. Those that don't fit in `maxBytes` are returned without
@@ -392,7 +396,7 @@ public interface JobStore extends AutoCloseable {
   record DueJob(SlotEntry entry, Job job) {}
 
   /// The time at which a paused job resumes automatically.
-  record PauseEnd(JobId job, Instant until) {}
+  record PauseEnd(JobId job, long number, Instant until) {}
 
   /// The result of a purge.
   ///

@@ -44,11 +44,19 @@ public interface LeaseStore {
     /// Returns the current limits of a queue whose namespace has `quota`.
     LeaseLimits limits(String queue, Quota quota);
 
-    /// Returns the first `limit` tickets that have a deadline, ordered by it.
-    List<QueueTicket> ticketDeadlines(int limit);
+    /// Returns the first tickets that have a deadline, ordered by it.
+    List<QueueTicket> ticketDeadlines(Front front);
 
-    /// Returns the first `limit` deadlines of waits, ordered by time, job and scheduled time.
-    List<WaitDeadline> waitDeadlines(int limit);
+    default List<QueueTicket> ticketDeadlines(int limit) {
+      return ticketDeadlines(Front.of(limit));
+    }
+
+    /// Returns the first deadlines of waits, ordered by time, job and scheduled time.
+    List<WaitDeadline> waitDeadlines(Front front);
+
+    default List<WaitDeadline> waitDeadlines(int limit) {
+      return waitDeadlines(Front.of(limit));
+    }
 
     /// Returns the key that authenticates tokens, or null if the log hasn't set one yet.
     @Nullable String tokenKey();
@@ -83,8 +91,12 @@ public interface LeaseStore {
 
   /// Read operations. Thread-safe.
   interface Reader extends View {
-    /// Returns the first `limit` open leases, ordered by the time at which they expire.
-    List<StoredLease> expiring(int limit);
+    /// Returns the first open leases, ordered by the time at which they expire.
+    List<StoredLease> expiring(Front front);
+
+    default List<StoredLease> expiring(int limit) {
+      return expiring(Front.of(limit));
+    }
 
     /// Counts the open leases of all queues.
     long countAll();

@@ -18,20 +18,26 @@ public interface TurnStore {
   /// @param lastTurn the highest [QueueTicket#turn] so far
   /// @param limitedKeys the number of its [KeyLimit]s
   /// @param reordered how far a change of the settings has been applied; null if it is complete
-  record QueueState(long lastTurn, int limitedKeys, @Nullable Position reordered) {
+  /// @param resumedKey the key up to which a resume has ended the holds; null if it is complete
+  record QueueState(
+      long lastTurn, int limitedKeys, @Nullable Position reordered, @Nullable String resumedKey) {
     /// The state that isn't stored.
-    public static final QueueState NONE = new QueueState(0, 0, null);
+    public static final QueueState NONE = new QueueState(0, 0, null, null);
 
     public QueueState withLastTurn(long turn) {
-      return new QueueState(turn, limitedKeys, reordered);
+      return new QueueState(turn, limitedKeys, reordered, resumedKey);
     }
 
     public QueueState plusLimitedKeys(int count) {
-      return new QueueState(lastTurn, limitedKeys + count, reordered);
+      return new QueueState(lastTurn, limitedKeys + count, reordered, resumedKey);
     }
 
     public QueueState withReordered(@Nullable Position position) {
-      return new QueueState(lastTurn, limitedKeys, position);
+      return new QueueState(lastTurn, limitedKeys, position, resumedKey);
+    }
+
+    public QueueState withResumedKey(@Nullable String key) {
+      return new QueueState(lastTurn, limitedKeys, reordered, key);
     }
   }
 
@@ -91,8 +97,9 @@ public interface TurnStore {
   /// Returns the first key limits of a namespace other than the default one, by queue and key.
   List<KeyLimit> keyLimits(NamespaceName namespace, int limit);
 
-  /// Returns up to `limit` key limits of a queue that are held after `now`, ordered by key.
-  List<KeyLimit> heldKeys(String queue, Instant now, int limit);
+  /// Returns up to `limit` key limits of a queue that are held after `now`, ordered by key and
+  /// beginning after the key `after`.
+  List<KeyLimit> heldKeys(String queue, String after, Instant now, int limit);
 
   /// Inserts or replaces a key limit, which counts toward the history of its namespace. Returns
   /// whether it is new.

@@ -8,6 +8,7 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.step.WaitDeadline;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -172,9 +173,7 @@ public final class LeaseTimer implements LeaderTask {
       return earliest;
     }
     List<StoredLease> overdue =
-        reader.leases().expiring(BATCH_SIZE).stream()
-            .filter(lease -> !lease.timing().expiresAt().isAfter(now))
-            .toList();
+        Front.upTo(now, BATCH_SIZE).readInTurn(reader.leases()::expiring, StoredLease::job);
     sent.keySet().retainAll(overdue.stream().map(Overdue::new).collect(Collectors.toSet()));
     if (sent.values().removeIf(at -> Duration.between(at, now).abs().compareTo(STALL) > 0)) {
       availableSince = now;
@@ -226,9 +225,7 @@ public final class LeaseTimer implements LeaderTask {
       return now.plus(APPLY_POLL);
     }
     List<QueueTicket> overdue =
-        reader.leases().ticketDeadlines(BATCH_SIZE).stream()
-            .filter(ticket -> !now.isBefore(Objects.requireNonNull(ticket.deadline())))
-            .toList();
+        Front.upTo(now, BATCH_SIZE).readInTurn(reader.leases()::ticketDeadlines, QueueTicket::job);
     // The command has no effect if the log's time is still before the deadline, so it is repeated.
     expiry =
         commandSender.submit(

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.leader;
 
 import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.PauseEnd;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// pause again, but the command is sent only once. The command includes the pause's end time, so
 /// neither a late command nor a second leader can end a different pause of the same job.
 public final class PauseTimer implements LeaderTask {
-  private static final int BATCH_SIZE = 1_000;
+  private static final int BATCH_SIZE = 256;
 
   /// How soon to check again while the log hasn't applied the last commands.
   private static final Duration APPLY_POLL = Duration.ofMillis(50);
@@ -58,8 +59,9 @@ public final class PauseTimer implements LeaderTask {
     if (now.isBefore(next)) {
       return next;
     }
-    List<PauseEnd> first = reader.pauseEnds(BATCH_SIZE);
-    List<PauseEnd> over = first.stream().filter(end -> !end.until().isAfter(now)).toList();
+    List<PauseEnd> first = reader.pauseEnds(1);
+    List<PauseEnd> over =
+        Front.upTo(now, BATCH_SIZE).readInTurn(reader::pauseEnds, PauseEnd::number);
     for (PauseEnd end : over) {
       if (sent.add(end)) {
         commandSender.send(new PauseCommand.EndPause(end.job(), end.until(), null, null));

@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -45,23 +46,38 @@ final class PausedWaits {
     }
   }
 
+  /// Releases the executions of a job that has been resumed. Those with many open waits are left to
+  /// a [StepOperations#update], which limits the work of each log entry.
   static void release(Job job, ApplyContext context) {
     if (!(job.spec().target() instanceof Target.Worker)) {
       return;
     }
     for (SlotEntry entry : context.entries(job)) {
-      String since = context.note(entry, ExecutionNote.HELD_SINCE);
-      StepRecords records = since == null ? null : context.steps(entry.job(), entry.due());
-      if (since != null && records != null) {
-        GroupTimeouts.resume(records, Instant.parse(since), context);
-      }
-      if (since != null) {
-        context.putNote(entry, ExecutionNote.HELD_SINCE, null);
-      }
-      if (records != null) {
-        Suspensions.update(records, false, context);
+      boolean isHeld = context.note(entry, ExecutionNote.HELD_SINCE) != null;
+      StepRecords records = isHeld ? context.steps(entry.job(), entry.due()) : null;
+      if (records == null) {
+        if (isHeld) {
+          context.putNote(entry, ExecutionNote.HELD_SINCE, null);
+        }
+      } else if (records.hasManyOpenWaits()) {
+        StepOperations.update(job, records, context);
+      } else {
+        var _ = release(job, records, context);
         StepOperations.updateChildren(job, entry.due(), context);
       }
     }
+  }
+
+  /// Releases an execution that is still held although its job has been resumed, and returns
+  /// whether there was one.
+  static boolean release(Job job, StepRecords records, ApplyContext context) {
+    String since = context.notes().note(records.job(), records.due(), ExecutionNote.HELD_SINCE);
+    if (since == null || job.status() == JobStatus.PAUSED || job.status() == JobStatus.CANCELLED) {
+      return false;
+    }
+    GroupTimeouts.resume(records, Instant.parse(since), context);
+    context.putNote(records.job(), records.due(), ExecutionNote.HELD_SINCE, null);
+    Suspensions.update(records, false, context);
+    return true;
   }
 }

@@ -7,13 +7,16 @@ import io.scheduleddb.api.dependency.GraphNode;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.step.StepOperation;
 import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 
 /// Passes [OutcomeSignal]s to dependent jobs, a bounded number in each log entry.
@@ -53,12 +56,32 @@ final class SignalTransitions {
 
   /// Passes on the oldest signals.
   static Reply unblock(ApplyContext context) {
+    if (context.has(LogFeature.BACKLOGS_TAKE_TURNS)) {
+      takeTurns(context);
+    }
     OutcomeSignal signal = context.dependencies().firstSignal();
     while (signal != null && context.events().workUnits > 0) {
       var _ = advance(signal, context);
       signal = context.dependencies().firstSignal();
     }
     return new Reply.Done();
+  }
+
+  /// Gives the oldest signal of each namespace an equal part of the work, if several have one.
+  private static void takeTurns(ApplyContext context) {
+    List<OutcomeSignal> oldest =
+        Front.of(1).readInTurn(context.dependencies()::signals, OutcomeSignal::job);
+    if (oldest.size() < 2) {
+      return;
+    }
+    int part = context.events().workUnits / oldest.size();
+    int left = context.events().workUnits;
+    for (OutcomeSignal signal : oldest) {
+      context.events().workUnits = part;
+      var _ = part > 0 && advance(signal, context);
+      left -= part - context.events().workUnits;
+    }
+    context.events().workUnits = left;
   }
 
   /// Passes a signal to further dependents, and returns whether it has reached all of them.

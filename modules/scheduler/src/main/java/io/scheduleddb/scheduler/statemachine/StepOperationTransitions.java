@@ -5,12 +5,14 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepOperation;
+import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.StepOperationStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.PendingCancellation;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,9 @@ final class StepOperationTransitions {
     long cursor = operation.cursor();
     GroupCheck check =
         key.kind() == StepOperation.Kind.CHECK_GROUP ? new GroupCheck(operation, context) : null;
+    if (key.kind() == StepOperation.Kind.UPDATE_CHILDREN && cursor == 0) {
+      releaseFromPause(key, context);
+    }
     while (context.events().workUnits > 0) {
       context.events().workUnits--;
       Long next =
@@ -45,7 +50,9 @@ final class StepOperationTransitions {
         }
         StepRecords records = context.steps(key.job(), key.due());
         if (records != null) {
-          Suspensions.endCompleteGroups(records, records.openWaits(), context);
+          List<StoredStep> waits = records.openWaits();
+          context.events().workUnits -= waits.size() / RECORDS_PER_UNIT;
+          Suspensions.endCompleteGroups(records, waits, context);
         }
         return true;
       }
@@ -57,6 +64,14 @@ final class StepOperationTransitions {
     // With the current index, it continues after the work of other jobs.
     store.put(new StepOperation(key, operation.scope(), context.position().index(), cursor));
     return false;
+  }
+
+  private static void releaseFromPause(StepOperation.Key key, ApplyContext context) {
+    Job job = context.writer().job(key.job());
+    StepRecords records = context.steps(key.job(), key.due());
+    if (job != null && records != null && PausedWaits.release(job, records, context)) {
+      context.events().workUnits -= records.state().steps / RECORDS_PER_UNIT;
+    }
   }
 
   /// Returns the next cursor, or null if no obsolete record is left.

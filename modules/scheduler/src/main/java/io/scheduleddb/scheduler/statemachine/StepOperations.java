@@ -90,8 +90,13 @@ final class StepOperations {
   static void updateChildren(Job job, Instant due, ApplyContext context) {
     StepRecords records = context.steps(job.number(), due);
     if (records != null && mayHaveDescendants(records, context)) {
-      begin(key(Kind.UPDATE_CHILDREN, records, null), job, records, List.of(), context);
+      update(job, records, context);
     }
+  }
+
+  /// Begins [ChildUpdates], which first release the execution itself from a pause that has ended.
+  static void update(Job job, StepRecords records, ApplyContext context) {
+    begin(key(Kind.UPDATE_CHILDREN, records, null), job, records, List.of(), context);
   }
 
   static boolean mayHaveDescendants(StepRecords records, ApplyContext context) {

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.step.WaitDeadline;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.queue.QueuePromoter;
 import io.scheduleddb.scheduler.statemachine.queue.WaitingWork;
@@ -13,7 +14,8 @@ import io.scheduleddb.scheduler.step.StepRecords;
 /// Applies one `ExpireWaiting` command to the executions whose deadlines have passed. The timer
 /// repeats the command until none is left.
 final class WaitExpiry {
-  /// The command takes no further execution once it has read this many open waits.
+  /// The command takes no further execution from either kind of deadline once it has read this many
+  /// open waits for it.
   private static final int MAX_WAITS = 2_000;
 
   private final ApplyContext context;
@@ -26,9 +28,11 @@ final class WaitExpiry {
   static Reply expire(LeaseCommand.ExpireWaiting command, ApplyContext context) {
     WaitExpiry expiry = new WaitExpiry(context);
     Reply reply = WaitingWork.expire(command, expiry::check, context);
+    expiry.waits = 0;
     for (WaitDeadline deadline :
-        context.writer().leases().waitDeadlines(QueuePromoter.MAX_ADMITTED)) {
-      if (deadline.at().isAfter(context.now()) || expiry.waits >= MAX_WAITS) {
+        Front.upTo(context.now(), QueuePromoter.MAX_ADMITTED)
+            .readInTurn(context.writer().leases()::waitDeadlines, WaitDeadline::job)) {
+      if (expiry.waits >= MAX_WAITS) {
         break;
       }
       context.writer().leases().waitDeadline(deadline.job(), deadline.due(), null);

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
   private static final ExecutionNote PARENT = new ExecutionNote("!parent");
   private static final String VALUE = "a";
   private static final String OPEN_WAIT = "o";
+  private static final int FEW_WAITS = 4;
   private static final String STEP = "s";
 
   /// Returns the records of an execution, or null if it has never stored a step or suspended.
@@ -78,7 +80,7 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
 
   /// Returns the waits that have begun and not ended, the earliest deadline first.
   public List<StoredStep> openWaits() {
-    List<String> names = new ArrayList<>(range(OPEN_WAIT, "", StepLimits.MAX_STEPS).keySet());
+    List<String> names = new ArrayList<>(range(openWaitKind(), "", StepLimits.MAX_STEPS).keySet());
     if (state.awaitsLastStep) {
       names.add(state.lastStep);
     }
@@ -96,13 +98,13 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     return !step.isDone()
         && step.until() != null
         && ((state.awaitsLastStep && step.name().equals(state.lastStep))
-            || get(OPEN_WAIT, step.name()) != null);
+            || get(openWaitKind(), step.name()) != null);
   }
 
   /// Adds a wait, which must be [StepState#lastStep], to the [#openWaits].
   public void open(NoteStore.Writer store, StoredStep wait) {
     if (state.isOrdered) {
-      put(store, OPEN_WAIT, wait.name(), "");
+      put(store, openWaitKind(), wait.name(), "");
     } else {
       state.awaitsLastStep = true;
     }
@@ -112,9 +114,23 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
   public void abandonWaits(NoteStore.Writer store) {
     state.awaitsLastStep = false;
     state.snoozedUntil = null;
-    range(OPEN_WAIT, "", StepLimits.MAX_STEPS)
-        .keySet()
-        .forEach(name -> put(store, OPEN_WAIT, name, null));
+    Set<String> names = range(openWaitKind(), "", FEW_WAITS + 1).keySet();
+    if (names.size() > FEW_WAITS) {
+      // Their records go with those of the steps.
+      state.waitRound++;
+    } else {
+      names.forEach(name -> put(store, openWaitKind(), name, null));
+    }
+  }
+
+  /// Returns whether it has so many [#openWaits] that an operation on all executions of its job
+  /// must not read them.
+  public boolean hasManyOpenWaits() {
+    return range(openWaitKind(), "", FEW_WAITS + 1).size() > FEW_WAITS;
+  }
+
+  private String openWaitKind() {
+    return state.waitRound == 0 ? OPEN_WAIT : OPEN_WAIT + state.waitRound;
   }
 
   /// Stores that a step or wait has finished, with the next order, and returns it.
@@ -123,7 +139,7 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     putStep(store, done);
     if (step.kind().isWait()) {
       state.lastWaitOrder = done.storedOrder();
-      put(store, OPEN_WAIT, step.name(), null);
+      put(store, openWaitKind(), step.name(), null);
     }
     return done;
   }

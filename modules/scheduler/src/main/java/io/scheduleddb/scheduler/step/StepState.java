@@ -66,6 +66,9 @@ public final class StepState {
   /// The size of the errors and results of its unsuccessful children.
   public int childFailureBytes;
 
+  /// Part of the keys of its open waits. Changing it abandons any number of them at once.
+  public int waitRound;
+
   /// Switches to the rules of `LogFeature.CONCURRENT_WAITS`.
   public void upgrade() {
     if (!isOrdered) {
@@ -125,6 +128,7 @@ public final class StepState {
     out.flag(20, hasOnlyEvents);
     out.maybeTime(21, snoozedUntil);
     out.number(22, childFailureBytes);
+    out.number(23, waitRound);
   }
 
   static StepState read(ProtoFields in) {
@@ -151,6 +155,7 @@ public final class StepState {
     state.hasOnlyEvents = in.flag(20);
     state.snoozedUntil = in.maybeTime(21);
     state.childFailureBytes = in.small(22);
+    state.waitRound = in.small(23);
     return state;
   }
 }

@@ -90,7 +90,9 @@ public final class CheckedTables {
           .longText("oauth2", INLINE_BYTES);
   public static final CheckedTable QUEUE_STATE =
       CheckedTable.of(
-          "queue_state", "queue", "queue, last_turn, limited_keys, stage, level, rank, job, due");
+          "queue_state",
+          "queue",
+          "queue, last_turn, limited_keys, stage, level, rank, job, due, resumed_key");
   public static final CheckedTable KEY_LIMIT =
       CheckedTable.of(
           "key_limit", "queue, key", "queue, key, rate, next_start, held_until, check_at");

@@ -2,6 +2,7 @@ package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.OutcomeSignal;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.storage.sqlite.LongValues;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.RowDeletion;
@@ -32,6 +33,8 @@ public final class DependentRunTable {
   private static final String SIGNAL_KEY = "WHERE graph = ? AND due = ? AND job = ?";
   private static final String SIGNAL = SIGNALS + SIGNAL_KEY;
   private static final String FIRST_SIGNAL = SIGNALS + "ORDER BY idx, graph, due, job LIMIT 1";
+  private static final String FIRST_SIGNALS =
+      SIGNALS + "WHERE " + FrontQuery.without("job") + " ORDER BY idx, graph, due, job LIMIT ?";
   private static final String ANY_SIGNAL =
       "SELECT 1 FROM outcome_signal WHERE graph = ? AND due = ? LIMIT 1";
   private static final String PUT_SIGNAL = "INSERT " + CheckedTables.OUTCOME_SIGNAL.into();
@@ -84,6 +87,10 @@ public final class DependentRunTable {
 
   public @Nullable OutcomeSignal firstSignal() {
     return session.sql(FIRST_SIGNAL).first(DependentRunTable::readSignal);
+  }
+
+  public List<OutcomeSignal> signals(Front front) {
+    return FrontQuery.bind(session.sql(FIRST_SIGNALS), front).all(DependentRunTable::readSignal);
   }
 
   public @Nullable OutcomeSignal current(OutcomeSignal signal) {

@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ public record JobNumbers(long first, long last) {
   /// The range of all jobs.
   public static final JobNumbers ALL = new JobNumbers(1, Long.MAX_VALUE);
 
-  private static final int BITS = 40;
+  private static final int BITS = Front.JOB_BITS;
   private static final String NUMBER = "SELECT number FROM namespace WHERE name = ?";
 
   /// Returns the range of the namespace with this number.

@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.schema.SplitSpec;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.JobStore.PauseEnd;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -78,10 +79,11 @@ public final class JobTable {
   /// index.
   private static final String PAUSE_ENDS =
       """
-      SELECT id, pause_until FROM job
-      WHERE status = 2 AND pause_until IS NOT NULL AND pause_until < ?
+      SELECT id, number, pause_until FROM job
+      WHERE status = 2 AND pause_until IS NOT NULL AND pause_until <= min(? - 1, ?) AND %s
       ORDER BY pause_until, number LIMIT ?\
-      """;
+      """
+          .formatted(FrontQuery.without("number"));
 
   private static final String DELETE_LABEL =
       "DELETE FROM job_label WHERE key = ? AND value = ? AND job = ?";
@@ -220,12 +222,9 @@ public final class JobTable {
   }
 
   /// Returns the paused jobs that resume automatically, earliest first.
-  public List<PauseEnd> pauseEnds(int limit) {
-    return session
-        .sql(PAUSE_ENDS)
-        .instant(Pause.OPEN)
-        .number(limit)
-        .all(row -> new PauseEnd(new JobId(row.text()), row.instant()));
+  public List<PauseEnd> pauseEnds(Front front) {
+    return FrontQuery.bindUntil(session.sql(PAUSE_ENDS).instant(Pause.OPEN), front)
+        .all(row -> new PauseEnd(new JobId(row.text()), row.number(), row.instant()));
   }
 
   /// @param zoneData the time zone data version used to compute a changed due time, or null if

@@ -10,6 +10,7 @@ import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.step.WaitDeadline;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.Row;
@@ -51,7 +52,10 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
       "SELECT min(lease_queue) FROM slot_entry WHERE expires_at IS NOT NULL AND lease_queue > ?";
 
   private static final String EXPIRING =
-      SELECT + "WHERE expires_at IS NOT NULL ORDER BY expires_at, job, due LIMIT ?";
+      SELECT
+          + "WHERE expires_at <= ? AND "
+          + FrontQuery.without("job")
+          + " ORDER BY expires_at, job, due LIMIT ?";
 
   private static final String COUNT_ALL = "SELECT count(*) FROM lease WHERE expires_at IS NOT NULL";
 
@@ -64,7 +68,11 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   private static final String REMOVE_NEXT_START = "DELETE FROM lease_rate WHERE namespace = ?";
 
   private static final CheckedTable WAIT = CheckedTables.WAIT_DEADLINE;
-  private static final String WAIT_DEADLINES = WAIT.select() + "ORDER BY at, job, due LIMIT ?";
+  private static final String WAIT_DEADLINES =
+      WAIT.select()
+          + "WHERE at <= ? AND "
+          + FrontQuery.without("job")
+          + " ORDER BY at, job, due LIMIT ?";
   private static final String PUT_WAIT = "INSERT OR REPLACE " + WAIT.into();
   private static final String REMOVE_WAIT = "DELETE FROM wait_deadline WHERE job = ? AND due = ?";
 
@@ -120,8 +128,8 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   }
 
   @Override
-  public List<StoredLease> expiring(int limit) {
-    return all(session.sql(EXPIRING).number(limit));
+  public List<StoredLease> expiring(Front front) {
+    return all(FrontQuery.bindUntil(session.sql(EXPIRING), front));
   }
 
   @Override
@@ -182,15 +190,13 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   }
 
   @Override
-  public List<QueueTicket> ticketDeadlines(int limit) {
-    return tickets.deadlines(limit);
+  public List<QueueTicket> ticketDeadlines(Front front) {
+    return tickets.deadlines(front);
   }
 
   @Override
-  public List<WaitDeadline> waitDeadlines(int limit) {
-    return session
-        .sql(WAIT_DEADLINES)
-        .number(limit)
+  public List<WaitDeadline> waitDeadlines(Front front) {
+    return FrontQuery.bindUntil(session.sql(WAIT_DEADLINES), front)
         .all(row -> new WaitDeadline(row.verify(WAIT).number(), row.instant(), row.instant()));
   }
 

@@ -3,6 +3,7 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.TurnStore;
 import io.scheduleddb.storage.sqlite.Row;
@@ -45,7 +46,10 @@ public final class QueueTicketTable implements QueueStore.Writer {
           + " AND (level, rank, job, due) <= (?, ?, ?, ?) ORDER BY level, rank, job, due LIMIT ?";
 
   private static final String DEADLINES =
-      ExecutionRows.SELECT + "WHERE deadline IS NOT NULL ORDER BY deadline, job, due LIMIT ?";
+      ExecutionRows.SELECT
+          + "WHERE deadline <= ? AND "
+          + FrontQuery.without("job")
+          + " ORDER BY deadline, job, due LIMIT ?";
 
   private static final String COUNT_IN_QUEUE =
       "SELECT count(*) FROM (SELECT 1 FROM slot_entry WHERE queue = ? AND stage = ? LIMIT ?)";
@@ -155,8 +159,8 @@ public final class QueueTicketTable implements QueueStore.Writer {
     return found;
   }
 
-  List<QueueTicket> deadlines(int limit) {
-    return all(session.sql(DEADLINES).number(limit));
+  List<QueueTicket> deadlines(Front front) {
+    return all(FrontQuery.bindUntil(session.sql(DEADLINES), front));
   }
 
   @Override

@@ -33,7 +33,7 @@ public record TurnTable(Session session) implements TurnStore {
       LIMIT.select()
           + "WHERE queue >= ?1 || '/' AND queue < ?1 || '0' ORDER BY queue, key LIMIT ?2";
   private static final String HELD =
-      LIMIT.select() + "WHERE queue = ? AND held_until > ? ORDER BY key LIMIT ?";
+      LIMIT.select() + "WHERE queue = ? AND key > ? AND held_until > ? ORDER BY key LIMIT ?";
   private static final String INSERT_LIMIT = "INSERT " + LIMIT.into();
   private static final String REMOVE_LIMIT = "DELETE FROM key_limit WHERE queue = ? AND key = ?";
   private static final String LINE = WAIT.select() + "WHERE namespace = ? ORDER BY number";
@@ -56,17 +56,17 @@ public record TurnTable(Session session) implements TurnStore {
     long lastTurn = row.verify(STATE).skip(1).number();
     int limitedKeys = row.code();
     Long stage = row.numberOrNull();
-    return new QueueState(
-        lastTurn,
-        limitedKeys,
-        stage == null
-            ? null
-            : new Position(
-                EnumCodes.STAGE.word(stage.intValue()),
-                row.code(),
-                row.number(),
-                row.number(),
-                row.instant()));
+    if (stage == null) {
+      return new QueueState(lastTurn, limitedKeys, null, row.skip(4).textOrNull());
+    }
+    Position reordered =
+        new Position(
+            EnumCodes.STAGE.word(stage.intValue()),
+            row.code(),
+            row.number(),
+            row.number(),
+            row.instant());
+    return new QueueState(lastTurn, limitedKeys, reordered, row.textOrNull());
   }
 
   @Override
@@ -77,7 +77,7 @@ public record TurnTable(Session session) implements TurnStore {
     }
     SqlStatement put =
         session.sql(PUT_STATE).text(queue).number(state.lastTurn()).number(state.limitedKeys());
-    bind(put, state.reordered()).checksum(STATE).run();
+    bind(put, state.reordered()).text(state.resumedKey()).checksum(STATE).run();
   }
 
   static SqlStatement bind(SqlStatement statement, @Nullable Position position) {
@@ -102,8 +102,14 @@ public record TurnTable(Session session) implements TurnStore {
   }
 
   @Override
-  public List<KeyLimit> heldKeys(String queue, Instant now, int limit) {
-    return session.sql(HELD).text(queue).instant(now).number(limit).all(TurnTable::readLimit);
+  public List<KeyLimit> heldKeys(String queue, String after, Instant now, int limit) {
+    return session
+        .sql(HELD)
+        .text(queue)
+        .text(after)
+        .instant(now)
+        .number(limit)
+        .all(TurnTable::readLimit);
   }
 
   @Override

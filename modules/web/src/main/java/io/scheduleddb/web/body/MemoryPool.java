@@ -3,6 +3,7 @@ package io.scheduleddb.web.body;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.namespace.CarrierTurns;
 import io.scheduleddb.api.namespace.TenantShares;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -68,10 +69,15 @@ public final class MemoryPool {
     ///
     /// @throws ProblemException if the memory doesn't become available in time
     public void reserve(long bytes) {
+      int before = taken;
       if (!tryResize(units(bytes), timeout)) {
         throw new ProblemException(
             Problem.Kind.UNAVAILABLE,
             "this node's request memory is in use by other large requests");
+      }
+      if (taken > before) {
+        // Work in proportion to the memory follows.
+        CarrierTurns.await();
       }
     }
 

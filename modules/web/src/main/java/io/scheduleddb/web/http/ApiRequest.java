@@ -23,6 +23,7 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.access.AccessRights;
+import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.binding.BoundServices;
 import io.scheduleddb.web.binding.CallerIdentityCheck;
 import io.scheduleddb.web.body.MemoryPool;
@@ -320,7 +321,8 @@ public record ApiRequest(
       keptBytes +=
           256L * header.valueCount() + 2L * (header.name().length() + header.values().length());
     }
-    boolean signalled = slot.await(signal, timeout, keptBytes);
+    boolean signalled =
+        slot.await(signal, timeout, keptBytes, endpoint.permission() == Permission.WORK);
     confirmKey();
     return signalled;
   }

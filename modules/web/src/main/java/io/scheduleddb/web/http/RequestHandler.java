@@ -100,13 +100,17 @@ public record RequestHandler(
               ? respond(request, path, match, endpoint, slot, part, sending)
               : ScopedValue.where(Tracing.REQUEST, context)
                   .call(() -> respond(request, path, match, endpoint, slot, part, sending));
-      ApiResponse apiResponse = RequestMemory.pass(made, part, sending, path);
+      ApiResponse apiResponse = slot.inTurn(() -> RequestMemory.pass(made, part, sending, path));
       meters.decided(apiResponse);
       keepAlive = !slot.isRejectedLongPoll() && keepsAlive(request, path);
       if (!keepAlive) {
         response.header(HeaderValues.CONNECTION_CLOSE);
       }
-      send(request, response, apiResponse);
+      var _ =
+          slot.inTurn(() -> {
+            send(request, response, apiResponse);
+            return apiResponse;
+          });
       if (!path.equals(LONG_POLL_PATH)) {
         meters.responded(
             endpoint, apiResponse.status(), System.nanoTime() - start - slot.waitedNanos());
@@ -172,7 +176,7 @@ public record RequestHandler(
               request,
               action,
               subject,
-              () -> respond(request, match, endpoint, rights, slot, part));
+              () -> slot.inTurn(() -> respond(request, match, endpoint, rights, slot, part)));
     } catch (ProblemException refusal) {
       return ProblemWriter.respond(refusal.problem(), path);
     } catch (DataReader.InsufficientDataAvailableException e) {

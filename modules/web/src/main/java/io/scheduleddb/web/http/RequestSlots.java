@@ -2,10 +2,12 @@ package io.scheduleddb.web.http;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.namespace.CarrierTurns;
 import io.scheduleddb.api.namespace.TenantShares;
 import io.scheduleddb.web.connection.ClientConnection;
 import io.scheduleddb.web.connection.ConnectionMemory;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Limits the client requests in flight. Thread-safe.
@@ -20,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// A long poll trades its slot for one under a separate limit when it starts to wait, so idle
 /// pollers never keep other requests out. That limit depends on the heap, in which each waiting
 /// request keeps its connection's buffers and its stack. Each tenant gets only a share of either
-/// limit.
+/// limit. Callers that wait for results get only a part of the limit for long polls, because they
+/// would otherwise keep out the workers that they wait for.
 public final class RequestSlots {
   /// The tenant of the requests that neither need nor have an API key, whichever namespace their
   /// path names. Anyone can send them, so they must use neither the whole node nor a team's share.
@@ -31,6 +35,8 @@ public final class RequestSlots {
 
   private final Limit requests;
   private final Limit polls;
+  private final Limit results;
+  private final CarrierTurns turns = new CarrierTurns();
   private final Set<Slot> waiting = ConcurrentHashMap.newKeySet();
   private volatile boolean stopping;
 
@@ -40,17 +46,42 @@ public final class RequestSlots {
   public RequestSlots(int maxRequests, long heapBytes, boolean tls) {
     int kib = ConnectionMemory.connectionKib(tls);
     int maxPolls = (int) Math.min(2L * maxRequests, heapBytes / 1024 * 2 / 3 / kib);
-    requests = new Limit("requests", 1, maxRequests, maxRequests / 2);
-    polls = new Limit("long polls", kib, maxPolls, Math.min(maxRequests, maxPolls * 7 / 8));
+    int share = Math.min(maxRequests, maxPolls * 7 / 8);
+    requests = new Limit("requests", 1, maxRequests, maxRequests / 2, null);
+    polls = new Limit("long polls", kib, maxPolls, share, null);
+    results = new Limit("waits for results", kib, forResults(maxPolls), forResults(share), polls);
+  }
+
+  private static int forResults(int polls) {
+    return Math.max(1, polls * 7 / 8);
   }
 
   /// @param cost the permits that an ordinary request takes
-  private record Limit(String name, int cost, Semaphore all, TenantShares tenants) {
-    Limit(String name, int cost, int total, int share) {
-      this(name, cost, new Semaphore(total * cost), new TenantShares(Math.max(1, share) * cost));
+  /// @param outer a limit that the requests also count against, or null
+  private record Limit(
+      String name, int cost, Semaphore all, TenantShares tenants, @Nullable Limit outer) {
+    Limit(String name, int cost, int total, int share, @Nullable Limit outer) {
+      this(
+          name,
+          cost,
+          new Semaphore(total * cost),
+          new TenantShares(Math.max(1, share) * cost),
+          outer);
     }
 
     void acquire(@Nullable String tenant, int permits) {
+      acquireOwn(tenant, permits);
+      if (outer != null) {
+        try {
+          outer.acquire(tenant, permits);
+        } catch (ProblemException refusal) {
+          freeOwn(tenant, permits);
+          throw refusal;
+        }
+      }
+    }
+
+    private void acquireOwn(@Nullable String tenant, int permits) {
       if (tenant != null && !tenants.tryAcquire(tenant, permits, Duration.ZERO)) {
         throw unavailable(
             "too many %s for %s are in flight; the limit is %d"
@@ -66,6 +97,13 @@ public final class RequestSlots {
     }
 
     void free(@Nullable String tenant, int permits) {
+      if (outer != null) {
+        outer.free(tenant, permits);
+      }
+      freeOwn(tenant, permits);
+    }
+
+    private void freeOwn(@Nullable String tenant, int permits) {
       all.release(permits);
       freeShare(tenant, permits);
     }
@@ -109,6 +147,7 @@ public final class RequestSlots {
     private @Nullable Limit limit;
     private @Nullable String tenant;
     private int permits;
+    private boolean isOfClient;
     private boolean rejectedLongPoll;
     private long waitedNanos;
 
@@ -118,19 +157,28 @@ public final class RequestSlots {
       permits = 1;
       this.tenant = tenant;
       limit = requests;
+      isOfClient = true;
+    }
+
+    /// Runs a part of the request, in which a client's request takes turns with other tenants.
+    <T extends @Nullable Object> T inTurn(Supplier<T> part) {
+      return isOfClient ? turns.run(Objects.requireNonNullElse(tenant, ""), part) : part.get();
     }
 
     /// Waits until `signal` completes in any way. Returns false if `timeout` passes first, the
     /// client disconnects or the node stops. Call it only after reading the request's body.
     ///
     /// @param keptBytes the heap that the request's headers and values take
+    /// @param isWorker whether the request waits for work instead of a result
     /// @throws ProblemException if this node can't take another long poll
-    boolean await(CompletableFuture<?> signal, Duration timeout, long keptBytes) {
+    boolean await(CompletableFuture<?> signal, Duration timeout, long keptBytes, boolean isWorker) {
       if (!timeout.isPositive()) {
         return false;
       }
-      if (!polls.equals(limit)) {
-        becomeLongPoll(polls.cost + (int) Math.max(0, keptBytes / 1024 - INCLUDED_KIB));
+      if (!isLongPoll()) {
+        becomeLongPoll(
+            isWorker ? polls : results,
+            polls.cost + (int) Math.max(0, keptBytes / 1024 - INCLUDED_KIB));
       }
       long start = System.nanoTime();
       try {
@@ -148,13 +196,17 @@ public final class RequestSlots {
       return !ended.isDone();
     }
 
-    private void becomeLongPoll(int cost) {
+    private boolean isLongPoll() {
+      return polls.equals(limit) || results.equals(limit);
+    }
+
+    private void becomeLongPoll(Limit kind, int cost) {
       rejectedLongPoll = true;
-      polls.acquire(tenant, cost);
+      kind.acquire(tenant, cost);
       rejectedLongPoll = false;
       close();
       permits = cost;
-      limit = polls;
+      limit = kind;
       // The slot is added before `stopping` is read, so that `stop` can't miss it.
       waiting.add(this);
       if (stopping) {
@@ -176,7 +228,7 @@ public final class RequestSlots {
 
     @Override
     public void close() {
-      if (polls.equals(limit)) {
+      if (isLongPoll()) {
         waiting.remove(this);
       }
       if (limit != null) {

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.TurnStore.KeyLimit;
 import io.scheduleddb.scheduler.coordination.RateLimiter;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Keeps the rate limits and holds of a queue's concurrency keys. [KeyPromoter] enforces them.
 public final class KeyRates {
@@ -63,24 +65,27 @@ public final class KeyRates {
     }
   }
 
-  /// Ends the holds of all keys. They are promoted by [#proceed].
+  /// Begins to end the holds of all keys. [#proceed] continues that, and promotes them.
   static void resume(String queue, ApplyContext context) {
-    List<KeyLimit> held;
-    do {
-      held = context.turns().heldKeys(queue, context.now(), MAX_KEYS / 20);
-      for (KeyLimit each : held) {
-        context
-            .turns()
-            .put(
-                new KeyLimit(
-                    queue,
-                    each.key(),
-                    each.rate(),
-                    each.nextMicros(),
-                    Instant.EPOCH,
-                    context.now()));
-      }
-    } while (!held.isEmpty());
+    String last = endHolds(queue, "", context);
+    while (last != null && !context.has(LogFeature.BACKLOGS_TAKE_TURNS)) {
+      last = endHolds(queue, last, context);
+    }
+  }
+
+  /// Ends a page of holds after the key `after`. Returns its last key, or null if none is left.
+  private static @Nullable String endHolds(String queue, String after, ApplyContext context) {
+    List<KeyLimit> held = context.turns().heldKeys(queue, after, context.now(), PAGE);
+    for (KeyLimit each : held) {
+      context
+          .turns()
+          .put(
+              new KeyLimit(
+                  queue, each.key(), each.rate(), each.nextMicros(), Instant.EPOCH, context.now()));
+    }
+    String last = held.size() == PAGE ? held.getLast().key() : null;
+    context.queues().update(queue, state -> state.withResumedKey(last));
+    return last;
   }
 
   /// Removes up to `limit` key limits of a namespace that is being deleted, and returns how many.
@@ -93,6 +98,10 @@ public final class KeyRates {
   /// Frees some of the keys that may start again, and removes the limits that have expired.
   static void proceed(String name, ApplyContext context) {
     Queue queue = context.queues().settings(name);
+    String resumed = context.queues().state(name).resumedKey();
+    if (resumed != null && endHolds(name, resumed, context) != null) {
+      context.proceedAt(name, context.now());
+    }
     for (int done = 0; ; done++) {
       List<KeyLimit> first = context.turns().keyLimits(name, 1);
       if (first.isEmpty()) {

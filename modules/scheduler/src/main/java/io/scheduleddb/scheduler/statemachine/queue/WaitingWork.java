@@ -18,6 +18,8 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.ResumableHandlers;
+import io.scheduleddb.api.store.Front;
+import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
@@ -147,11 +149,12 @@ public final class WaitingWork {
   /// @param wake handles the deadline of a suspended execution
   public static Reply expire(
       LeaseCommand.ExpireWaiting command, BiConsumer<Job, SlotEntry> wake, ApplyContext context) {
+    LeaseStore.Writer leases = context.writer().leases();
+    Front overdue = Front.upTo(context.now(), QueuePromoter.MAX_ADMITTED);
     for (QueueTicket ticket :
-        context.writer().leases().ticketDeadlines(QueuePromoter.MAX_ADMITTED)) {
-      if (Objects.requireNonNull(ticket.deadline()).isAfter(context.now())) {
-        break;
-      }
+        context.has(LogFeature.BACKLOGS_TAKE_TURNS)
+            ? overdue.readInTurn(leases::ticketDeadlines, QueueTicket::job)
+            : leases.ticketDeadlines(overdue)) {
       Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
       SlotEntry entry = context.entry(job, ticket.due());
       if (entry != null && context.isSuspended(entry)) {

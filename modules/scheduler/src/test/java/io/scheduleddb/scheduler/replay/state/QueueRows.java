@@ -38,6 +38,7 @@ final class QueueRows {
         new Fields()
             .add("last", state.lastTurn())
             .add("limited_keys", state.limitedKeys())
+            .add("resumed_key", state.resumedKey())
             .add(
                 "reordered",
                 state.reordered(),

@@ -8,6 +8,7 @@ import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.store.DependencyStore;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.testkit.store.DependencyTables.Content;
 import io.scheduleddb.testkit.store.DependencyTables.Input;
 import io.scheduleddb.testkit.store.DependencyTables.SignalKey;
@@ -88,6 +89,15 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
   @Override
   public @Nullable OutcomeSignal firstSignal() {
     return rows().firstSignal();
+  }
+
+  @Override
+  public List<OutcomeSignal> signals(Front front) {
+    return rows().signals.values().stream()
+        .filter(signal -> front.has(signal.job()))
+        .sorted(Comparator.comparingLong(OutcomeSignal::index))
+        .limit(front.limit())
+        .toList();
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.step.WaitDeadline;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
@@ -98,19 +99,20 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
   }
 
   @Override
-  public List<QueueTicket> ticketDeadlines(int limit) {
+  public List<QueueTicket> ticketDeadlines(Front front) {
     return tables.tickets.values().stream()
-        .filter(ticket -> ticket.deadline() != null)
+        .filter(ticket -> ticket.deadline() != null && front.has(ticket.job(), ticket.deadline()))
         .sorted(Comparator.comparing(ticket -> Objects.requireNonNull(ticket.deadline())))
-        .limit(limit)
+        .limit(front.limit())
         .toList();
   }
 
   @Override
-  public List<WaitDeadline> waitDeadlines(int limit) {
+  public List<WaitDeadline> waitDeadlines(Front front) {
     return tables.waitDeadlines.values().stream()
+        .filter(deadline -> front.has(deadline.job(), deadline.at()))
         .sorted(Comparator.comparing(WaitDeadline::at))
-        .limit(limit)
+        .limit(front.limit())
         .toList();
   }
 
@@ -172,10 +174,11 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
   }
 
   @Override
-  public List<StoredLease> expiring(int limit) {
+  public List<StoredLease> expiring(Front front) {
     return open()
+        .filter(lease -> front.has(lease.job(), lease.timing().expiresAt()))
         .sorted(Comparator.comparing(lease -> lease.timing().expiresAt()))
-        .limit(limit)
+        .limit(front.limit())
         .toList();
   }
 

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NamespaceStore.Content;
 import java.time.Instant;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The namespaces of one transaction.
 record MemoryNamespaces(Tables tables, MemoryWriter writer) implements NamespaceStore.Writer {
-  static final int BITS = 40;
+  static final int BITS = Front.JOB_BITS;
 
   /// The key under which `Tables.numbers` holds the next namespace number. It can't collide with a
   /// namespace, because it isn't a valid name.

@@ -23,6 +23,7 @@ import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
@@ -186,17 +187,18 @@ final class MemoryReader implements JobStore.Reader {
   private static Optional<JobStore.PauseEnd> end(Job job) {
     return Optional.ofNullable(job.pause())
         .filter(Pause::ends)
-        .map(pause -> new JobStore.PauseEnd(job.id(), pause.until()));
+        .map(pause -> new JobStore.PauseEnd(job.id(), job.number(), pause.until()));
   }
 
   @Override
-  public List<JobStore.PauseEnd> pauseEnds(int limit) {
+  public List<JobStore.PauseEnd> pauseEnds(Front front) {
     return store.committed(tables ->
         tables.jobs.values().stream()
             .filter(job -> job.status() == JobStatus.PAUSED)
             .flatMap(job -> end(job).stream())
+            .filter(end -> front.has(end.number(), end.until()))
             .sorted(Comparator.comparing(JobStore.PauseEnd::until))
-            .limit(limit)
+            .limit(front.limit())
             .toList());
   }
 

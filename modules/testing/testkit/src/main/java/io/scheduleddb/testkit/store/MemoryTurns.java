@@ -56,8 +56,11 @@ record MemoryTurns(Tables tables, @Nullable MemoryWriter writer) implements Turn
   }
 
   @Override
-  public List<KeyLimit> heldKeys(String queue, Instant now, int limit) {
-    return keyLimits(queue).filter(each -> each.heldUntil().isAfter(now)).limit(limit).toList();
+  public List<KeyLimit> heldKeys(String queue, String after, Instant now, int limit) {
+    return keyLimits(queue)
+        .filter(each -> each.key().compareTo(after) > 0 && each.heldUntil().isAfter(now))
+        .limit(limit)
+        .toList();
   }
 
   @Override
