@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   /// with 400 immediately. Otherwise, Helidon would wait for a line break and then report the
   /// invalid method as an internal error.
   private static final byte[] NO_REQUEST = {'?', '\r', '\n'};
+
+  private static final long READER_WAIT_NANOS = 50_000;
 
   private final DataReader socket;
   private final TransferPace pace;
@@ -157,9 +160,16 @@ final class RequestSource implements Supplier<byte @Nullable []> {
   boolean isDisconnected() {
     CompletableFuture<byte[]> pending = readAhead();
     // Helidon has no non-blocking read, so wait until the reader has either finished or blocked.
-    while (!pending.isDone()
-        && Objects.requireNonNull(reader).getState() == Thread.State.RUNNABLE) {
-      Thread.yield();
+    for (int tries = 0;
+        !pending.isDone() && Objects.requireNonNull(reader).getState() == Thread.State.RUNNABLE;
+        tries++) {
+      if (tries == 0) {
+        Thread.yield();
+      } else {
+        // Threads that yield run only each other, so two of them would keep a carrier forever from
+        // a reader that the network has woken.
+        LockSupport.parkNanos(READER_WAIT_NANOS);
+      }
     }
     return pending.isCompletedExceptionally();
   }
