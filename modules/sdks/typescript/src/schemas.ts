@@ -4,6 +4,8 @@ export interface Preview {
   /** The job, without the fields that only a stored job has */
   job: Record<string, unknown>;
   next: string[];
+  /** The retry policy in words, such as `5 attempts over 15 seconds` */
+  retry_summary?: string;
 }
 
 export interface JobReceipt {
@@ -1228,11 +1230,14 @@ export interface RetryRequest {
   /** The maximum delay between attempts. At most 30 days. Default: `5m` */
   max_backoff?: string;
   /**
-   * `full` or `true`: wait a random time between zero and the backoff. `none` or `false`: wait exactly the backoff.
-   * Default: `full`
+   * `full` or `true`: wait a random time up to the backoff, and at least half of it if retries stop at the next
+   * execution. `none` or `false`: wait exactly the backoff. Default: `full`
    */
   jitter?: 'full' | 'none' | boolean;
-  /** No retry starts later than this after the scheduled time. At most 10 years */
+  /**
+   * No retry starts later than this after the scheduled time. If only this or `max_backoff` is set, beyond the reach of
+   * five quick attempts, the default policy supplies the rest. At most 10 years
+   */
   max_age?: string;
   /**
    * The failures to retry; any other failure is final. Accepts status codes (`404`), status classes (`5xx`), status

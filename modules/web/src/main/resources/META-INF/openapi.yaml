@@ -3509,9 +3509,9 @@ components:
           enum: [full, none]
           x-also-accepts: {type: boolean}
           description: |
-            `full` or `true`: wait a random time between zero and the backoff. `none` or `false`:
-            wait exactly the backoff. Default: `full`
-        max_age: {type: string, description: 'No retry starts later than this after the scheduled time. At most 10 years'}
+            `full` or `true`: wait a random time up to the backoff, and at least half of it if
+            retries stop at the next execution. `none` or `false`: wait exactly the backoff. Default: `full`
+        max_age: {type: string, description: 'No retry starts later than this after the scheduled time. If only this or `max_backoff` is set, beyond the reach of five quick attempts, the default policy supplies the rest. At most 10 years'}
         'on':
           type: array
           maxItems: 50
@@ -3651,6 +3651,7 @@ components:
       properties:
         job: {type: object, description: 'The job, without the fields that only a stored job has'}
         next: {type: array, items: {type: string, format: date-time}}
+        retry_summary: {type: string, description: 'The retry policy in words, such as `5 attempts over 15 seconds`'}
     JobReceipt:
       type: object
       additionalProperties: true

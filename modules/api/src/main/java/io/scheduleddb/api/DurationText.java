@@ -1,6 +1,9 @@
 package io.scheduleddb.api;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
@@ -29,6 +32,18 @@ public final class DurationText {
         duration.toSeconds() == 0
             ? duration
             : Duration.ofSeconds(duration.plusMillis(500).toSeconds()));
+  }
+
+  /// Rounds to the largest unit that fits exactly or at least twice, such as `90 minutes`.
+  public static String approximate(Duration duration) {
+    long millis = duration.toMillis();
+    for (String name : List.of("day", "hour", "minute", "second")) {
+      long unit = ChronoUnit.valueOf(name.toUpperCase(Locale.ROOT) + "S").getDuration().toMillis();
+      if (millis == unit || millis >= 2 * unit) {
+        return Math.round((double) millis / unit) + " " + name + (millis == unit ? "" : "s");
+      }
+    }
+    return millis == 0 ? "0 seconds" : millis + (millis == 1 ? " millisecond" : " milliseconds");
   }
 
   /// Returns a text such as `per minute` or `per 10 minutes`.

@@ -13,7 +13,7 @@ const SECTION_NOTES = {
   'Retries and timeouts': html`
     <small class="wide">
       Without a retry policy, a job normally gets 14 attempts over up to three days. The defaults below apply once you
-      set any part of the policy.
+      set more than a maximum age or backoff. The preview shows the result.
     </small>`,
   Authentication: html`
     <small class="wide">

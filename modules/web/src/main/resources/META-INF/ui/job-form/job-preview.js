@@ -17,14 +17,15 @@ const PREVIEW_DELAY_MS = 300;
  * @property {Fields} [job] the current draft, unless one of its inputs is malformed
  * @property {string[]} [next]
  * @property {string} [zone] the time zone of the job that `next` belongs to
+ * @property {string} [retries] the retry policy in words
  * @property {string[]} [warnings]
  * @property {unknown} [error]
  */
 
 /** @type {(job: Fields, id?: string) => Promise<Preview>} */
 async function dryRun(job, id) {
-  const { next, warnings, job: canonical } = await previewJob(objectText(job), id);
-  return { next, warnings, zone: JSON.parse(canonical.get('time_zone') ?? '""') };
+  const { next, retries, warnings, job: canonical } = await previewJob(objectText(job), id);
+  return { next, retries, warnings, zone: JSON.parse(canonical.get('time_zone') ?? '""') };
 }
 
 /**
@@ -64,7 +65,7 @@ export function usePreview(schema, draft, id) {
 }
 
 /** @param {{preview: Preview}} props */
-export function PreviewPanel({ preview: { next, zone: jobZone, warnings = [], error } }) {
+export function PreviewPanel({ preview: { next, zone: jobZone, retries, warnings = [], error } }) {
   const zone = displayZone(jobZone);
   const none = next ? 'No executions are scheduled.' : 'Enter a valid job to see a preview.';
   return html`
@@ -74,6 +75,7 @@ export function PreviewPanel({ preview: { next, zone: jobZone, warnings = [], er
           <ul class="plain">${next.map(due => html`
             <li>${dateTime(due, zone, true)} ${muted(relative(due))}</li>`)}</ul>`
           : muted(none)}
+        ${retries && html`<div>${muted('Retries:')} ${retries}</div>`}
         ${error instanceof Error && html`<div class="wrong">${error.message}</div>`}
         ${warnings.map(warning => html`<div class="notice warn">Warning: ${warning}</div>`)}
       </div>

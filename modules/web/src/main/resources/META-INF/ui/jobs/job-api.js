@@ -50,12 +50,13 @@ export async function loadJob(id) {
  * Validates a job and returns its next scheduled times.
  * @param {string} json the complete job
  * @param {string} [id] the job that it would replace
- * @returns {Promise<{job: Fields, next: string[], warnings: string[]}>} `job` is in the form that the server stores
+ * @returns {Promise<{job: Fields, next: string[], retries?: string, warnings: string[]}>} `job` is in its stored form
  */
 export async function previewJob(json, id) {
   const response = await exchange(id ? 'PUT' : 'POST', `${id ? jobPath(id) : '/jobs'}?dry_run=true`, json);
   const job = members(members(response.json).get('job') ?? '{}');
-  return { job, next: JSON.parse(response.json).next, warnings: response.warnings };
+  const { next, retry_summary: retries } = JSON.parse(response.json);
+  return { job, next, retries, warnings: response.warnings };
 }
 
 /**

@@ -8,6 +8,7 @@ import { count, dateTime, duration, humanize } from '../lib/format.js';
 import { indent, memberList } from '../lib/json-text.js';
 import { jobLink, query, queuePath } from '../lib/links.js';
 import { describeRule } from './notifications.js';
+import { describeRetries } from './retry-text.js';
 import { describeSchedule } from './schedule-text.js';
 
 /** @import { Field } from '../forms/field-values.js' */
@@ -70,7 +71,8 @@ export function JobSettings({ job, settings, schema, zone }) {
   const rows = names.filter(name => !SHOWN_ELSEWHERE.includes(name)).map(name => {
     const json = settings.get(name) ?? 'null';
     const field = schema.fields.find(each => each.name === name);
-    return [field?.label ?? humanize(name), VIEWS[name]?.(JSON.parse(json), job) ?? valueView(field, json, zone)];
+    const view = VIEWS[name]?.(JSON.parse(json), job) ?? valueView(field, json, zone);
+    return [field?.label ?? humanize(name), name === 'retry' ? html`<div>${describeRetries(job)}</div>${view}` : view];
   });
   const schedule = describeSchedule(job);
   return facts([

@@ -191,7 +191,8 @@ final class JobEndpointsTest {
     assertEquals(
         "{\"job\":{"
             + ONCE_SPEC.replace("\"a\"", "\"z\"")
-            + "},\"next\":[\"2030-01-01T00:00:00.000Z\"]}",
+            + "},\"next\":[\"2030-01-01T00:00:00.000Z\"],"
+            + "\"retry_summary\":\"5 attempts over 15 seconds\"}",
         preview.body());
     assertEquals(404, server.get("/jobs/z").statusCode());
     assertEquals(400, server.post("/jobs?dry_run=yes", ONCE).statusCode());

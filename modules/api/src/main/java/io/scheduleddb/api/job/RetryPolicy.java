@@ -1,5 +1,6 @@
 package io.scheduleddb.api.job;
 
+import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.Invariant;
 import java.time.Duration;
 import java.util.Collections;
@@ -111,6 +112,48 @@ public record RetryPolicy(
         Collections.min(List.of(maxBackoff, longest)),
         jitter,
         maxAge);
+  }
+
+  /// Returns the backoff after an attempt, before jitter.
+  public Duration backoff(int attempt) {
+    double millis = (double) initialBackoff.toMillis() * Math.pow(multiplier, attempt - 1);
+    return Duration.ofMillis((long) Math.min(millis, (double) maxBackoff.toMillis()));
+  }
+
+  /// Returns the sum of all backoffs, before jitter and regardless of `maxAge`.
+  public Duration totalBackoff() {
+    Duration total = Duration.ZERO;
+    for (int attempt = 1; attempt < maxAttempts; attempt++) {
+      total = total.plus(backoff(attempt));
+    }
+    return total;
+  }
+
+  /// Returns the policy in words, such as `5 attempts over 15 seconds`. The dashboard has a copy of
+  /// this rule in `retry-text.js`.
+  ///
+  /// @param hasNextExecution whether the job has further scheduled times that can end its retries
+  public String summary(boolean hasNextExecution) {
+    if (maxAttempts == 1) {
+      return "1 attempt, without retries";
+    }
+    Duration total = totalBackoff();
+    String attempts =
+        maxAge != null && maxAge.compareTo(total) < 0
+            ? "up to " + maxAttempts + " attempts within " + DurationText.approximate(maxAge)
+            : maxAttempts + " attempts over " + DurationText.approximate(total);
+    return hasNextExecution && stopsAtNextExecution()
+        ? attempts + ", or until the next scheduled time"
+        : attempts;
+  }
+
+  /// Returns whether this is [#DEFAULT], apart from `maxAge` and `maxBackoff`.
+  public boolean isBasedOnDefault() {
+    return stopsAtNextExecution()
+        && maxAttempts == DEFAULT.maxAttempts
+        && multiplier == DEFAULT.multiplier
+        && jitter == DEFAULT.jitter
+        && initialBackoff.equals(DEFAULT.initialBackoff);
   }
 
   /// Returns whether the number and timing of attempts are those of [#DEFAULT].

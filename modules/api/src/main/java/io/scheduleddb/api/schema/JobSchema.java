@@ -639,8 +639,8 @@ public final class JobSchema {
               .required(RETRY, 5, 1)
               .standard("full"),
           """
-          `full` or `true`: wait a random time between zero and the backoff. `none` or `false`:
-          wait exactly the backoff\
+          `full` or `true`: wait a random time up to the backoff, and at least half of it if
+          retries stop at the next execution. `none` or `false`: wait exactly the backoff\
           """);
 
   public static final JobField<Duration> MAX_AGE =
@@ -649,7 +649,10 @@ public final class JobSchema {
               .in(RETRIES)
               .from(spec -> spec.retry().maxAge())
               .optional(RETRY, 6, 1),
-          "No retry starts later than this after the scheduled time");
+          """
+          No retry starts later than this after the scheduled time. If only this or `max_backoff` \
+          is set, beyond the reach of five quick attempts, the default policy supplies the rest\
+          """);
 
   public static final JobField<RetryOn> RETRY_ON =
       add(

@@ -58,6 +58,9 @@ public interface JobService {
   /// Returns the job that [#create] would store, with its first scheduled times.
   Preview preview(JobDraft draft, int count);
 
+  /// Returns warnings about valid settings that probably won't do what the user expects.
+  List<String> warnings(JobDraft draft);
+
   /// Returns the jobs that [#createAll] would store, each with its first scheduled time.
   List<Preview> previewAll(List<JobDraft> drafts);
 

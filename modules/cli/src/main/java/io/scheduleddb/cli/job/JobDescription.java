@@ -91,6 +91,7 @@ final class JobDescription {
         JsonFields.text(job, "webhook_method") + " " + JsonFields.text(job, "webhook_url"));
     line("Handler", JsonFields.text(job, "handler"));
     line("Queue", JsonFields.text(job, "queue"));
+    line("Retries", RetryText.of(job));
     line("Labels", JsonFields.pairs(job, "labels"));
     line("Created", TimeText.local(JsonFields.instant(job, "created_at"), terminal.zone()));
     next(id, suspended);

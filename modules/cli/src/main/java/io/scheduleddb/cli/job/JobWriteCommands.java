@@ -98,6 +98,7 @@ public final class JobWriteCommands {
       RequestUrl url = RequestUrl.of("jobs").with("dry_run", true);
       JsonObject preview = invocation.server().send("POST", url, job).body();
       printNextTimes(preview, terminal);
+      terminal.say("  retries: " + RetryText.of(preview.getJsonObject("job")));
       return 0;
     }
     ServerResponse response = invocation.server().send("POST", RequestUrl.of("jobs"), job);
@@ -111,6 +112,9 @@ public final class JobWriteCommands {
           terminal.say("  no job was created, because this one holds the unique key");
         }
         printNextTimes(response.body(), terminal);
+        if (job.containsKey("retry")) {
+          terminal.say("  retries: " + RetryText.of(response.body()));
+        }
       }
       case "name" -> terminal.out().println(id);
       default -> ResultPrinter.document(invocation.format(), response.body(), terminal.out());

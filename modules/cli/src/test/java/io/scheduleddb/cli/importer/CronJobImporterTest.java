@@ -57,7 +57,7 @@ class CronJobImporterTest {
         """
         {id: report, time_zone: Europe/Rome, dst_gap: skip, overlap_policy: skip, timeout: 10m,
          misfire_max_age: 300s, webhook_url: 'http://app.example/run',
-         retry: {max_attempts: 3, initial_backoff: 10s, max_backoff: 6m, max_age: 10m}}
+         retry: {max_attempts: 3, initial_backoff: 10s, max_backoff: 20s, max_age: 10m}}
         """,
         job);
     assertEquals(List.of(), job.notes());

@@ -35,7 +35,7 @@ public final class Backoff {
 
   /// Returns the delay after the given attempt, extended to the receiver's `Retry-After`.
   Duration after(RetryPolicy policy, int attempt, Attempt.Result result) {
-    long millis = jittered(policy, millis(policy, attempt));
+    long millis = jittered(policy, policy.backoff(attempt).toMillis());
     Duration requestedDelay = result.retryAfter();
     if (requestedDelay == null) {
       return Duration.ofMillis(millis);
@@ -67,16 +67,10 @@ public final class Backoff {
 
   /// Returns the shortest delay that can follow a failed attempt.
   static Duration shortest(RetryPolicy policy, int attempt) {
-    return Duration.ofMillis(least(policy, millis(policy, attempt)));
+    return Duration.ofMillis(least(policy, policy.backoff(attempt).toMillis()));
   }
 
   private static long least(RetryPolicy policy, long millis) {
     return !policy.jitter() ? millis : policy.stopsAtNextExecution() ? millis / 2 : 0;
-  }
-
-  private static long millis(RetryPolicy policy, int attempt) {
-    double backoff =
-        (double) policy.initialBackoff().toMillis() * Math.pow(policy.multiplier(), attempt - 1);
-    return (long) Math.min(backoff, (double) policy.maxBackoff().toMillis());
   }
 }

@@ -32,7 +32,7 @@ record RecurringRetryRules(Backoff backoff, FollowingExecutions followers) {
     }
     JobStore.Reader store = followers.reader();
     // The spec of a call in flight lacks the label that marks a child.
-    Job job = spec.retry().isDefault() ? store.job(entry.job()) : null;
+    Job job = spec.retry().isBasedOnDefault() ? store.job(entry.job()) : null;
     SlotEntry run = null;
     while (job != null && !job.spec().schedule().recurring()) {
       ParentLink parent = StepRecords.parentOf(store.notes(), job);

@@ -33,6 +33,9 @@ public final class JobAdmission {
   /// The number of gaps between executions that a jitter is checked against.
   private static final int GAPS = 100;
 
+  /// The number of scheduled times that a retry policy is compared with.
+  private static final int WARNING_TIMES = 8;
+
   private final JobDefaults defaults;
   private final Duration retention;
   private final JobIdGenerator ids;
@@ -104,6 +107,19 @@ public final class JobAdmission {
     checkRetry(draft, spec);
     checkReceiver(spec);
     return spec;
+  }
+
+  /// Returns the warnings about a draft, or none if it is invalid.
+  List<String> warnings(JobDraft draft, Instant now) {
+    if (!RetryWarnings.concerns(draft)) {
+      return List.of();
+    }
+    try {
+      JobSpec spec = spec(draft, now);
+      return new RetryWarnings(draft, spec).find(dueTimes.next(spec, now, WARNING_TIMES));
+    } catch (ProblemException e) {
+      return List.of(); // The request that stores the draft reports the problem.
+    }
   }
 
   private void checkUnique(JobDraft draft, Schedule schedule) {

@@ -23,6 +23,10 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
   /// The only payload that is accepted for a method without a request body.
   private static final String NULL = "null";
 
+  private static final Duration SHORT_TOTAL = RetryPolicy.SHORT.totalBackoff();
+  private static final Duration SHORT_LONGEST =
+      RetryPolicy.SHORT.backoff(RetryPolicy.SHORT.maxAttempts() - 1);
+
   /// Fills in missing values, and rejects values that conflict.
   ///
   /// @param dropsMisfires whether a newer execution makes an overdue one unnecessary
@@ -71,13 +75,23 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
     return queue == null || queue.keyConcurrency() > 0;
   }
 
-  private static boolean setsRetryTiming(JobValues all) {
+  /// Returns whether the only timing fields are limits that the short policy would never reach.
+  private static boolean suitsDefaultRetries(JobValues all) {
     for (JobField<?> field : JobSchema.RETRY_TIMING) {
-      if (all.get(field) != null) {
-        return true;
+      if (field != JobSchema.MAX_AGE && field != JobSchema.MAX_BACKOFF && all.get(field) != null) {
+        return false;
       }
     }
-    return false;
+    Duration age = all.get(JobSchema.MAX_AGE);
+    Duration backoff = all.get(JobSchema.MAX_BACKOFF);
+    // The exact default can't run past the next execution.
+    boolean conflicts =
+        age == null
+            && RetryPolicy.DEFAULT.maxBackoff().equals(backoff)
+            && !all.get(JobSchema.UNTIL_NEXT_EXECUTION, true);
+    return !conflicts
+        && (age == null || age.compareTo(SHORT_TOTAL) > 0)
+        && (backoff == null || backoff.compareTo(SHORT_LONGEST) > 0);
   }
 
   /// Completes the retry policy. A job without retry settings retries long enough to outlast an
@@ -87,8 +101,9 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
     Integer attempts = options.maxAttempts();
     boolean longRetries =
         attempts == null && !hasLimitedKey(all) && all.get(JobSchema.FIXED_DELAY) == null;
-    if (longRetries && !setsRetryTiming(all)) {
+    if (longRetries && suitsDefaultRetries(all)) {
       all.complete(RetryPolicy.DEFAULT);
+      all.complete(JobSchema.UNTIL_NEXT_EXECUTION, () -> true);
       return;
     }
     RetryPolicy standard = RetryPolicy.SHORT;

@@ -218,6 +218,11 @@ public final class ReplicatedJobService implements JobService {
     return new Preview(admitted.spec(), outlook(admitted.spec(), next));
   }
 
+  @Override
+  public List<String> warnings(JobDraft draft) {
+    return admission.warnings(draft, clock.instant());
+  }
+
   private Preview previewWithoutInstants(JobSpec spec, @Nullable Job stored) {
     commandClient.catchUp(Consistency.LINEARIZABLE);
     JobSpec resolved = new DependencyRules(reader.dependencies()).resolve(spec, stored).spec();

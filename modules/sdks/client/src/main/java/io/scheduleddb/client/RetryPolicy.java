@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +20,12 @@ import org.jspecify.annotations.Nullable;
 public final class RetryPolicy {
   private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
-  /** Creates a policy of five attempts, with a backoff that starts at one second and doubles. */
-  public RetryPolicy() {
-    maxAttempts(5);
-  }
+  /**
+   * Creates a policy of five attempts, with a backoff that starts at one second and doubles. If you
+   * set only a {@link #maxAge} or {@link #maxBackoff} that these attempts can't reach, the other
+   * values are those of a job without a policy.
+   */
+  public RetryPolicy() {}
 
   /** Sets the total number of attempts, from 1 to 100. A value of 1 disables retries. */
   public RetryPolicy maxAttempts(int attempts) {
@@ -78,6 +81,14 @@ public final class RetryPolicy {
   }
 
   Map<String, @Nullable Object> fields() {
-    return new LinkedHashMap<>(fields);
+    Map<String, @Nullable Object> all = new LinkedHashMap<>();
+    boolean onlyLimits =
+        Stream.of("max_age", "max_backoff").anyMatch(fields::containsKey)
+            && Stream.of("initial_backoff", "multiplier", "jitter").noneMatch(fields::containsKey);
+    if (!onlyLimits) {
+      all.put("max_attempts", 5);
+    }
+    all.putAll(fields);
+    return all;
   }
 }

@@ -117,6 +117,11 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
+  public List<String> warnings(JobDraft draft) {
+    return jobs.all().warnings(draft);
+  }
+
+  @Override
   public List<Preview> previewAll(List<JobDraft> drafts) {
     jobs.requireEach(drafts);
     return jobs.all().previewAll(drafts);

@@ -50,10 +50,15 @@ public record Retries(
             .createObjectBuilder()
             .add("max_attempts", Math.min(attempts, MAX_ATTEMPTS));
     if (attempts > 1) {
+      // A maximum that no backoff reaches would cause a warning.
+      Duration longest = initial;
+      for (int i = 2; i < Math.min(attempts, MAX_ATTEMPTS) && longest.compareTo(max) < 0; i++) {
+        longest = longest.multipliedBy(2);
+      }
       retry
           .add("initial_backoff", limited(initial, MAX_BACKOFF))
           .add("multiplier", 2)
-          .add("max_backoff", limited(max, MAX_BACKOFF))
+          .add("max_backoff", limited(longest.compareTo(max) < 0 ? longest : max, MAX_BACKOFF))
           .add("jitter", "none")
           .add("on", JsonDocuments.JSON.createArrayBuilder(on));
       if (maxAge != null) {

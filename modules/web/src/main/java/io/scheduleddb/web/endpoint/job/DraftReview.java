@@ -25,14 +25,20 @@ public final class DraftReview {
   /// Warnings are headers, so a large batch gets only this many.
   private static final int MAX_WARNINGS = 5;
 
+  /// Reviewing a job's settings repeats its validation, which counts toward the request's work.
+  private static final int MAX_REVIEWED_JOBS = 100;
+
   private final CallerIdentityCheck identity;
   private final SecretWarnings secrets;
   private final QueueService queues;
+  private final JobService scheduling;
+  private int reviewed;
   private final List<String> warnings = new ArrayList<>();
 
   public DraftReview(ApiRequest exchange) {
     secrets = new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
     identity = exchange.identityCheck();
+    scheduling = exchange.parts().scheduling();
     queues = Objects.requireNonNull(exchange.node()).services().queues();
   }
 
@@ -43,6 +49,9 @@ public final class DraftReview {
   public void check(JobDraft draft) {
     identity.require(draft);
     secrets.check(draft);
+    if (reviewed++ < MAX_REVIEWED_JOBS) {
+      warnings.addAll(scheduling.warnings(draft));
+    }
     warnIfKeyIsUnlimited(draft);
   }
 

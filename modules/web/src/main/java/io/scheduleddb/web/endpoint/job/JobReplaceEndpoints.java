@@ -48,11 +48,11 @@ public final class JobReplaceEndpoints {
     Precondition expected = exchange.ifMatchOrAbsent();
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
-    review.check(draft);
     JobDraft kept =
         PolicyPatch.editsDefaultRetry(draft) && stopsRetrying(id, scheduling)
             ? draft.with(JobSchema.UNTIL_NEXT_EXECUTION, true)
             : draft;
+    review.check(kept);
     if (exchange.query().bool("dry_run")) {
 
       return review.warned(
@@ -161,13 +161,11 @@ public final class JobReplaceEndpoints {
       if (!exchange.rights().seesHeaders()) {
         MaskedPatchCheck.require(exchange.shown(job).spec(), changes, draft);
       }
-      check.accept(draft);
+      JobDraft kept = PolicyPatch.keepRetryRule(draft, changes, job.spec());
+      check.accept(kept);
       try {
         Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
-        return replace(
-            PolicyPatch.keepRetryRule(draft, changes, job.spec()),
-            draft,
-            each -> scheduling.replace(each, key, unchanged));
+        return replace(kept, draft, each -> scheduling.replace(each, key, unchanged));
       } catch (ProblemException refusal) {
         boolean modified = refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED;
         if (!modified || expected instanceof Precondition.Revision || tries == MAX_TRIES) {

@@ -11,6 +11,7 @@ import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.JobService;
@@ -101,7 +102,12 @@ public final class JobWriteEndpoints {
     JobWriter.writeOutlook(preview.spec(), preview.outlook(), out);
     out.close('}').name("next").open('[');
     preview.outlook().next().forEach(out::instant);
-    return ApiResponse.ok(out.close(']').close('}'));
+    Schedule schedule = preview.spec().schedule();
+    boolean hasNext =
+        schedule.recurring()
+            && !(schedule instanceof Schedule.FixedDelay || schedule instanceof Schedule.Manual);
+    out.close(']').name("retry_summary").text(preview.spec().retry().summary(hasNext));
+    return ApiResponse.ok(out.close('}'));
   }
 
   public static ApiResponse confirm(ApiRequest exchange) {

@@ -1,0 +1,137 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.DurationText;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobField;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the parts of a retry policy that won't do what the request suggests.
+final class RetryWarnings {
+  private final JobDraft draft;
+  private final JobSpec spec;
+  private final RetryPolicy policy;
+
+  /// @param spec the job that `draft` defines
+  RetryWarnings(JobDraft draft, JobSpec spec) {
+    this.draft = draft;
+    this.spec = spec;
+    policy = spec.retry();
+  }
+
+  /// Returns whether a draft can cause a warning. Most one-time jobs can't.
+  static boolean concerns(JobDraft draft) {
+    boolean isOnce = draft.get(JobSchema.DELAY) != null && draft.get(JobSchema.AFTER) == null;
+    for (JobField<?> field : JobSchema.RETRY_TIMING) {
+      if (draft.get(field) != null && !(isOnce && field == JobSchema.MAX_ATTEMPTS)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Returns the warnings.
+  ///
+  /// @param next the job's next scheduled times
+  List<String> find(List<Instant> next) {
+    List<String> chosen =
+        JobSchema.RETRY_TIMING.stream().filter(this::isChosen).map(JobField::name).toList();
+    if (chosen.isEmpty()) {
+      return List.of();
+    }
+    if (policy.maxAttempts() == 1) {
+      return chosen.stream()
+          .filter(name -> !name.equals(JobSchema.MAX_ATTEMPTS.name()))
+          .map(name -> "retry." + name + " has no effect, because max_attempts is 1")
+          .toList();
+    }
+    List<Duration> gaps =
+        IntStream.range(1, next.size())
+            .mapToObj(i -> Duration.between(next.get(i - 1), next.get(i)))
+            .toList();
+    return Stream.of(maxAge(gaps), maxBackoff(), skippedRuns(gaps))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /// Returns whether the user chose a field's value. A policy that was read from the server, or
+  /// merged with a patch, also spells out its defaults.
+  private boolean isChosen(JobField<?> field) {
+    boolean isComplete =
+        JobSchema.RETRY_TIMING.stream()
+            .allMatch(each -> each == JobSchema.MAX_AGE || draft.get(each) != null);
+    return draft.get(field) != null
+        && !(isComplete
+            && (isFrom(RetryPolicy.SHORT, field) || isFrom(RetryPolicy.DEFAULT, field)));
+  }
+
+  private boolean isFrom(RetryPolicy defaults, JobField<?> field) {
+    JobValues values = new JobValues();
+    values.complete(defaults);
+    return Objects.equals(draft.get(field), values.get(field));
+  }
+
+  private @Nullable String maxAge(List<Duration> gaps) {
+    Duration age = policy.maxAge();
+    if (age == null) {
+      return null;
+    }
+    String field = "retry.max_age of " + DurationText.of(age);
+    if (age.compareTo(policy.jitter() ? Duration.ofMillis(1) : policy.initialBackoff()) < 0) {
+      return field + " ends before the first retry, so the job is never retried";
+    }
+    if (policy.stopsAtNextExecution()
+        && !gaps.isEmpty()
+        && age.compareTo(Collections.max(gaps)) > 0) {
+      return field
+          + " isn't reached, because retries stop at the next scheduled time; to continue, set retry.until_next_execution to false";
+    }
+    Duration calls = spec.target().timeout().multipliedBy(policy.maxAttempts() - 1L);
+    return age.compareTo(policy.totalBackoff().plus(calls)) > 0 ? field + isNotReached() : null;
+  }
+
+  private @Nullable String maxBackoff() {
+    return isChosen(JobSchema.MAX_BACKOFF)
+            && policy.backoff(policy.maxAttempts() - 1).compareTo(policy.maxBackoff()) < 0
+        ? "retry.max_backoff of " + DurationText.of(policy.maxBackoff()) + isNotReached()
+        : null;
+  }
+
+  private String isNotReached() {
+    return " isn't reached, because the policy gives %s; raise retry.max_attempts"
+        .formatted(policy.summary(false));
+  }
+
+  private @Nullable String skippedRuns(List<Duration> gaps) {
+    if (gaps.isEmpty()
+        || policy.stopsAtNextExecution()
+        || spec.policies().delivery() == Guarantee.AT_MOST_ONCE) {
+      return null;
+    }
+    Duration gap = Collections.min(gaps);
+    Duration total = policy.totalBackoff();
+    Duration retrying =
+        Collections.min(List.of(total, Objects.requireNonNullElse(policy.maxAge(), total)));
+    boolean skips =
+        switch (spec.policies().overlap()) {
+          case SKIP -> retrying.compareTo(gap) > 0;
+          case QUEUE -> retrying.compareTo(gap.multipliedBy(2)) > 0;
+          case ALLOW, REPLACE -> false;
+        };
+    return skips
+        ? "retries (%s) can make the job skip later runs, which are %s apart; set retry.until_next_execution, or overlap_policy allow"
+            .formatted(policy.summary(false), DurationText.approximate(gap))
+        : null;
+  }
+}

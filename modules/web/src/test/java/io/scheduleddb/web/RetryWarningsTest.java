@@ -1,0 +1,71 @@
+package io.scheduleddb.web;
+
+import static io.scheduleddb.web.GraphFixture.HOURLY;
+import static io.scheduleddb.web.GraphFixture.assertHas;
+import static io.scheduleddb.web.GraphFixture.job;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Responses describe a retry policy, and warn only if it won't do what it suggests.
+class RetryWarningsTest {
+  private static final String ONCE = "'delay':'1h'";
+  private final GraphFixture server = new GraphFixture();
+
+  @AfterEach
+  void close() {
+    server.close();
+  }
+
+  private HttpResponse<String> preview(String schedule, String retry) {
+    return server.admin.expect(
+        200, "POST", "/jobs?dry_run=true", job("a", schedule + ",'retry':{" + retry + "}"));
+  }
+
+  private String warnings(String schedule, String retry) {
+    return String.join(" ", preview(schedule, retry).headers().allValues("Warning"));
+  }
+
+  @Test
+  void aDryRunHasThePolicyInWords() {
+    assertHas("5 attempts over 15 seconds", preview(ONCE, "'max_attempts':5").body());
+    assertHas(
+        "up to 100 attempts within 1 hour, or until the next scheduled time",
+        preview(HOURLY, "'max_attempts':100,'max_age':'1h','until_next_execution':true").body());
+  }
+
+  @Test
+  void fieldsWithoutAnEffectWarn() {
+    assertHas("max_age of 1 day isn", warnings(ONCE, "'max_attempts':3,'max_age':'24h'"));
+    assertHas("max_backoff of 1 day isn", warnings(ONCE, "'max_attempts':3,'max_backoff':'24h'"));
+    assertHas("max_attempts is 1", warnings(ONCE, "'max_attempts':1,'initial_backoff':'1m'"));
+    assertHas("never retried", warnings(ONCE, "'max_age':'0s'"));
+    assertHas(
+        "stop at the next",
+        warnings(HOURLY, "'max_attempts':100,'max_age':'2h','until_next_execution':true"));
+  }
+
+  @Test
+  void retriesThatCanSkipLaterRunsWarn() {
+    String slow = "'max_attempts':10,'initial_backoff':'30s','max_backoff':'1h'";
+    assertHas("(10 attempts over 3 hours) can make the job skip", warnings(HOURLY, slow));
+    assertEquals("", warnings(HOURLY, slow + ",'until_next_execution':true"));
+    assertEquals("", warnings(HOURLY + ",'overlap_policy':'allow'", slow));
+    assertEquals("", warnings(HOURLY, "'max_attempts':3"));
+    assertEquals("", warnings(ONCE, slow));
+  }
+
+  @Test
+  void defaultsThatAPatchSpellsOutDoNotWarn() {
+    server.create("a", HOURLY + ",'retry':{'max_attempts':14,'multiplier':3,'max_backoff':'24h'}");
+    for (String attempts : List.of("13", "3", "1")) {
+      String patch = "{'retry':{'max_attempts':" + attempts + "}}";
+      assertEquals(
+          List.of(),
+          server.admin.expect(200, "PATCH", "/jobs/a", patch).headers().allValues("Warning"));
+    }
+  }
+}
