@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,9 @@ public final class Proposer implements AutoCloseable {
   private final AtomicLong waitingBytes = new AtomicLong();
   private final Semaphore batchPermits;
   private final Semaphore uncommitted = new Semaphore(1);
+  private final GroupCommit grouping = new GroupCommit(System.nanoTime());
   private final Thread thread;
+  private volatile BooleanSupplier isReplicated = () -> false;
   private volatile BiConsumer<List<Command>, Consumer<Proposal>> piggyback = (_, _) -> {};
   private volatile boolean closed;
   private boolean isAppending;
@@ -93,6 +96,11 @@ public final class Proposer implements AutoCloseable {
     this.piggyback = piggyback;
   }
 
+  /// Enables [GroupCommit] while the log has other members. A single node's entries are cheap.
+  public void groupCommitsWhile(BooleanSupplier isReplicated) {
+    this.isReplicated = isReplicated;
+  }
+
   /// Defers no command for `span`.
   public void expedite(Duration span) {
     queue.expedite(span);
@@ -117,10 +125,15 @@ public final class Proposer implements AutoCloseable {
     try {
       while (true) {
         Proposal first = queue.take();
+        boolean overlaps = uncommitted.availablePermits() == 0;
         batchPermits.acquire();
         uncommitted.acquire();
+        gather(overlaps);
         queue.setCutoff();
-        propose(collect(first, stamper.begin()));
+        long start = System.nanoTime();
+        ProposalBatch batch = collect(first, stamper.begin());
+        grouping.started(start, batch.content().commands().size(), batch.getContent().size());
+        propose(batch);
       }
     } catch (InterruptedException e) {
       for (Proposal left; (left = queue.poll()) != null; ) {
@@ -128,6 +141,14 @@ public final class Proposer implements AutoCloseable {
       }
     } catch (RuntimeException | Error e) {
       failure.fail("cannot propose commands", e);
+    }
+  }
+
+  private void gather(boolean overlaps) throws InterruptedException {
+    long start = System.nanoTime();
+    long nanos = grouping.waitNanos(start, overlaps);
+    if (nanos > 0 && isReplicated.getAsBoolean() && queue.gather(nanos)) {
+      grouping.waited(start, start + nanos, queue.lastArrival());
     }
   }
 
