@@ -6,17 +6,16 @@ import java.time.Duration;
 /// its commands, so under steady load the entries are spaced [#INTERVAL] apart.
 ///
 /// Waiting helps only if requests arrive regardless of the responses. Callers that wait for each
-/// response send nothing meanwhile, and would only be slowed down. The two can't be told apart in
-/// advance, so each wait is judged afterward: it was useful if a command arrived after its first
-/// third. Entries keep waiting while about a quarter of the waits are useful. Otherwise they try
-/// again at growing intervals, and only when commands overlap, which those of a lone caller never
-/// do.
+/// response send nothing meanwhile, and would only be slowed down. The two look alike in advance,
+/// so each wait is judged afterward: it was useful if a command arrived after its first third.
+/// Entries keep waiting while about a quarter of the waits are useful. Otherwise they try again at
+/// growing intervals, and only when commands overlap, which those of a lone caller never do.
 ///
 /// All times are `System.nanoTime` values. Used only by the thread `proposer`.
 final class GroupCommit {
   static final Duration INTERVAL = Duration.ofMillis(20);
 
-  /// A shorter wait says too little about the callers.
+  /// A shorter wait shows too little about the callers.
   private static final Duration MIN_WAIT = Duration.ofMillis(2);
 
   /// An entry of this size already spreads its fixed cost well enough.
