@@ -1,6 +1,7 @@
 package io.scheduleddb.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
@@ -84,8 +85,18 @@ class FullVolumeSoak {
         completed.size(), failures, leastFreeBytes >> 20, VOLUME_MB);
     WAIT.until("jobs are accepted", () -> api.post("/jobs", "{\"delay\":\"1h\"}").isOk());
     WAIT.until("the hold has ended", () -> !isHeld());
-    Response ticks = api.get("/jobs/tick/executions?limit=1000");
-    assertTrue(ticks.isOk() && !ticks.body().contains("missed"), ticks.body());
+    var ticks = Json.objects(api.get("/jobs/tick/executions?limit=1000").json(), "executions");
+    assertFalse(ticks.isEmpty());
+    assertEquals(
+        List.of(),
+        ticks.stream().filter(tick -> !"completed".equals(tick.get("outcome"))).toList(),
+        () ->
+            leader
+                .output()
+                .lines()
+                .filter(line -> line.contains("storage-hold"))
+                .toList()
+                .toString());
     assertEquals(1, new Operator(api).contentHashes(cluster.nodes(), Clusters.WAIT_TIMEOUT).size());
   }
 
