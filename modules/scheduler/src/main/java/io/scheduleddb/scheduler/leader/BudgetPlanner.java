@@ -100,8 +100,9 @@ public final class BudgetPlanner implements LeaderTask {
       return hasOnlyFailed.getOrDefault(http.url(), false);
     }
     HandlerKey handler = HandlerKey.of(job.spec());
-    return handler != null
-        && HoldProbes.rests(reader.statistics(), job.number(), handler, plannedAt);
+    // During a takeover, nothing has been planned yet.
+    Instant at = plannedAt.isBefore(ledAt) ? ledAt : plannedAt;
+    return handler != null && HoldProbes.rests(reader.statistics(), job.number(), handler, at);
   }
 
   @Override
