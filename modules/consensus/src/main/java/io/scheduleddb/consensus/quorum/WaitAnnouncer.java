@@ -70,7 +70,7 @@ public final class WaitAnnouncer {
     return isRenewing;
   }
 
-  /// Tells this node's proposer, and the leader if that is another node.
+  /// Notifies this node's proposer, and the leader if that is another node.
   private void announce() {
     proposer.expedite(SPAN);
     MemberRoutes.Leader leader = routes.leader();

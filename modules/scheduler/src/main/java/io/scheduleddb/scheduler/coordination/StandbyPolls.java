@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// later, so the state machine applies all limits as usual. A wrong guess leases nothing, and work
 /// for which no poll was chosen wakes the polls through [WorkSignal].
 public final class StandbyPolls {
-  /// With the longest handler lists, this many polls fit beside the commands of an unfilled batch.
+  /// With the longest handler lists, this many polls still fit into a batch that isn't full.
   private static final int MAX_POLLS_PER_BATCH = 16;
 
   /// This bounds the time that the thread of the log spends on one batch.

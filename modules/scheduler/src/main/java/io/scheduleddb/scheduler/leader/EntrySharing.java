@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Submits the dispatcher's commands so that they share log entries under light load: a queued
-/// execution with the poll that leases it, and the record of a successful call with whatever is
-/// logged next.
+/// execution with the poll that leases it, and the record of a successful call with the next
+/// command.
 public record EntrySharing(Replicator replicator, JobStore.Reader reader, StandbyPolls polls) {
   /// Like [PinnedCommands#submit].
   public CompletableFuture<Reply> submit(Command command) {

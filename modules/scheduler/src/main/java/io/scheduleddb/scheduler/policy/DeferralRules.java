@@ -8,7 +8,7 @@ import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.store.JobStore;
 
 /// Decides whether the record of a success may wait for another command's log entry. Commands keep
-/// their order, so a deferral can only delay what is already waiting for the execution to end.
+/// their order, so a deferral can only delay work that already waits for the execution to end.
 public final class DeferralRules {
   private DeferralRules() {}
 
