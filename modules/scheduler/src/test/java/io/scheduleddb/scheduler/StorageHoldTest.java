@@ -57,7 +57,7 @@ class StorageHoldTest {
   private static final Headroom AMPLE = headroom(150);
   private static final Headroom LOW = headroom(100);
   private static final Headroom HELD = headroom(70);
-  private static final Headroom FULL = headroom(40);
+  static final Headroom FULL = headroom(40);
   private static final Headroom SPENT = headroom(20);
   private static final String RESULT = '"' + "r".repeat(5_000) + '"';
 

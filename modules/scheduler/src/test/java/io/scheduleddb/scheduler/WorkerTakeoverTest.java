@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.QueueCommand;
@@ -84,6 +85,18 @@ class WorkerTakeoverTest {
     workers.advance(3);
     assertEquals(List.of(), workers.polledIds());
     workers.advance(1);
+    assertEquals(List.of("a"), workers.polledIds());
+  }
+
+  @Test
+  void aJobIsHeldUntilThereIsRoom() {
+    workers.create(JobSamples.once("a", in(4)));
+    simulation.headroom = StorageHoldTest.FULL;
+    failOverAt(in(3));
+    workers.advance(1);
+    assertEquals(List.of(), workers.polledIds());
+    simulation.headroom = Headroom.UNUSED;
+    workers.advance(2);
     assertEquals(List.of("a"), workers.polledIds());
   }
 

@@ -213,6 +213,12 @@ public final class BudgetPlanner implements LeaderTask {
     isHoldLogged = isHeld;
   }
 
+  /// The dispatcher already spends the budget on the executions that it queues.
+  @Override
+  public @Nullable Instant stepDuringTakeover(Instant now) {
+    return step(now);
+  }
+
   @Override
   public boolean runsWhilePaused() {
     return true;
