@@ -18,6 +18,9 @@ public final class TakeoverBarrier {
   /// Longer than any fence window, so the wait can end even if this node learns nothing more.
   private static final Duration MAX_WAIT = Duration.ofSeconds(7);
 
+  /// A response is held as an object, as text and as a copy for the socket.
+  private static final int MEMORY_PER_RESPONSE_BYTE = 4;
+
   private TakeoverBarrier() {}
 
   /// Returns whether a deposed leader could call a job. No change to other jobs has to wait.
@@ -31,16 +34,23 @@ public final class TakeoverBarrier {
     boolean madeCalls = appliesTo(request, id);
     Reply.Stored stored = replacement.get();
     if (madeCalls && !stored.created()) {
-      await(request);
+      await(request, stored.job().spec().length());
     }
     return stored;
   }
 
   /// Returns immediately, except in the first seconds after a failover.
   public static void await(ApiRequest request) {
+    await(request, 0);
+  }
+
+  /// Like [#await(ApiRequest)], for a response of about `responseBytes`. The request's other memory
+  /// is freed, or the requests that wait for it would be applied too late to stop their calls.
+  public static void await(ApiRequest request, long responseBytes) {
     DeliveryService deliveries = request.parts().services().deliveries();
     long deadline = System.nanoTime() + MAX_WAIT.toNanos();
     while (deliveries.deposedLeaderMayCall() && deadline - System.nanoTime() > 0) {
+      request.memory().keep(MEMORY_PER_RESPONSE_BYTE * responseBytes);
       try {
         Thread.sleep(POLL);
       } catch (InterruptedException e) {

@@ -67,6 +67,8 @@ public final class BulkEndpoints {
   /// jobs.
   private static final int MAX_LISTED_JOBS = 20;
 
+  private static final int RESULT_BYTES_PER_JOB = 128;
+
   private BulkEndpoints() {}
 
   /// @param matched the jobs that a filter selected; empty if the request lists ids
@@ -103,7 +105,7 @@ public final class BulkEndpoints {
       applyConcurrently(selection.ids, id -> change.apply(id, selection.matched.get(id)), refusals);
       if (EnumSet.of(BulkForm.Action.PAUSE, BulkForm.Action.DELETE, BulkForm.Action.MOVE)
           .contains(form.action())) {
-        TakeoverBarrier.await(request);
+        TakeoverBarrier.await(request, (long) RESULT_BYTES_PER_JOB * selection.ids.size());
       }
       int done = selection.ids.size() - refusals.size();
       BulkLog.write(request, Scalars.word(form.action()), done, refusals.size(), form.reason());
