@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 public enum HistoryKind {
   MAIN(1, 0, null),
   FAILOVERS(20, 11, null),
+  LOST_CALLS(40, 31, null),
+  CLOCK_CHANGES(40, 39, null),
   DISK_PRESSURE(20, 0, setup -> new DiskPressureHistory(setup).play()),
   QUOTAS(4, 0, setup -> new QuotaHistory(setup).play()),
   DEPENDENCIES(20, 3, setup -> new DependenciesHistory(setup).play()),

@@ -60,18 +60,26 @@ final class JobGenerator {
           JobSchema.LAST_DATE,
           JobSchema.MAX_OCCURRENCES);
 
+  private final HistoryKind kind;
   private final Random random;
   private final HistoryPeriod historyPeriod;
   private final Conditions conditions;
 
-  JobGenerator(Random random, HistoryPeriod historyPeriod, Conditions conditions) {
+  JobGenerator(
+      HistoryKind kind, Random random, HistoryPeriod historyPeriod, Conditions conditions) {
+    this.kind = kind;
     this.random = random;
     this.conditions = conditions;
     this.historyPeriod = historyPeriod;
   }
 
   JobDraft draw(String id, Instant now) {
-    JobValues job = random.nextInt(10) < 4 ? once(now) : recurring(now);
+    JobValues job =
+        switch (kind) {
+          case LOST_CALLS -> once(now);
+          case CLOCK_CHANGES -> cronAtChange();
+          default -> random.nextInt(10) < 4 ? once(now) : recurring(now);
+        };
     boolean once = isOnce(job);
     job.set(JobSchema.ID, id);
     if (!once) {
@@ -302,6 +310,16 @@ final class JobGenerator {
         .set(JobSchema.TIME_ZONE, zone.getId())
         .set(JobSchema.DST_GAP, any(DstRules.Gap.values()))
         .set(JobSchema.DST_OVERLAP, any(DstRules.Overlap.ONCE, DstRules.Overlap.TWICE));
+  }
+
+  /// Returns a daily schedule for the first local time that the transition skips or follows.
+  private JobValues cronAtChange() {
+    Instant change = historyPeriod.change();
+    LocalDateTime local =
+        LocalDateTime.ofInstant(change.minusSeconds(1), historyPeriod.zone()).plusSeconds(1);
+    return cron()
+        .set(
+            JobSchema.CRON_EXPRESSION, "%d %d * * *".formatted(local.getMinute(), local.getHour()));
   }
 
   /// Returns a non-empty random subset of the numbers from `from` to `to`, each taken modulo

@@ -115,7 +115,7 @@ final class NodeFaults {
     cluster.expectElection();
   }
 
-  private void isolate(SimulatedNode node) {
+  void isolate(SimulatedNode node) {
     node.isolate();
     cluster.expectElection();
     cluster.after(millis(8_000), node::heal);

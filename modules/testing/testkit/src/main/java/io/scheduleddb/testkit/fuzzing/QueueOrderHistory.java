@@ -122,6 +122,7 @@ final class QueueOrderHistory implements SimulationObserver {
       case 3 ->
           ask(services ->
               services.jobs().cancel(id(random.nextInt(jobs + 1)), null, Precondition.none()));
+      case 4 -> overtakeUnqueued(QUEUES.getFirst());
       default -> {
         String key = random.nextInt(4) == 0 ? null : "k" + random.nextInt(3);
         long priority = random.nextInt(3) == 0 ? random.nextInt(10) : 5;
@@ -130,6 +131,32 @@ final class QueueOrderHistory implements SimulationObserver {
           ask(services -> services.jobs().create(draft));
         }
       }
+    }
+  }
+
+  /// A takeover keeps a call from being queued, while jobs with its key and higher priorities are.
+  private void overtakeUnqueued(String queue) {
+    SimulatedNode elected = cluster.someNode();
+    if (calm || !elected.isReachable() || cluster.leader() == null) {
+      return;
+    }
+    Queue strict =
+        Queue.unlimited(queue)
+            .copy(it -> {
+              it.order = new Queue.Order(false, true);
+              it.keyConcurrency = 0;
+            });
+    ask(services -> services.queues().put(strict, null));
+    cluster.advance(Duration.ofMillis(200));
+    cluster.elect(elected);
+    JobValues call = draft(CALLS, "k0", 0).values().copy().set(JobSchema.QUEUE, queue);
+    for (JobDraft draft :
+        List.of(
+            new JobDraft(call, null, null, LeaseUsers.TEAM),
+            draft(queue, "k0", 9),
+            draft(queue, null, 1))) {
+      cluster.advance(Duration.ofMillis(300));
+      ask(services -> services.jobs().create(draft));
     }
   }
 

@@ -73,7 +73,7 @@ public final class RandomHistory implements AutoCloseable {
     random = new Random(kind == HistoryKind.MAIN ? seed : new SplittableRandom(seed).nextLong());
     slotGap = Duration.ofSeconds(List.of(1, 3, 10, 3600).get(random.nextInt(4)));
     HistoryPeriod historyPeriod = HistoryPeriod.draw(random);
-    int nodes = random.nextInt(5) == 0 && kind != HistoryKind.FAILOVERS ? 1 : 3;
+    int nodes = random.nextInt(5) == 0 && kind == HistoryKind.MAIN ? 1 : 3;
     List<Duration> clocks =
         IntStream.range(0, nodes).mapToObj(_ -> SimulationSettings.drawClock(random)).toList();
     cluster =
@@ -84,7 +84,9 @@ public final class RandomHistory implements AutoCloseable {
     recorder = new EventRecorder(cluster, trace);
     Conditions conditions = new Conditions(seed);
     operator = new RandomOperator(cluster, conditions, trace);
-    users = new RandomUsers(cluster, recorder, new JobGenerator(random, historyPeriod, conditions));
+    users =
+        new RandomUsers(
+            cluster, recorder, new JobGenerator(kind, random, historyPeriod, conditions));
     secrets = new SecretActions(users);
     userActions = new UserActions(secrets, users);
     deliveryActions = new DeliveryActions(cluster, users);
@@ -109,10 +111,11 @@ public final class RandomHistory implements AutoCloseable {
     JobGenerator.CALENDARS.forEach(users::putCalendar);
     users.limit(Quota.NONE);
     secrets.putAll(cluster.nodes().getFirst());
-    if (kind == HistoryKind.FAILOVERS) {
-      playFailovers();
-    } else {
-      playSteps();
+    switch (kind) {
+      case FAILOVERS -> playFailovers();
+      case LOST_CALLS -> playLostCalls();
+      case CLOCK_CHANGES -> playClockChange();
+      default -> playSteps();
     }
     runQuietPeriod();
     SimulatedNode leader = Objects.requireNonNull(cluster.leader());
@@ -146,6 +149,29 @@ public final class RandomHistory implements AutoCloseable {
         userActions.interrupt();
       }
       cluster.advance(millis(random.nextInt(7_000)));
+    }
+  }
+
+  /// Cuts off the followers that receive calls, while little else is logged.
+  private void playLostCalls() {
+    SimulatedCluster.Receiver receiver = cluster.receiver;
+    cluster.receiver =
+        (node, call) -> {
+          if (!cluster.leads(node) && cluster.randomFaults().isOn() && random.nextBoolean()) {
+            nodeFaults.isolate(node);
+          }
+          return receiver.receive(node, call);
+        };
+    for (int i = 0; i < FAILOVERS; i++) {
+      users.createJob();
+      cluster.advance(millis(15_000));
+    }
+  }
+
+  /// Creates jobs for the time of a daylight saving time transition, which follows.
+  private void playClockChange() {
+    for (int i = 0; i < 4; i++) {
+      users.createJob();
     }
   }
 

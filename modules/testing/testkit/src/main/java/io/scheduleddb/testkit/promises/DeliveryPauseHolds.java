@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
+import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
@@ -60,9 +61,25 @@ final class DeliveryPauseHolds extends Promise {
           pausedQueues.compute(queue.name(), (_, _) -> queue.paused() ? term : null);
         }
       }
+      checkGrants(node);
       if (holders.isEmpty() || holders.containsValue(term)) {
         takenOver = term;
       }
+    }
+  }
+
+  /// No grant during a pause marks the entries that the pause has held back as uncertain.
+  private void checkGrants(SimulatedNode node) {
+    if (pause == null) {
+      return;
+    }
+    for (Grant grant : node.reader().grants()) {
+      check(
+          grant.fence() != newest
+              || grant.uncertainUntil() == null
+              || !grant.uncertainUntil().isAfter(pause.time().plus(DEPOSED_REACH)),
+          "a grant during a delivery pause made later entries uncertain",
+          grant);
     }
   }
 

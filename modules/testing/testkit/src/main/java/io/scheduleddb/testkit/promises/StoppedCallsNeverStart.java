@@ -129,6 +129,7 @@ public final class StoppedCallsNeverStart extends Promise implements SimulationO
 
   @Override
   public void started(SimulatedNode node, CallSender.Delivery call) {
+    check(epoch(call) >= takenOver, "an earlier leader's call started after the takeover", call);
     if (call.attempt() == 1) {
       check(allows(pauses.get(call.job()), call), "a call started after its pause", call);
       Stop postponement = postponements.getOrDefault(call.job(), Map.of()).get(call.due());
@@ -137,12 +138,15 @@ public final class StoppedCallsNeverStart extends Promise implements SimulationO
   }
 
   /// A call's fence is its leader's log index when it started the call.
+  private long epoch(CallSender.Delivery call) {
+    return cluster.committed().get((int) call.fence()).position().term();
+  }
+
   private boolean allows(@Nullable Stop stop, CallSender.Delivery call) {
     if (stop == null || stop.triggered.contains(call.due())) {
       return true;
     }
-    long epoch = cluster.committed().get((int) call.fence()).position().term();
-    return epoch < stop.position.term()
+    return epoch(call) < stop.position.term()
         ? takenOver < stop.position.term()
         : call.fence() < stop.position.index() && stop.inFlight.contains(call.due());
   }

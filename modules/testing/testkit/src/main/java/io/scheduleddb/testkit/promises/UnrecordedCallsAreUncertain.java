@@ -2,18 +2,23 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /// If a call has reached its receiver and its result isn't in the log, the next leader's grant
 /// marks its entry as uncertain. Otherwise the execution could be reported as cancelled, skipped or
@@ -22,6 +27,8 @@ import java.util.Map;
 final class UnrecordedCallsAreUncertain extends Promise {
   private final Map<Attempt, SlotEntry> started = new HashMap<>();
   private final List<Arrival> arrivals = new ArrayList<>();
+
+  private final Map<Long, NavigableSet<Long>> grantIndexes = new HashMap<>();
 
   private record Attempt(JobHistory history, Instant due, int number, long epoch) {
     Attempt(SeenCall call, JobHistory history) {
@@ -57,10 +64,27 @@ final class UnrecordedCallsAreUncertain extends Promise {
       if (command instanceof SlotCommand.GrantSlot granted) {
         for (Grant grant : node.reader().grants()) {
           if (grant.slot() == granted.slot()) {
+            grantIndexes.computeIfAbsent(grant.slot(), _ -> new TreeSet<>()).add(grant.fence());
             checkArrivals(node.reader(), grant);
           }
         }
       }
+    }
+  }
+
+  /// The new holder repeats such a call, so a late result from the earlier one must not count.
+  @Override
+  void logged(LoggedCommand logged, JobHistory history) {
+    if (logged.command() instanceof ExecutionCommand.RecordAttempt record
+        && logged.reply() instanceof Reply.Done) {
+      Long regranted =
+          grantIndexes
+              .getOrDefault(record.entry().slot(), Collections.emptyNavigableSet())
+              .lower(logged.position().index());
+      check(
+          regranted == null || regranted <= record.attempt().fence(),
+          "a call under an earlier grant was recorded",
+          record);
     }
   }
 
