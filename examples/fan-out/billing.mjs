@@ -19,6 +19,6 @@ export function billing(shop) {
         await shop.report(`${group.completed} customers paid ${total} euros`, idempotencyKey);
       });
     },
-    charge: (job) => shop.charge(String(job.data), job.webhookId),
+    charge: (job) => shop.charge(String(job.data), job.executionId),
   };
 }

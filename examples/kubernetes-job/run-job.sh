@@ -4,7 +4,7 @@ set -eu
 
 template=$1
 # All attempts of an execution use one name, so a retry after a crash finds the Job instead of starting another.
-job=$(printf %.50s "$template")-$(printf %s "$WEBHOOK_ID" | sha256sum | cut -c 1-12)
+job=$(printf %.50s "$template")-$(printf %s "$SCHEDULED_EXECUTION_ID" | sha256sum | cut -c 1-12)
 
 # Prints the Job's name and its true conditions, or nothing if there is no such Job.
 state() {

@@ -13,6 +13,8 @@ const MAX_POSTPONEMENT_MS = 30_000;
 export interface AbandonedHandler {
   readonly jobId: string;
   readonly handler: string;
+  readonly executionId: string;
+  /** The older name of `executionId`. */
   readonly webhookId: string;
   readonly attempt: number;
   /** The `reason` of its `JobStoppedError`. */
@@ -32,12 +34,13 @@ export class AbandonedHandlers {
   }
 
   add(attempt: Attempt, handler: string): void {
-    const { id: jobId, webhookId, attempt: number, signal } = attempt.job;
+    const { id: jobId, executionId, attempt: number, signal } = attempt.job;
     this.#hangingJobs.add(jobId);
     this.#handlers.set(attempt, {
       jobId,
       handler,
-      webhookId,
+      executionId,
+      webhookId: executionId,
       attempt: number,
       reason: signal.reason.reason,
       since: new Date(),

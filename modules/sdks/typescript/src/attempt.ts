@@ -120,12 +120,12 @@ export class Attempt {
       this.#timeout.abort(new JobStoppedError('lease_lost', true));
     });
     this.#schedule(context.heartbeatIntervalMs);
-    runningIn(context.reporter).set(facts.webhookId, this);
+    runningIn(context.reporter).set(facts.executionId, this);
   }
 
   /** Returns the attempt of an execution whose handler is running in this process. */
-  static running(reporter: LeaseReporter, webhookId: string): Attempt | undefined {
-    return runningIn(reporter).get(webhookId);
+  static running(reporter: LeaseReporter, executionId: string): Attempt | undefined {
+    return runningIn(reporter).get(executionId);
   }
 
   get job(): LeasedJob {
@@ -175,7 +175,7 @@ export class Attempt {
 
   #abandon(): void {
     const { onAbandon, onError, giveUp } = this.#context;
-    const { attempt, webhookId } = this.#job;
+    const { attempt, executionId } = this.#job;
     this.#abandonedAt = performance.now();
     if (giveUp.aborted) {
       this.endHeartbeats();
@@ -183,7 +183,7 @@ export class Attempt {
     this.#reportHang();
     onAbandon?.();
     this.#context.events?.emit('abandoned', this.#job);
-    const message = `The handler in attempt ${attempt} of ${webhookId} ignored its stop signal and was abandoned`;
+    const message = `The handler in attempt ${attempt} of ${executionId} ignored its stop signal and was abandoned`;
     onError(new HandlerAbandonedError(message, { cause: this.#stopError }), this.#job);
   }
 
@@ -204,7 +204,7 @@ export class Attempt {
   #end(): void {
     this.#hasEnded = true;
     clearTimeout(this.#stopTimer);
-    runningIn(this.#context.reporter).delete(this.#job.webhookId);
+    runningIn(this.#context.reporter).delete(this.#job.executionId);
   }
 
   /** Gives the lease back without starting the handler. Never rejects. */

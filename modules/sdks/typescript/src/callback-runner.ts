@@ -83,6 +83,7 @@ function factsOf(call: WebhookCall): JobFacts {
     // In a `webhook-id`, dots and the slash after a namespace are percent-encoded.
     id: call.id.replace(/^.*%2F|@.*$/g, '').replaceAll('%2E', '.'),
     handler: '',
+    executionId: call.id,
     webhookId: call.id,
     scheduledAt: new Date(envelope?.scheduled_at ?? call.header('scheduled-time') ?? ''),
     attempt: envelope?.attempt ?? Number(call.header('scheduled-attempt')),

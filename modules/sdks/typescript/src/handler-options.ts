@@ -27,7 +27,7 @@ export function middlewareOf({ middleware = [] }: HandlerOptions): Middleware[] 
 /** Returns a listener that never throws or rejects, because that would end the heartbeats or the polling. */
 export function errorListener({ onError }: HandlerOptions): (error: unknown, job?: LeasedJob) => void {
   const print = (error: unknown, job?: LeasedJob) =>
-    console.error(`scheduled-db ${job?.webhookId ?? 'worker'}:`, error);
+    console.error(`scheduled-db ${job?.executionId ?? 'worker'}:`, error);
   return (error, job) => {
     try {
       Promise.resolve((onError ?? print)(error, job)).catch((thrown: unknown) => print(thrown, job));

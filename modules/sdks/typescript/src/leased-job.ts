@@ -20,6 +20,8 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   /** The name of the job's handler, or an empty string for a callback. */
   readonly handler: string;
   /** Identifies the execution. It is the same for all attempts, so use it to detect duplicates. */
+  readonly executionId: string;
+  /** The older name of `executionId`. */
   readonly webhookId: string;
   readonly scheduledAt: Date;
   /** Starts at 1. */

@@ -640,6 +640,9 @@ export interface Placed {
   /** Omitted in the default namespace */
   namespace?: string;
   scheduled_at: string;
+  /** Identifies the execution, and is the same for all its attempts */
+  execution_id: string;
+  /** The older name of `execution_id` */
   webhook_id: string;
   origin: Origin;
 }
@@ -909,6 +912,9 @@ export interface ExecutionDetails {
   /** Omitted in the default namespace */
   namespace?: string;
   scheduled_at: string;
+  /** Identifies the execution, and is the same for all its attempts */
+  execution_id: string;
+  /** The older name of `execution_id` */
   webhook_id: string;
   origin: Origin;
   outcome?: Outcome;
@@ -1068,6 +1074,8 @@ export interface GrantedLease {
   /** Omitted in the default namespace */
   namespace?: string;
   /** Identifies the execution, and is the same for all its attempts */
+  execution_id: string;
+  /** The older name of `execution_id` */
   webhook_id: string;
   scheduled_at: string;
   attempt: number;
@@ -1360,6 +1368,9 @@ export interface ExplanationReason {
 
 export interface Execution {
   scheduled_at: string;
+  /** Identifies the execution, and is the same for all its attempts */
+  execution_id: string;
+  /** The older name of `execution_id` */
   webhook_id: string;
   origin: Origin;
   outcome?: Outcome;
@@ -1375,6 +1386,9 @@ export interface SettledExecution {
   /** Omitted in the default namespace */
   namespace?: string;
   scheduled_at: string;
+  /** Identifies the execution, and is the same for all its attempts */
+  execution_id: string;
+  /** The older name of `execution_id` */
   webhook_id: string;
   origin: Origin;
   outcome?: Outcome;
@@ -1555,6 +1569,9 @@ export interface AttemptInput {
 
 export interface ParentExecution {
   job_id: string;
+  /** Identifies the execution, and is the same for all its attempts */
+  execution_id: string;
+  /** The older name of `execution_id` */
   webhook_id: string;
   scheduled_at: string;
   group: string;
@@ -1587,6 +1604,8 @@ export interface Lease {
   /** Omitted in the default namespace */
   namespace?: string;
   /** Identifies the execution, and is the same for all its attempts */
+  execution_id: string;
+  /** The older name of `execution_id` */
   webhook_id: string;
   scheduled_at: string;
   attempt: number;
@@ -1679,7 +1698,7 @@ export interface ListJobsQuery {
   /** Only jobs with one of these statuses. Repeat the parameter, or separate values with commas */
   status?: Status[];
   type?: 'one_time' | 'recurring' | 'unico' | 'recurrente';
-  /** Only the children of the execution with this `webhook_id` */
+  /** Only the children of the execution with this `execution_id` */
   parent?: string;
   /** Only jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];
@@ -1719,7 +1738,7 @@ export interface ChangeJobsQuery {
   dry_run?: boolean;
   status?: Status[];
   type?: 'one_time' | 'recurring';
-  /** Only the children of the execution with this `webhook_id` */
+  /** Only the children of the execution with this `execution_id` */
   parent?: string;
   label?: string[];
   queue?: string;
@@ -1760,7 +1779,7 @@ export interface ListAllExecutionsQuery {
   status?: ExecutionStatus[];
   /** Only executions of the job with this ID */
   job?: JobId;
-  /** Only the children of the execution with this `webhook_id` */
+  /** Only the children of the execution with this `execution_id` */
   parent?: string;
   /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];
@@ -1794,7 +1813,7 @@ export interface ListErrorGroupsQuery {
   status?: ExecutionStatus[];
   /** Only executions of the job with this ID */
   job?: JobId;
-  /** Only the children of the execution with this `webhook_id` */
+  /** Only the children of the execution with this `execution_id` */
   parent?: string;
   /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];
@@ -1835,7 +1854,7 @@ export interface RedeliverAllExecutionsQuery {
   status?: Outcome[];
   /** Only executions of the job with this ID */
   job?: JobId;
-  /** Only the children of the execution with this `webhook_id` */
+  /** Only the children of the execution with this `execution_id` */
   parent?: string;
   /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];
@@ -1871,7 +1890,7 @@ export interface RetryAllExecutionsQuery {
   dry_run?: boolean;
   /** Only executions of the job with this ID */
   job?: JobId;
-  /** Only the children of the execution with this `webhook_id` */
+  /** Only the children of the execution with this `execution_id` */
   parent?: string;
   /** Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels */
   label?: string[];

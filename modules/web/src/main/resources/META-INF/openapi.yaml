@@ -770,10 +770,8 @@ paths:
     get:
       tags: [executions]
       operationId: getExecution
-      summary: Get an execution, with its attempts and its request
-      description: |
-        Returns an execution that is open or in the history. `request` shows what was sent, even if the job was edited
-        since.
+      summary: Get a job's execution
+      description: Like `GET /executions/{execution_id}`, but by job and scheduled time.
       parameters:
         - name: wait
           in: query
@@ -804,11 +802,8 @@ paths:
     post:
       tags: [executions]
       operationId: cancelExecution
-      summary: Cancel one open execution
-      description: |
-        Ends the execution as `cancelled`, and aborts its call if one is in flight. A recurring job keeps its schedule;
-        a one-time job is cancelled with its last execution. Responds with 409 if the execution has finished or isn't
-        due yet.
+      summary: Cancel a job's open execution
+      description: Like `POST /executions/{execution_id}/cancel`, but by job and scheduled time.
       requestBody: {$ref: '#/components/requestBodies/Reason'}
       responses:
         '200':
@@ -860,11 +855,8 @@ paths:
     post:
       tags: [executions]
       operationId: sendEvent
-      summary: Send an event to an execution
-      description: |
-        Stores a value for a handler that waits for this name, now or later. The first value is kept, so the request is safe
-        to repeat. It gets 409 if the execution isn't due, has ended, or has stopped waiting after a timeout. It needs the
-        scope `trigger`.
+      summary: Send an event to a job's execution
+      description: Like `POST /executions/{execution_id}/events`, but by job and scheduled time.
       requestBody:
         required: true
         content:
@@ -927,9 +919,8 @@ paths:
     get:
       tags: [executions]
       operationId: listSteps
-      summary: List the steps of an execution
-      description: |
-        Returns its steps, sleeps, groups of children and events, in the order of creation.
+      summary: List the steps of a job's execution
+      description: Like `GET /executions/{execution_id}/steps`, but by job and scheduled time.
       parameters:
         - {$ref: '#/components/parameters/consistency'}
       responses:
@@ -950,10 +941,8 @@ paths:
     post:
       tags: [executions]
       operationId: redeliverExecution
-      summary: Redeliver a finished execution
-      description: |
-        The execution keeps its `webhook-id`, its attempt numbers continue, and it gets a new outcome. It waits for the
-        job's due executions, and while the job is paused.
+      summary: Redeliver a job's finished execution
+      description: Like `POST /executions/{execution_id}/redeliver`, but by job and scheduled time.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
         - {$ref: '#/components/parameters/idempotencyKey'}
@@ -1028,6 +1017,168 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /executions/{execution_id}:
+    parameters:
+      - {$ref: '#/components/parameters/executionId'}
+    get:
+      tags: [executions]
+      operationId: getExecutionById
+      summary: Get an execution, with its attempts and its request
+      description: |
+        Returns an execution that is open or in the history. `request` shows what was sent, even if the job was edited
+        since.
+      parameters:
+        - name: wait
+          in: query
+          description: |
+            How long to wait for the execution to finish, at most `50s`. The response is sent as soon as there is an
+            `outcome`, and otherwise when the wait ends
+          schema: {type: string, example: 30s}
+        - name: attempt
+          in: query
+          description: The attempt whose request is returned. The default is the last recorded attempt, or else the next one
+          schema: {type: integer, format: int32, minimum: 1}
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The execution
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExecutionDetails'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /executions/{execution_id}/steps:
+    parameters:
+      - {$ref: '#/components/parameters/executionId'}
+    get:
+      tags: [executions]
+      operationId: listStepsById
+      summary: List the steps of an execution
+      description: |
+        Returns its steps, sleeps, groups of children and events, in the order of creation.
+      parameters:
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The steps
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExecutionSteps'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /executions/{execution_id}/cancel:
+    parameters:
+      - {$ref: '#/components/parameters/executionId'}
+    post:
+      tags: [executions]
+      operationId: cancelExecutionById
+      summary: Cancel one open execution
+      description: |
+        Ends the execution as `cancelled`, and aborts its call if one is in flight. A recurring job keeps its schedule;
+        a one-time job is cancelled with its last execution. Responds with 409 if the execution has finished or isn't
+        due yet.
+      requestBody: {$ref: '#/components/requestBodies/Reason'}
+      responses:
+        '200':
+          description: The execution, without `request`. If its call ended before it could be aborted, it has that call's outcome
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExecutionDetails'}
+        '202':
+          description: The execution is leased, and stays open until its holder stops or the lease expires
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ExecutionDetails'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
+  /executions/{execution_id}/redeliver:
+    parameters:
+      - {$ref: '#/components/parameters/executionId'}
+    post:
+      tags: [executions]
+      operationId: redeliverExecutionById
+      summary: Redeliver a finished execution
+      description: |
+        The execution keeps its ID, its attempt numbers continue, and it gets a new outcome. It waits for the
+        job's due executions, and while the job is paused.
+      parameters:
+        - {$ref: '#/components/parameters/ifMatch'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RedeliveryRequest'}
+            example: {reason: repaired, resume: true}
+      responses:
+        '202':
+          description: The execution
+          headers:
+            ETag: {$ref: '#/components/headers/ETag'}
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Placed'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '412': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '422': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
+  /executions/{execution_id}/events:
+    parameters:
+      - {$ref: '#/components/parameters/executionId'}
+    post:
+      tags: [executions]
+      operationId: sendEventById
+      summary: Send an event to an execution
+      description: |
+        Stores a value for a handler that waits for this name, now or later. The first value is kept, so the request is safe
+        to repeat. It gets 409 if the execution isn't due, has ended, or has stopped waiting after a timeout. It needs the
+        scope `trigger`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EventRequest'}
+      responses:
+        '200':
+          description: The event is stored
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EventReceipt'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /executions/stats:
     get:
       tags: [executions]
@@ -2917,11 +3068,17 @@ components:
         Only executions with one of these outcomes. Repeat the parameter, or separate values with commas. Default:
         `failed,timeout`
       schema: {type: array, items: {$ref: '#/components/schemas/Outcome'}}
+    executionId:
+      name: execution_id
+      in: path
+      required: true
+      description: The execution's ID, unchanged or percent-encoded. It must belong to the request's namespace
+      schema: {type: string, example: nightly@1767323046006}
     occurrence:
       name: occurrence
       in: path
       required: true
-      description: The execution's `scheduled_at` or `webhook_id`
+      description: The execution's `scheduled_at` or `execution_id`
       schema: {type: string}
     range:
       name: range
@@ -2989,7 +3146,7 @@ components:
     parent:
       name: parent
       in: query
-      description: Only the children of the execution with this `webhook_id`
+      description: Only the children of the execution with this `execution_id`
       schema: {type: string}
     ofLabel:
       name: label
@@ -3753,12 +3910,13 @@ components:
     SettledExecution:
       type: object
       additionalProperties: true
-      required: [job_id, scheduled_at, webhook_id, origin, attempts]
+      required: [job_id, scheduled_at, execution_id, webhook_id, origin, attempts]
       properties:
         job_id: {type: string}
         namespace: {type: string, description: Omitted in the default namespace}
         scheduled_at: {type: string, format: date-time}
-        webhook_id: {type: string}
+        execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
         origin: {$ref: '#/components/schemas/Origin'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         recorded_at: {type: string, format: date-time}
@@ -3779,12 +3937,13 @@ components:
     ExecutionDetails:
       type: object
       additionalProperties: true
-      required: [job_id, scheduled_at, webhook_id, origin, state, attempts]
+      required: [job_id, scheduled_at, execution_id, webhook_id, origin, state, attempts]
       properties:
         job_id: {type: string}
         namespace: {type: string, description: Omitted in the default namespace}
         scheduled_at: {type: string, format: date-time}
-        webhook_id: {type: string}
+        execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
         origin: {$ref: '#/components/schemas/Origin'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         recorded_at: {type: string, format: date-time}
@@ -3841,10 +4000,11 @@ components:
     TestCall:
       type: object
       additionalProperties: true
-      required: [delivered, webhook_id, response_time_ms, request]
+      required: [delivered, execution_id, webhook_id, response_time_ms, request]
       properties:
         delivered: {type: boolean, description: Whether the receiver responded with a 2xx status}
-        webhook_id: {type: string}
+        execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
         http_status: {type: integer, format: int32}
         retry_after_ms: {type: integer, format: int64}
         response_time_ms: {type: integer, format: int64}
@@ -4095,13 +4255,14 @@ components:
     Placed:
       type: object
       additionalProperties: true
-      required: [job_id, scheduled_at, webhook_id, origin]
+      required: [job_id, scheduled_at, execution_id, webhook_id, origin]
       properties:
         retry_pending: {type: boolean, description: 'Present and true if a one-time job was triggered while it waits for a retry, which will be delivered as well'}
         job_id: {type: string}
         namespace: {type: string, description: Omitted in the default namespace}
         scheduled_at: {type: string, format: date-time}
-        webhook_id: {type: string}
+        execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
         origin: {$ref: '#/components/schemas/Origin'}
     QueueRate:
       type: object
@@ -4365,12 +4526,13 @@ components:
     GrantedLease:
       type: object
       additionalProperties: true
-      required: [token, job_id, webhook_id, scheduled_at, attempt, handler, fence, expires_at, work_timeout]
+      required: [token, job_id, execution_id, webhook_id, scheduled_at, attempt, handler, fence, expires_at, work_timeout]
       properties:
         token: {type: string, description: 'The only credential for reports on this lease'}
         job_id: {type: string}
         namespace: {type: string, description: 'Omitted in the default namespace'}
-        webhook_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
         scheduled_at: {type: string, format: date-time}
         attempt: {type: integer, format: int32}
         fence: {type: integer, format: int64, description: 'The fencing token, which is greater for every later lease of the execution'}
@@ -4403,11 +4565,12 @@ components:
     Lease:
       type: object
       additionalProperties: true
-      required: [job_id, webhook_id, scheduled_at, attempt, fence, leased_at, expires_at]
+      required: [job_id, execution_id, webhook_id, scheduled_at, attempt, fence, leased_at, expires_at]
       properties:
         job_id: {type: string}
         namespace: {type: string, description: 'Omitted in the default namespace'}
-        webhook_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
         scheduled_at: {type: string, format: date-time}
         attempt: {type: integer, format: int32}
         fence: {type: integer, format: int64, description: 'The fencing token, which is greater for every later lease of the execution'}
@@ -4713,10 +4876,11 @@ components:
     ParentExecution:
       type: object
       additionalProperties: true
-      required: [job_id, webhook_id, scheduled_at, group, key]
+      required: [job_id, execution_id, webhook_id, scheduled_at, group, key]
       properties:
         job_id: {type: string}
-        webhook_id: {type: string}
+        execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
         scheduled_at: {type: string, format: date-time}
         group: {type: string}
         use: {type: integer, format: int32, description: 'From 2, if the parent has used the name of the group before'}
@@ -5098,10 +5262,11 @@ components:
     Execution:
       type: object
       additionalProperties: true
-      required: [scheduled_at, webhook_id, origin, attempts]
+      required: [scheduled_at, execution_id, webhook_id, origin, attempts]
       properties:
         scheduled_at: {type: string, format: date-time}
-        webhook_id: {type: string}
+        execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
+        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
         origin: {$ref: '#/components/schemas/Origin'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         recorded_at: {type: string, format: date-time}

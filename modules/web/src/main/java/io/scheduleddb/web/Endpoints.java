@@ -108,6 +108,16 @@ final class Endpoints {
             "/executions/timeline",
             Set.of("from", "to", "parts", QueryParameters.CONSISTENCY),
             OverviewEndpoints::namespaceTimeline),
+        Endpoint.get(
+            "/executions/{execution_id}", ExecutionEndpoints.QUERY, ExecutionEndpoints::get),
+        Endpoint.get("/executions/{execution_id}/steps", consistency, StepEndpoints::steps),
+        Endpoint.post("/executions/{execution_id}/cancel", Set.of(), ExecutionEndpoints::cancel),
+        Endpoint.post(
+                "/executions/{execution_id}/redeliver", Set.of(), RedeliveryEndpoints::redeliver)
+            .needing(Permission.TRIGGER),
+        Endpoint.post(
+                "/executions/{execution_id}/events", Set.of(), EventEndpoints::sendToExecution)
+            .needing(Permission.TRIGGER),
         Endpoint.get("/job-schema", Set.of(), JobSchemaEndpoint::respond)
             .needing(Permission.NAMESPACES),
         Endpoint.post(

@@ -34,7 +34,7 @@ async function load(id, at) {
     execution.state === 'running' ? loadLeases({ job: id }) : [],
     execution.input ? loadSteps(executionPath(id, at)) : [],
   ]);
-  return { latest, execution, steps, lease: leases.find(lease => lease.webhook_id === execution.webhook_id) };
+  return { latest, execution, steps, lease: leases.find(lease => lease.execution_id === execution.execution_id) };
 }
 
 /** @param {PageProps} props */
@@ -70,8 +70,7 @@ export function ExecutionPage({ route: { rest: [id, at = ''] }, can }) {
 
 /** @param {{execution: Api.ExecutionDetails}} props */
 function Summary({ execution }) {
-  const { job_id: id, webhook_id: webhookId, scheduled_at: scheduledAt, input } = execution;
-  const idName = input ? 'execution ID' : 'webhook-id';
+  const { job_id: id, execution_id: executionId, scheduled_at: scheduledAt, input } = execution;
   const note = describeWait(execution) ?? readableLimits(execution.reason);
   return html`
     <div class="panel"><div class="body summary">${facts([
@@ -80,8 +79,8 @@ function Summary({ execution }) {
       ['Handler', input && html`
         <a href="#/handlers${query({ queue: input.queue, handler: input.handler })}">${input.handler}</a>`],
       ['Queue', input?.queue && html`<a href="#${queuePath(input.queue)}">${input.queue}</a>`],
-      [input ? 'Execution ID' : idName, html`
-        <code>${webhookId}</code><${CopyButton} text=${webhookId} label="the ${idName}" />`],
+      ['Execution ID', html`
+        <code>${executionId}</code><${CopyButton} text=${executionId} label="the execution ID" />`],
       ['Scheduled time', html`${dateTime(scheduledAt, undefined, true)}<div>${muted(relative(scheduledAt))}</div>`],
     ])}</div></div>`;
 }

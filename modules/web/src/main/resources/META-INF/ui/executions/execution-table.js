@@ -101,7 +101,7 @@ export function ExecutionTable({ executions, empty, showsJob = true, zone, can, 
       cell: row => canRedeliver(row) && html`
         <${ActionButton} class="plain" run=${() => confirmRedelivery(row, onChange, true)}>Redeliver<//>`,
     },
-  ], row => `${row.namespace}/${row.webhook_id}`);
+  ], row => `${row.namespace}/${row.execution_id}`);
 }
 
 /** @type {(row: Pick<Api.Execution, 'first_started_at'|'attempts'>) => number|undefined} includes suspensions */

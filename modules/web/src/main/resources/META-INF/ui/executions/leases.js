@@ -48,4 +48,4 @@ export const LeaseTable = ({ leases }) => table(leases, [
   { label: 'Started', cell: lease => relativeTime(lease.leased_at) },
   { label: 'Last heartbeat', cell: lease => lease.heartbeat_at && relativeTime(lease.heartbeat_at) },
   { label: 'Expires', cell: lease => relativeTime(lease.expires_at) },
-], lease => lease.webhook_id);
+], lease => lease.execution_id);

@@ -135,7 +135,7 @@ export async function confirmRedelivery(execution, onChange, onlyIfNeeded = fals
     text: html`
       ${warning && html`<p class="notice warn">${warning}</p>`}
       ${job.paused && html`<p class="notice warn">${PAUSE_HINT}</p>`}
-      It runs again with the same ${job.handler ? 'execution ID' : 'webhook-id'}, using the job's current settings.
+      It runs again with the same execution ID, using the job's current settings.
       ${steps.length > 0 && ' Its finished steps aren\'t repeated.'}`,
     inputs: options.map(([, label]) => ({ label, type: 'checkbox' })),
     action: warning ? 'Redeliver anyway' : 'Redeliver',

@@ -60,7 +60,7 @@ export const ParentNotice = ({ parent }) => html`
   <div class="notice">
     This is the child <code>${parent.key}</code> in the step <code>${parent.group}</code>${useSuffix(parent.use)} of${' '}
     <a href=${executionLink(parent.job_id, parent.scheduled_at)}>${parent.job_id}</a>.${' '}
-    <a href="#/jobs${query({ parent: parent.webhook_id })}">Show all children</a>
+    <a href="#/jobs${query({ parent: parent.execution_id })}">Show all children</a>
   </div>`;
 
 /** @param {{step: Api.Step, parent: string}} props */
@@ -136,7 +136,7 @@ export function StepsPanel({ execution, steps }) {
         label: 'Result',
         class: 'text',
         cell: step => step.kind === 'children'
-          ? html`<${Children} step=${step} parent=${execution.webhook_id} />`
+          ? html`<${Children} step=${step} parent=${execution.execution_id} />`
           : resultOf(step),
       },
       steps.some(step => step.attempt > 1) && { label: 'Attempt', class: 'number', cell: step => step.attempt },

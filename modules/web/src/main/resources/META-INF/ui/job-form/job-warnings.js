@@ -33,7 +33,7 @@ export function SideEffects({ original: { job: state, settings, schema }, draft,
       <div class="notice warn">
         ${mayMove
           ? 'This job is already due. A future time moves its execution, unless that was triggered or has started.'
-          : 'This job has already started or finished. Changing its schedule adds an execution with a new webhook-id.'}
+          : 'This job has already started or finished. Changing its schedule adds an execution with a new ID.'}
       </div>`}`;
 }
 

@@ -118,7 +118,7 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
       location.hash = '#/jobs';
     },
   });
-  // Triggering a retrying or failed job would add a second execution. A retry or redelivery keeps the webhook-id.
+  // Triggering a retrying or failed job would add a second execution. A retry or redelivery keeps its ID.
   const repair = job.type === 'one_time' && !active && failure && html`
     <${ActionButton} class="first" run=${() => confirmRedelivery(failure, onChange)}>Redeliver<//>`;
   const run = job.retrying ? button('Retry now', () => send('retry', 'retry started')) : button('Run now', trigger);

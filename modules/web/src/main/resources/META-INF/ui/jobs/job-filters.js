@@ -4,7 +4,7 @@ import { FilterBar, SelectFilter, TextFilter } from '../components/filters.js';
 import { statusLabel } from '../components/status.js';
 import { dateTime } from '../lib/format.js';
 import { executionLink } from '../lib/links.js';
-import { isAll } from '../lib/namespace.js';
+import { currentNamespace, DEFAULT, isAll, link } from '../lib/namespace.js';
 import { takeTypedSearch } from '../lib/shortcuts.js';
 
 const SEARCH_DELAY_MS = 250;
@@ -26,11 +26,18 @@ const TYPE_OPTIONS = [['', 'Any type'], ['recurring', 'Recurring'], ['one_time',
 const SORT_OPTIONS = [['', 'Newest first'], ['next_due', 'Next due first'], ['created', 'Oldest first']];
 const NO_STATUS = { status: '', retrying: '', last_outcome: '' };
 
-/** @param {string} webhookId */
-function parentLink(webhookId) {
-  const [, id, millis] = /^(?:.*%2F)?(.+)@(\d{1,15})$/.exec(webhookId.replaceAll('%2E', '.')) ?? [];
-  const at = id && new Date(Number(millis)).toISOString();
-  return at ? html`<a href=${executionLink(id, at)}>${id}</a>, ${dateTime(at, undefined, true)}` : webhookId;
+const EXECUTION_ID = /^(?:([a-z0-9-]+)%2F)?([^@\s]+)@(\d{1,15})$/;
+
+/** @param {string} executionId */
+function linkTo(executionId) {
+  const [, namespace = DEFAULT, job, millis] = EXECUTION_ID.exec(executionId) ?? [];
+  if (!job) {
+    return executionId;
+  }
+  const id = job.replaceAll('%2E', '.');
+  const at = new Date(Number(millis)).toISOString();
+  const href = namespace === currentNamespace() ? executionLink(id, at) : link(namespace, executionLink(id, at));
+  return html`<a href=${href}>${id}</a>, ${dateTime(at, undefined, true)}`;
 }
 
 /** @param {import('../components/filters.js').FilterProps} props */
@@ -77,7 +84,8 @@ export function JobFilters(props) {
       <${TextFilter} name="handler" label="Handler" ...${props} />
       <${SelectFilter} name="sort" label="Sort order" options=${SORT_OPTIONS} ...${props} />
     <//>
-    ${filter.parent && html`<div class="notice">Children of ${parentLink(filter.parent)}</div>`}
+    ${filter.parent && html`<div class="notice">Children of ${linkTo(filter.parent)}</div>`}
+    ${EXECUTION_ID.test(search.trim()) && html`<div class="notice">Open the execution: ${linkTo(search.trim())}</div>`}
     ${filter.due_from && filter.due_to && html`
       <div class="notice">Due between ${dateTime(filter.due_from)} and ${dateTime(filter.due_to)}</div>`}`;
 }

@@ -56,7 +56,7 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
     const started = [...executions.filter(each => each.attempts.length > 0), ...open].map(each => each.scheduled_at);
     const rows = [
       ...open,
-      ...executions.filter(each => !open.some(other => other.webhook_id === each.webhook_id))
+      ...executions.filter(each => !open.some(other => other.execution_id === each.execution_id))
         .map(each => inHistoryOf(job, each)),
     ];
     const times = next.map(each => each.scheduled_at).filter(time => !started.includes(time));

@@ -116,6 +116,10 @@ final class ApiReferencePage {
   private void fields(String prefix, Object schema) {
     map(schema, "properties")
         .forEach((field, value) -> {
+          // The concepts page lists the older names.
+          if (value instanceof Map<?, ?> property && property.containsKey("deprecated")) {
+            return;
+          }
           boolean required = list(schema, "required").contains(field);
           row(name(prefix + field, required), type(value), text(value, "description"));
           fields(prefix + field + ".", value);

@@ -335,7 +335,8 @@ final class JobEndpointsTest {
     server.post("/jobs/h/trigger", "");
     server.scheduler.advance(Duration.ofMillis(100));
     String triggered =
-        "{\"scheduled_at\":\"2026-01-02T03:05:06.506Z\",\"webhook_id\":\"h@1767323106506\","
+        "{\"scheduled_at\":\"2026-01-02T03:05:06.506Z\",\"execution_id\":\"h@1767323106506\","
+            + "\"webhook_id\":\"h@1767323106506\","
             + "\"origin\":\"triggered\",\"attempts\":[{\"attempt\":1,\"node_id\":\"n1\",\"fence\":"
             + fence(2)
             + ","
@@ -343,7 +344,8 @@ final class JobEndpointsTest {
             + "\"lateness_ms\":0,\"response_time_ms\":50,\"error_type\":\"connection_error\","
             + "\"error_message\":\"refused\"}]}";
     String failed =
-        "{\"scheduled_at\":\"2026-01-02T03:05:05.006Z\",\"webhook_id\":\"h@1767323105006\","
+        "{\"scheduled_at\":\"2026-01-02T03:05:05.006Z\",\"execution_id\":\"h@1767323105006\","
+            + "\"webhook_id\":\"h@1767323105006\","
             + "\"origin\":\"scheduled\","
             + "\"outcome\":\"failed\",\"recorded_at\":\"2026-01-02T03:05:06.106Z\",\"attempts\":["
             + "{\"attempt\":1,\"node_id\":\"n1\",\"fence\":"

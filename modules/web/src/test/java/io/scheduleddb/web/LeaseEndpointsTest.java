@@ -68,7 +68,8 @@ final class LeaseEndpointsTest {
     HttpResponse<String> poll = admin.expect(200, "POST", POLL, NOW);
     String token = token(poll);
     assertEquals(
-        "{'leases':[{'token':'T','job_id':'a','webhook_id':'a@1767323046006',"
+        "{'leases':[{'token':'T','job_id':'a','execution_id':'a@1767323046006',"
+            + "'webhook_id':'a@1767323046006',"
             + "'scheduled_at':'2026-01-02T03:04:06.006Z','attempt':1,'handler':'h','fence':F,"
             + "'data':[1.0],'checkpoint':null,'expires_at':'2026-01-02T03:05:06.006Z',"
             + "'heartbeat_timeout':'PT1M','work_timeout':'PT1H','shutdown_returns':25,"

@@ -58,6 +58,7 @@ final class RedeliveryEndpointsTest {
     assertEquals(202, redelivered.statusCode(), redelivered.body());
     assertEquals(
         "{\"job_id\":\"a\",\"scheduled_at\":\"2026-01-02T04:04:05.006Z\","
+            + "\"execution_id\":\"a@1767326645006\","
             + "\"webhook_id\":\"a@1767326645006\",\"origin\":\"redelivered\"}",
         redelivered.body());
     assertEquals(
@@ -76,7 +77,7 @@ final class RedeliveryEndpointsTest {
 
   @Test
   void rejectsAnInvalidExecutionName() {
-    String why = "identified by its scheduled_at or its webhook_id";
+    String why = "identified by its scheduled_at or its execution_id";
     for (String name : new String[] {"b@1767323045006", "yesterday", "a@x", "@", "a@"}) {
       refuses(server.post("/jobs/a/executions/" + name + "/redeliver", ""), 404, why);
     }
@@ -91,6 +92,7 @@ final class RedeliveryEndpointsTest {
     var list = server.get("/executions?limit=1");
     assertEquals(
         "{\"executions\":[{\"job_id\":\"a\",\"scheduled_at\":\"2026-01-02T06:04:05.006Z\","
+            + "\"execution_id\":\"a@1767333845006\","
             + "\"webhook_id\":\"a@1767333845006\",\"origin\":\"scheduled\","
             + "\"outcome\":\"failed\",\"recorded_at\":\"2026-01-02T06:04:05.006Z\","
             + "\"attempts\":[{\"attempt\":1,\"node_id\":\"n1\",\"fence\":"

@@ -16,7 +16,7 @@ public record LogUrlTemplate(String text) {
       List.of(
           "job_id",
           "namespace",
-          "webhook_id",
+          "execution_id",
           "attempt",
           "handler",
           "worker",
@@ -36,10 +36,11 @@ public record LogUrlTemplate(String text) {
   /// Returns whether `text` is an HTTP or HTTPS URL whose placeholders are all known.
   public static boolean isValid(String text) {
     return URL.matcher(text).matches()
-        && PLACEHOLDER
-            .matcher(text)
-            .results()
-            .allMatch(match -> PLACEHOLDERS.contains(match.group(1)));
+        && PLACEHOLDER.matcher(text).results().allMatch(match -> indexOf(match.group(1)) >= 0);
+  }
+
+  private static int indexOf(String placeholder) {
+    return PLACEHOLDERS.indexOf(placeholder.equals("webhook_id") ? "execution_id" : placeholder);
   }
 
   /// Returns the link for an attempt, with percent-encoded values.
@@ -62,8 +63,7 @@ public record LogUrlTemplate(String text) {
         .matcher(text)
         .replaceAll(match ->
             URLEncoder.encode(
-                    values.get(PLACEHOLDERS.indexOf(match.group(1))).toString(),
-                    StandardCharsets.UTF_8)
+                    values.get(indexOf(match.group(1))).toString(), StandardCharsets.UTF_8)
                 .replace("+", "%20"));
   }
 }

@@ -22,7 +22,7 @@ public record ParentLink(
     int depth,
     long openedAt,
     List<Ancestor> ancestors) {
-  /// The label that has the parent's `webhook_id`. It is the index of children, but any job may
+  /// The label that has the parent's `execution_id`. It is the index of children, but any job may
   /// have it, so only the link proves that a job is one.
   public static final String LABEL = "parent_execution";
 

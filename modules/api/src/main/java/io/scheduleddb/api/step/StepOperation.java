@@ -53,7 +53,7 @@ public record StepOperation(Key key, Scope scope, long index, long cursor) {
 
   /// The children that an operation applies to.
   ///
-  /// @param parent the execution's `webhook_id`
+  /// @param parent the execution's `execution_id`
   /// @param groups the names of the groups, or none for all children. Only a redelivery has several
   /// @param beganAt the log index at which it began. A child that was opened later isn't affected
   public record Scope(String parent, long generation, List<String> groups, long beganAt) {

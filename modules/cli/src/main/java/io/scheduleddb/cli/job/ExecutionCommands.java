@@ -27,12 +27,13 @@ final class ExecutionCommands {
         .printing()
         .examples(
             "scheduled-db jobs execution invoice-42",
+            "scheduled-db jobs execution nightly-report@1798077600000",
             "scheduled-db jobs execution nightly-report '2026-12-24 02:00' --attempt 1")
         .runsAgainstServer(ExecutionCommands::print);
   }
 
   static CommandSpec redeliver() {
-    return CommandBuilder.named("redeliver", "Run an execution again, with the same webhook-id.")
+    return CommandBuilder.named("redeliver", "Run an execution again, with the same ID.")
         .arguments("ID [TIME]", ExecutionArgument.HELP, 1, 4)
         .flag("--resume", "continue from the last checkpoint instead of starting over")
         .flag("--restart", "discard the stored steps")
@@ -45,21 +46,28 @@ final class ExecutionCommands {
   static CommandSpec sendEvent() {
     return CommandBuilder.named(
             "send-event", "Send an event to a handler that waits for it, now or later.")
-        .arguments("ID NAME", "job ID, and the name of the event", 2, 2)
+        .arguments("ID NAME", "job or execution ID, and the name of the event", 2, 2)
         .option(
             "--value",
             "JSON",
             "value of the event, or @FILE to read it from a file (default: null)")
         .option(
-            "--execution", "TIME", "scheduled time of the execution; required for a recurring job")
+            "--execution",
+            "TIME",
+            "scheduled time or ID of the execution; required with the ID of a recurring job")
         .examples("scheduled-db jobs send-event refund-42 approval --value '{\"approved\":true}'")
         .runsAgainstServer(ExecutionCommands::sendEvent);
   }
 
   private static int sendEvent(Invocation invocation) {
-    String id = JobIds.of(invocation.arguments().getFirst());
+    String target = invocation.arguments().getFirst();
+    boolean isExecution = ExecutionArgument.isId(target);
+    if (isExecution && invocation.has("--execution")) {
+      throw CliException.usage("specify an execution ID or --execution, not both");
+    }
+    String id = isExecution ? ExecutionArgument.ofId(target, invocation).job() : JobIds.of(target);
     String name = invocation.arguments().getLast();
-    String time = invocation.option("--execution");
+    String time = isExecution ? target : invocation.option("--execution");
     String value = invocation.option("--value");
     var body = JsonDocuments.JSON.createObjectBuilder().add("name", name);
     if (value != null) {
@@ -78,6 +86,34 @@ final class ExecutionCommands {
                 .formatted(
                     id, name, applied ? "sent" : "was sent before, and keeps its first value"));
     return 0;
+  }
+
+  /// Cancels the execution that `jobs cancel` names by its ID. The job keeps its schedule.
+  static int cancel(Invocation invocation) {
+    if (invocation.arguments().size() > 1
+        || JobFilters.anyPresent(invocation)
+        || invocation.has("--dry-run")) {
+      throw CliException.usage(
+          "an execution ID cannot be used with other IDs, a filter or --dry-run");
+    }
+    ExecutionArgument target = ExecutionArgument.of(invocation);
+    var body = JsonDocuments.JSON.createObjectBuilder();
+    if (invocation.has("--reason")) {
+      body.add("reason", invocation.required("--reason"));
+    }
+    JsonObject execution =
+        invocation.server().send("POST", target.url("cancel"), body.build()).body();
+    String outcome = JsonFields.text(execution, "outcome");
+    String result =
+        switch (outcome) {
+          case "cancelled" -> outcome;
+          case "" -> "is cancelled once its worker stops";
+          default -> "ended as " + outcome + " before it could be cancelled";
+        };
+    invocation
+        .terminal()
+        .show("job/%s: execution %s %s".formatted(target.job(), target.time(), result));
+    return outcome.isEmpty() || outcome.equals("cancelled") ? 0 : CliException.REFUSED;
   }
 
   private static int print(Invocation invocation) {
@@ -104,7 +140,8 @@ final class ExecutionCommands {
 
   private static int send(Invocation invocation) {
     ExecutionArgument target = ExecutionArgument.of(invocation);
-    if (invocation.arguments().size() == 1) {
+    if (invocation.arguments().size() == 1
+        && !ExecutionArgument.isId(invocation.arguments().getFirst())) {
       // The schedule may have moved on since the user saw the failure.
       String outcome = JsonFields.text(invocation.server().get(target.url()).body(), "outcome");
       if (outcome.equals("completed") || outcome.equals("skipped")) {

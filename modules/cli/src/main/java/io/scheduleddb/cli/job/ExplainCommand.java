@@ -21,8 +21,8 @@ final class ExplainCommand {
     return CommandBuilder.named("explain", "Explain why a job did or didn't run at a given time.")
         .arguments(
             "ID [TIME]",
-            "job ID, and a time in the job's time zone or as another command printed it (default:"
-                + " that of an open execution, or else of the last or the first one)",
+            "execution ID; or job ID, and a time in the job's time zone or as another command"
+                + " printed it (default: that of an open execution, or else of the last or the first one)",
             1,
             4)
         .printing()
@@ -35,11 +35,13 @@ final class ExplainCommand {
   private static int run(Invocation invocation) {
     List<String> words = invocation.arguments();
     String time = String.join(" ", words.subList(1, words.size()));
-    String id = JobIds.of(words.getFirst());
-    JsonObject explanation =
-        words.size() == 1
-            ? fetch(id, defaultTime(id, invocation), invocation)
-            : explanation(id, time, invocation);
+    JsonObject explanation;
+    if (time.isEmpty() || ExecutionArgument.isId(words.getFirst())) {
+      ExecutionArgument execution = ExecutionArgument.of(invocation);
+      explanation = fetch(execution.job(), execution.time(), invocation);
+    } else {
+      explanation = explanation(JobIds.of(words.getFirst()), time, invocation);
+    }
     if (invocation.format().isTable()) {
       print(explanation, invocation.terminal());
     } else {

@@ -69,7 +69,7 @@ public final class JobChangeCommands {
                 "scheduled-db jobs trigger nightly-report",
                 "scheduled-db jobs trigger reindex --payload @customer.json --wait")
             .runsAgainstServer(invocation -> run(Change.TRIGGER, invocation)),
-        selecting(Change.RETRY, "Start pending retries now, with the same webhook-id.")
+        selecting(Change.RETRY, "Start pending retries now, with the same execution ID.")
             .examples("scheduled-db jobs retry invoice-42", "scheduled-db jobs retry --retrying")
             .runsAgainstServer(invocation -> run(Change.RETRY, invocation)),
         BackfillCommand.command(),
@@ -81,7 +81,10 @@ public final class JobChangeCommands {
             .runsAgainstServer(invocation -> run(Change.PAUSE, invocation)),
         command(Change.RESUME, "Resume paused jobs.")
             .runsAgainstServer(invocation -> run(Change.RESUME, invocation)),
-        command(Change.CANCEL, "Cancel jobs permanently, keeping their history.")
+        command(Change.CANCEL, "Cancel jobs permanently, keeping their history, or one execution.")
+            .examples(
+                "scheduled-db jobs cancel nightly-report",
+                "scheduled-db jobs cancel nightly-report@1798077600000")
             .runsAgainstServer(invocation -> run(Change.CANCEL, invocation)),
         command(Change.MOVE, "Reschedule one-time jobs to an earlier or later time.")
             .option("--by", "DURATION", "how much later to run, or earlier if negative; required")
@@ -108,6 +111,10 @@ public final class JobChangeCommands {
   }
 
   private static int run(Change change, Invocation invocation) {
+    if (change == Change.CANCEL
+        && invocation.arguments().stream().anyMatch(ExecutionArgument::isId)) {
+      return ExecutionCommands.cancel(invocation);
+    }
     List<String> ids = invocation.arguments().stream().map(JobIds::of).toList();
     boolean filtered = JobFilters.anyPresent(invocation);
     if (ids.isEmpty() == !filtered) {

@@ -44,7 +44,7 @@ public final class JobFilters {
                 + " timeout, missed, unknown")
         .flag("--retrying", "only jobs with a failed attempt that will be retried")
         .option("--after", "ID", "only jobs that depend directly on this job")
-        .option("--parent", "WEBHOOK-ID", "only the children of this execution")
+        .option("--parent", "EXECUTION-ID", "only the children of this execution")
         .option("-q, --search", "TEXT", "only jobs whose ID, name or URL contains this text")
         .option("--payload-contains", "TEXT", "only jobs whose payload contains this text")
         .option("--contains", "TEXT", "like --search, but also searches the handler and payload");

@@ -11,6 +11,7 @@ final class CallVariables {
   static Map<String, String> of(String id, Headers headers) {
     String time = checked(headers, "Scheduled-Time", "[\\d-]{10}T[\\d:.]{8,18}Z");
     return Map.of(
+        "SCHEDULED_EXECUTION_ID", id,
         "WEBHOOK_ID", id,
         "SCHEDULED_TIME", time,
         "SCHEDULED_ATTEMPT", checked(headers, "Scheduled-Attempt", "\\d{1,9}"));

@@ -28,7 +28,7 @@ public record ListedCommand(
     @Nullable Duration timeout) {
   /// The variables that describe the call.
   static final List<String> VARIABLES =
-      List.of("WEBHOOK_ID", "SCHEDULED_TIME", "SCHEDULED_ATTEMPT");
+      List.of("SCHEDULED_EXECUTION_ID", "WEBHOOK_ID", "SCHEDULED_TIME", "SCHEDULED_ATTEMPT");
 
   private static final List<String> FIELDS =
       List.of("run", "input", "placeholders", "environment", "directory", "timeout");

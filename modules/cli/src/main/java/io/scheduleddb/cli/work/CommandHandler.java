@@ -28,7 +28,7 @@ record CommandHandler(ListedCommand command, ExitPolicy exitPolicy, WorkerOutput
 
   @Override
   public void handle(JobContext job) {
-    String id = job.webhookId();
+    String id = job.executionId();
     output.say(id + ": attempt " + job.attempt() + " started");
     try {
       run(job);
@@ -60,7 +60,7 @@ record CommandHandler(ListedCommand command, ExitPolicy exitPolicy, WorkerOutput
   /// Waits for the command, and throws unless it succeeds.
   private void supervise(CommandProcesses processes, JobContext job) {
     Process shell = processes.shell();
-    var reports = new CommandReports(job, line -> output.show(job.webhookId() + " | " + line));
+    var reports = new CommandReports(job, line -> output.show(job.executionId() + " | " + line));
     var outputLines =
         new LineReader(
             processes.output(),

@@ -43,7 +43,8 @@ final class CommandInputs implements AutoCloseable {
 
   CommandInputs(ListedCommand command, JobContext job) throws IOException {
     this.command = command;
-    variables.put("WEBHOOK_ID", job.webhookId());
+    variables.put("SCHEDULED_EXECUTION_ID", job.executionId());
+    variables.put("WEBHOOK_ID", job.executionId());
     variables.put("SCHEDULED_JOB_ID", job.jobId());
     variables.put("SCHEDULED_TIME", JsonText.MILLIS.format(job.scheduledAt()));
     variables.put("SCHEDULED_ATTEMPT", Integer.toString(job.attempt()));

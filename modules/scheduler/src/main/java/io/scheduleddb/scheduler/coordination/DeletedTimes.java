@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /// Remembers which milliseconds the jobs that this node has just deleted have used. A new job with
-/// the same ID skips them, or its execution would get the same `webhook_id`. That takes a clock
+/// the same ID skips them, or its execution would get the same `execution_id`. That takes a clock
 /// that stands still, as in tests. Thread-safe.
 public final class DeletedTimes {
   private static final int MAX_JOBS = 10_000;

@@ -179,7 +179,7 @@ public record ReplicatedStepService(
     if (job.spec().schedule().recurring() || open.size() > 1) {
       throw new ProblemException(
           Problem.Kind.CONFLICT,
-          "job \"%s\" %s; send the event to one execution, by its scheduled_at or webhook_id"
+          "job \"%s\" %s; send the event to one execution, by its scheduled_at or execution_id"
               .formatted(
                   id, open.isEmpty() ? "is recurring" : "has " + open.size() + " open executions"));
     }

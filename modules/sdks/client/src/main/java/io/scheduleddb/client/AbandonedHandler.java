@@ -7,15 +7,15 @@ import java.time.Instant;
  *
  * @param jobId the job's ID
  * @param handler the handler's name, or an empty string for a callback
- * @param webhookId the execution's ID
+ * @param webhookId the older name of {@link #executionId()}
  * @param attempt the attempt number
  * @param reason why the handler was asked to stop
  * @param since when the handler was abandoned
  */
 public record AbandonedHandler(
-    String jobId,
-    String handler,
-    String webhookId,
-    int attempt,
-    StopReason reason,
-    Instant since) {}
+    String jobId, String handler, String webhookId, int attempt, StopReason reason, Instant since) {
+  /** Returns the execution's ID. */
+  public String executionId() {
+    return webhookId;
+  }
+}

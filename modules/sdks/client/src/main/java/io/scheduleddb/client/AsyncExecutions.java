@@ -34,26 +34,41 @@ public final class AsyncExecutions {
   }
 
   /** Runs {@link Executions#get} asynchronously. */
+  public CompletableFuture<Execution> get(String executionId, RequestOption... options) {
+    return get(jobOf(executionId), executionId, options);
+  }
+
+  /** Runs {@link Executions#get} asynchronously. */
   public CompletableFuture<Execution> get(
-      String jobId, String webhookId, RequestOption... options) {
+      String jobId, String executionId, RequestOption... options) {
     return requests.send(
-        ApiRequest.get("/jobs", jobId, "executions", webhookId).with(options),
+        ApiRequest.get("/jobs", jobId, "executions", executionId).with(options),
         response -> new Execution(response.json(), jobId));
   }
 
   /** Runs {@link Executions#steps} asynchronously. */
+  public CompletableFuture<List<Step>> steps(String executionId, RequestOption... options) {
+    return steps(jobOf(executionId), executionId, options);
+  }
+
+  /** Runs {@link Executions#steps} asynchronously. */
   public CompletableFuture<List<Step>> steps(
-      String jobId, String webhookId, RequestOption... options) {
+      String jobId, String executionId, RequestOption... options) {
     return requests.send(
-        ApiRequest.get("/jobs", jobId, "executions", webhookId, "steps").with(options),
+        ApiRequest.get("/jobs", jobId, "executions", executionId, "steps").with(options),
         response -> response.json().objects("steps").stream().map(Step::new).toList());
   }
 
   /** Runs {@link Executions#await} asynchronously. */
-  public CompletableFuture<Execution> await(String jobId, String webhookId, Duration timeout) {
+  public CompletableFuture<Execution> await(String executionId, Duration timeout) {
+    return await(jobOf(executionId), executionId, timeout);
+  }
+
+  /** Runs {@link Executions#await} asynchronously. */
+  public CompletableFuture<Execution> await(String jobId, String executionId, Duration timeout) {
     CompletableFuture<Execution> result = new CompletableFuture<>();
     long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
-    poll(requests.independent(), jobId, webhookId, deadline, false, result);
+    poll(requests.independent(), jobId, executionId, deadline, false, result);
     return result;
   }
 
@@ -62,7 +77,7 @@ public final class AsyncExecutions {
   private static void poll(
       Requests requests,
       String jobId,
-      String webhookId,
+      String executionId,
       long deadline,
       boolean followsSilence,
       CompletableFuture<Execution> result) {
@@ -70,7 +85,7 @@ public final class AsyncExecutions {
     Duration wait = Duration.ofMillis(Math.min(leftMs, LONGEST_POLL.toMillis()));
     requests
         .send(
-            ApiRequest.get("/jobs", jobId, "executions", webhookId)
+            ApiRequest.get("/jobs", jobId, "executions", executionId)
                 .parameter("wait", wait)
                 .timeLimit(requests.timeLimitForWaiting(wait)),
             response -> new Execution(response.json(), jobId))
@@ -79,25 +94,31 @@ public final class AsyncExecutions {
               && thrown instanceof NoAnswerException
               && thrown.getCause() instanceof HttpTimeoutException) {
             // With one URL, the whole time limit has gone to one connection.
-            poll(requests, jobId, webhookId, deadline, true, result);
+            poll(requests, jobId, executionId, deadline, true, result);
           } else if (thrown != null) {
             result.completeExceptionally(thrown);
           } else if (execution.outcome().isPresent() || deadline - System.nanoTime() <= 0) {
             result.complete(execution);
           } else if (!result.isCancelled()) {
-            poll(requests, jobId, webhookId, deadline, false, result);
+            poll(requests, jobId, executionId, deadline, false, result);
           }
         });
   }
 
   /** Runs {@link Executions#sendEvent} asynchronously. */
   public CompletableFuture<Boolean> sendEvent(
+      String executionId, String name, @Nullable Object value) {
+    return sendEvent(jobOf(executionId), executionId, name, value);
+  }
+
+  /** Runs {@link Executions#sendEvent} asynchronously. */
+  public CompletableFuture<Boolean> sendEvent(
       String jobId,
-      String webhookId,
+      String executionId,
       String name,
       @Nullable Object value,
       RequestOption... options) {
-    ApiRequest request = ApiRequest.post("/jobs", jobId, "executions", webhookId, "events");
+    ApiRequest request = ApiRequest.post("/jobs", jobId, "executions", executionId, "events");
     return sendEvent(requests, request.with(options), name, value);
   }
 
@@ -114,20 +135,30 @@ public final class AsyncExecutions {
   }
 
   /** Runs {@link Executions#cancel} asynchronously. */
+  public CompletableFuture<Execution> cancel(String executionId, RequestOption... options) {
+    return cancel(jobOf(executionId), executionId, options);
+  }
+
+  /** Runs {@link Executions#cancel} asynchronously. */
   public CompletableFuture<Execution> cancel(
-      String jobId, String webhookId, RequestOption... options) {
+      String jobId, String executionId, RequestOption... options) {
     return requests.send(
-        ApiRequest.post("/jobs", jobId, "executions", webhookId, "cancel")
+        ApiRequest.post("/jobs", jobId, "executions", executionId, "cancel")
             .with(options)
             .repeatable(),
         response -> new Execution(response.json(), jobId));
   }
 
   /** Runs {@link Executions#redeliver} asynchronously. */
+  public CompletableFuture<Occurrence> redeliver(String executionId, RequestOption... options) {
+    return redeliver(jobOf(executionId), executionId, options);
+  }
+
+  /** Runs {@link Executions#redeliver} asynchronously. */
   public CompletableFuture<Occurrence> redeliver(
-      String jobId, String webhookId, RequestOption... options) {
+      String jobId, String executionId, RequestOption... options) {
     return requests.send(
-        ApiRequest.post("/jobs", jobId, "executions", webhookId, "redeliver")
+        ApiRequest.post("/jobs", jobId, "executions", executionId, "redeliver")
             .with(options)
             .once(requests.timeLimit()),
         response -> new Occurrence(response.json()));
@@ -165,6 +196,16 @@ public final class AsyncExecutions {
     return retry(
         ApiRequest.post("/executions/retry").with(options).parameter("dry_run", true).repeatable(),
         filter);
+  }
+
+  /** Returns the job in an execution ID, because servers before 1.3 have only routes by job. */
+  private static String jobOf(String executionId) {
+    if (!executionId.matches(".+@-?\\d+")) {
+      throw new IllegalArgumentException(
+          "\"" + executionId + "\" is not an execution ID, such as nightly@1767323046006");
+    }
+    String job = executionId.substring(0, executionId.lastIndexOf('@'));
+    return job.replaceFirst("^.*%2F", "").replace("%2E", ".");
   }
 
   private CompletableFuture<BulkResult> retry(ApiRequest request, ExecutionFilter filter) {

@@ -30,9 +30,15 @@ public final class Execution extends ApiObject {
     return requiredInstant("scheduled_at");
   }
 
-  /** Returns the {@code webhook-id} header that all attempts share. */
-  public String webhookId() {
+  /** Returns the execution's ID, which is the same for all attempts. */
+  public String executionId() {
+    // Servers before 1.3 send only this name.
     return requiredString("webhook_id");
+  }
+
+  /** Returns {@link #executionId()}, under its older name. */
+  public String webhookId() {
+    return executionId();
   }
 
   /** Returns the outcome, or empty while the execution is open. */

@@ -36,18 +36,28 @@ public final class Executions {
    *
    * @throws ApiException with status 404 if the execution does not exist
    */
-  public Execution get(String jobId, String webhookId, RequestOption... options) {
-    return Requests.await(async.get(jobId, webhookId, options));
+  public Execution get(String jobId, String executionId, RequestOption... options) {
+    return Requests.await(async.get(jobId, executionId, options));
+  }
+
+  /** Returns the execution with this ID. */
+  public Execution get(String executionId, RequestOption... options) {
+    return Requests.await(async.get(executionId, options));
   }
 
   /** Returns the current state of a listed execution, with its result and logs. */
   public Execution get(Execution execution, RequestOption... options) {
-    return get(execution.jobId().orElseThrow(), execution.webhookId(), options);
+    return get(execution.jobId().orElseThrow(), execution.executionId(), options);
   }
 
   /** Returns the steps, sleeps and groups of children of an execution, oldest first. */
-  public List<Step> steps(String jobId, String webhookId, RequestOption... options) {
-    return Requests.await(async.steps(jobId, webhookId, options));
+  public List<Step> steps(String jobId, String executionId, RequestOption... options) {
+    return Requests.await(async.steps(jobId, executionId, options));
+  }
+
+  /** Returns the steps of the execution with this ID, oldest first. */
+  public List<Step> steps(String executionId, RequestOption... options) {
+    return Requests.await(async.steps(executionId, options));
   }
 
   /**
@@ -55,20 +65,25 @@ public final class Executions {
    *
    * @return the execution, which has no {@link Execution#outcome()} if it is still open
    */
-  public Execution await(String jobId, String webhookId, Duration timeout) {
-    return Requests.await(async.await(jobId, webhookId, timeout));
+  public Execution await(String jobId, String executionId, Duration timeout) {
+    return Requests.await(async.await(jobId, executionId, timeout));
   }
 
   /**
    * Waits for a triggered or redelivered execution, like {@link #await(String, String, Duration)}.
    */
   public Execution await(Occurrence started, Duration timeout) {
-    return await(started.jobId(), started.webhookId(), timeout);
+    return await(started.jobId(), started.executionId(), timeout);
+  }
+
+  /** Waits for the execution with this ID, like {@link #await(String, String, Duration)}. */
+  public Execution await(String executionId, Duration timeout) {
+    return Requests.await(async.await(executionId, timeout));
   }
 
   /** Waits for a listed execution, like {@link #await(String, String, Duration)}. */
   public Execution await(Execution execution, Duration timeout) {
-    return await(execution.jobId().orElseThrow(), execution.webhookId(), timeout);
+    return await(execution.jobId().orElseThrow(), execution.executionId(), timeout);
   }
 
   /**
@@ -78,16 +93,26 @@ public final class Executions {
    */
   public boolean sendEvent(
       String jobId,
-      String webhookId,
+      String executionId,
       String name,
       @Nullable Object value,
       RequestOption... options) {
-    return Requests.await(async.sendEvent(jobId, webhookId, name, value, options));
+    return Requests.await(async.sendEvent(jobId, executionId, name, value, options));
+  }
+
+  /** Sends an event to the execution with this ID. Returns false if the name had a value. */
+  public boolean sendEvent(String executionId, String name, @Nullable Object value) {
+    return Requests.await(async.sendEvent(executionId, name, value));
   }
 
   /** Cancels a listed execution that is open. */
   public Execution cancel(Execution execution, RequestOption... options) {
-    return cancel(execution.jobId().orElseThrow(), execution.webhookId(), options);
+    return cancel(execution.jobId().orElseThrow(), execution.executionId(), options);
+  }
+
+  /** Cancels the open execution with this ID. The job keeps its schedule. */
+  public Execution cancel(String executionId, RequestOption... options) {
+    return Requests.await(async.cancel(executionId, options));
   }
 
   /**
@@ -95,24 +120,29 @@ public final class Executions {
    *
    * @throws ApiException with status 409 if the execution has finished or has not started
    */
-  public Execution cancel(String jobId, String webhookId, RequestOption... options) {
-    return Requests.await(async.cancel(jobId, webhookId, options));
+  public Execution cancel(String jobId, String executionId, RequestOption... options) {
+    return Requests.await(async.cancel(jobId, executionId, options));
   }
 
   /**
-   * Runs a finished execution again, with the same {@code webhook-id}.
+   * Runs a finished execution again, with the same ID.
    *
-   * @param webhookId the execution's {@link Execution#webhookId()}
+   * @param executionId the execution's {@link Execution#executionId()}
    * @return the reopened execution
    * @throws ApiException if the execution does not exist or is still open
    */
-  public Occurrence redeliver(String jobId, String webhookId, RequestOption... options) {
-    return Requests.await(async.redeliver(jobId, webhookId, options));
+  public Occurrence redeliver(String jobId, String executionId, RequestOption... options) {
+    return Requests.await(async.redeliver(jobId, executionId, options));
+  }
+
+  /** Runs the finished execution with this ID again. */
+  public Occurrence redeliver(String executionId, RequestOption... options) {
+    return Requests.await(async.redeliver(executionId, options));
   }
 
   /** Runs a listed execution again. */
   public Occurrence redeliver(Execution execution, RequestOption... options) {
-    return redeliver(execution.jobId().orElseThrow(), execution.webhookId(), options);
+    return redeliver(execution.jobId().orElseThrow(), execution.executionId(), options);
   }
 
   /**

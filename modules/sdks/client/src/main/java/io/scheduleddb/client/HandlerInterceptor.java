@@ -43,7 +43,7 @@ public interface HandlerInterceptor {
               "jobHandler",
               job.handler(),
               "jobExecution",
-              job.webhookId(),
+              job.executionId(),
               "jobAttempt",
               Integer.toString(job.attempt()));
       fields.forEach(put);

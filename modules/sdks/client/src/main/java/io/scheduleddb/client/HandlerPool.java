@@ -131,7 +131,7 @@ final class HandlerPool {
       return overLimit;
     }
     LeasedJob job = new LeasedJob(lease, codec, state, origin);
-    LeaseState earlier = executions.claim(job.webhookId(), state);
+    LeaseState earlier = executions.claim(job.executionId(), state);
     if (earlier != null) {
       // The earlier handler may not know yet that its lease has ended.
       earlier.requestHeartbeat();
@@ -146,7 +146,7 @@ final class HandlerPool {
     } catch (RejectedExecutionException closed) {
       running.remove(state);
       held.remove(state);
-      executions.remove(job.webhookId());
+      executions.remove(job.executionId());
       return Optional.of(LeaseReport.release(state.token()));
     }
   }
@@ -192,7 +192,7 @@ final class HandlerPool {
   @SuppressWarnings("FutureReturnValueIgnored") // If the pool closes first, the lease expires.
   private synchronized void ended(JobContext job, LeaseState state, LeaseReport report) {
     running.remove(state);
-    executions.remove(job.webhookId());
+    executions.remove(job.executionId());
     if (report.isRateLimit() && !state.isCompletedEarly()) {
       rateLimited.add(state);
     }
@@ -239,7 +239,12 @@ final class HandlerPool {
         abandoned.add(
             state,
             new AbandonedHandler(
-                job.jobId(), job.handler(), job.webhookId(), job.attempt(), reason, Instant.now()));
+                job.jobId(),
+                job.handler(),
+                job.executionId(),
+                job.attempt(),
+                reason,
+                Instant.now()));
     BackgroundLog.log(
         freesSlot ? Level.WARNING : Level.ERROR,
         "The handler in %s ignored its stop signal (%s) and was abandoned%s"

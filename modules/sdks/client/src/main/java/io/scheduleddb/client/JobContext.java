@@ -18,6 +18,11 @@ public interface JobContext extends Resumable {
   String handler();
 
   /** Returns the execution's ID, which is the same for every attempt; use it to deduplicate. */
+  default String executionId() {
+    return webhookId();
+  }
+
+  /** Returns {@link #executionId()}, under its older name. */
   String webhookId();
 
   /** Returns the scheduled time. */

@@ -54,9 +54,9 @@ public final class JobFilter {
     return parameter("after", jobId);
   }
 
-  /** Matches the children of the execution with this {@link Execution#webhookId()}. */
-  public JobFilter parent(String webhookId) {
-    return parameter("parent", webhookId);
+  /** Matches the children of the execution with this {@link Execution#executionId()}. */
+  public JobFilter parent(String executionId) {
+    return parameter("parent", executionId);
   }
 
   /** Matches jobs whose ID, name or URL contains this text, ignoring case. */

@@ -14,9 +14,15 @@ public final class Lease extends ApiObject {
     return requiredString("job_id");
   }
 
-  /** Returns the execution's ID. */
-  public String webhookId() {
+  /** Returns the execution's ID, which is the same for all attempts. */
+  public String executionId() {
+    // Servers before 1.3 send only this name.
     return requiredString("webhook_id");
+  }
+
+  /** Returns {@link #executionId()}, under its older name. */
+  public String webhookId() {
+    return executionId();
   }
 
   /** Returns the attempt number, starting at 1. */

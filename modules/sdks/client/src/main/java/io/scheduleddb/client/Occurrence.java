@@ -18,8 +18,14 @@ public final class Occurrence extends ApiObject {
     return requiredInstant("scheduled_at");
   }
 
-  /** Returns the {@code webhook-id} header of the execution's calls. */
-  public String webhookId() {
+  /** Returns the execution's ID, which is the same for all attempts. */
+  public String executionId() {
+    // Servers before 1.3 send only this name.
     return requiredString("webhook_id");
+  }
+
+  /** Returns {@link #executionId()}, under its older name. */
+  public String webhookId() {
+    return executionId();
   }
 }

@@ -26,7 +26,7 @@ interface PollSlots {
   }
 
   /** Records that the lease of an execution was released, because it got no slot. */
-  default void released(String webhookId) {}
+  default void released(String executionId) {}
 
   /** Gives back slots in which no handler has started. */
   void give(int count);

@@ -13,18 +13,18 @@ final class RunningExecutions {
 
   private final Set<URI> cluster;
 
-  private record Key(Set<URI> cluster, String webhookId) {}
+  private record Key(Set<URI> cluster, String executionId) {}
 
   RunningExecutions(List<URI> nodes) {
     cluster = Set.copyOf(nodes);
   }
 
   /** Registers an attempt and returns null, or returns the attempt that is already running. */
-  @Nullable LeaseState claim(String webhookId, LeaseState attempt) {
-    return ALL.putIfAbsent(new Key(cluster, webhookId), attempt);
+  @Nullable LeaseState claim(String executionId, LeaseState attempt) {
+    return ALL.putIfAbsent(new Key(cluster, executionId), attempt);
   }
 
-  void remove(String webhookId) {
-    ALL.remove(new Key(cluster, webhookId));
+  void remove(String executionId) {
+    ALL.remove(new Key(cluster, executionId));
   }
 }

@@ -174,12 +174,12 @@ final class SharedSlots {
     }
 
     @Override
-    public void released(String webhookId) {
+    public void released(String executionId) {
       holdSeconds =
-          webhookId.equals(lastReleased)
+          executionId.equals(lastReleased)
               ? Math.min(LONGEST_HOLD_SECONDS, Math.max(1, 2 * holdSeconds))
               : 1;
-      lastReleased = webhookId;
+      lastReleased = executionId;
     }
 
     @Override

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Does the work of a job. An execution can be delivered more than once, so the work must be safe to
- * repeat; {@link JobContext#webhookId()} identifies it.
+ * repeat; {@link JobContext#executionId()} identifies it.
  */
 @FunctionalInterface
 public interface WorkHandler {

@@ -139,7 +139,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
       for (AbandonedHandler each : running.abandonedHandlers()) {
         LOG.warn(
             "Stopping without the abandoned handler %s, which ignored its stop signal in attempt %d of %s"
-                .formatted(each.handler(), each.attempt(), each.webhookId()));
+                .formatted(each.handler(), each.attempt(), each.executionId()));
       }
       if (!declarations.declared().enabled().isEmpty()) {
         RunningInstances.announceStop(client, queue, workerName);

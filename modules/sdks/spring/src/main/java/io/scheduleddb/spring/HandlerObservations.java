@@ -26,7 +26,7 @@ final class HandlerObservations implements ThreadContext {
             .lowCardinalityKeyValue("handler", job.handler())
             .lowCardinalityKeyValue("outcome", "unknown")
             .highCardinalityKeyValue("job.id", job.jobId())
-            .highCardinalityKeyValue("job.execution", job.webhookId())
+            .highCardinalityKeyValue("job.execution", job.executionId())
             .highCardinalityKeyValue("job.attempt", Integer.toString(job.attempt()));
     observation.observeChecked(() -> {
       boolean hasReturned = false;

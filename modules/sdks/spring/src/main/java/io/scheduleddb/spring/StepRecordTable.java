@@ -196,7 +196,7 @@ final class StepRecordTable implements AutoCloseable {
         key,
         namespace,
         job.jobId(),
-        job.webhookId(),
+        job.executionId(),
         json,
         nextCheck());
   }

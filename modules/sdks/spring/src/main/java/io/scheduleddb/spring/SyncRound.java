@@ -204,7 +204,9 @@ final class SyncRound {
         .limit(MAX_CANCELLED_EXECUTIONS)
         .toList()
         .forEach(open ->
-            client.executions().cancel(job.id(), open.webhookId(), RequestOption.reason(DISABLED)));
+            client
+                .executions()
+                .cancel(job.id(), open.executionId(), RequestOption.reason(DISABLED)));
   }
 
   private void warnIfRenamed(Job old) {

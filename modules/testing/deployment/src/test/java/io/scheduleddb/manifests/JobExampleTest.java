@@ -66,7 +66,7 @@ class JobExampleTest {
             folder + ":" + System.getenv("PATH"),
             "REAL_KUBECTL",
             ExternalProgram.KUBECTL.find().orElseThrow().toString(),
-            "WEBHOOK_ID",
+            "SCHEDULED_EXECUTION_ID",
             "execution-1",
             "POLL_SECONDS",
             "0");

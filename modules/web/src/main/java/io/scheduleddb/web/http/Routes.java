@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// This replaces Helidon's routing, which responds to a wrong method with 404. The table of
 /// endpoints also provides the metric labels, and a test compares it with the OpenAPI file.
 public final class Routes {
+  private static final String BY_EXECUTION_ID = "/executions/{execution_id}";
+
   private final List<Resource> resources;
 
   /// Precomputed matches for paths without variables, which most requests use.
@@ -67,6 +69,10 @@ public final class Routes {
       if (resource.matches(segments)) {
         matching.add(resource);
       }
+    }
+    if (matching.size() > 1) {
+      // A word such as `stats` is never an execution ID.
+      matching.removeIf(Resource::isByExecutionId);
     }
     return matching.isEmpty() ? null : new Match(matching, segments);
   }
@@ -193,7 +199,17 @@ public final class Routes {
       return true;
     }
 
+    private boolean isByExecutionId() {
+      return template.startsWith(BY_EXECUTION_ID);
+    }
+
+    /// An execution ID yields the same variables as the route by job, so both routes are
+    /// authorized, audited and handled alike.
     private List<String> names(String[] segments) {
+      if (isByExecutionId()) {
+        String id = decoded(segments[variables[0]]);
+        return List.of(ExecutionIds.localJob(id), id);
+      }
       String[] names = new String[variables.length];
       for (int i = 0; i < names.length; i++) {
         names[i] = decoded(segments[variables[i]]);

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.web.http.ExecutionIds;
 import io.scheduleddb.web.http.LocalNames;
 import java.time.Instant;
 import java.util.function.BiConsumer;
@@ -74,7 +75,7 @@ public final class ExecutionWriter {
       BiConsumer<Attempt, JsonBuffer> details,
       JsonBuffer out) {
     out.name("scheduled_at").instant(execution.due());
-    out.name("webhook_id").text(webhookId);
+    ExecutionIds.write(webhookId, out);
     out.name("origin").text(execution.origin().text());
     if (execution.outcome() != null) {
       out.name("outcome").text(execution.outcome().text());

@@ -9,6 +9,7 @@ import io.scheduleddb.api.lease.LeaseStatus;
 import io.scheduleddb.api.lease.WorkerStatus;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.step.ResumableHandlers;
+import io.scheduleddb.web.http.ExecutionIds;
 import io.scheduleddb.web.http.LocalNames;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes leases and workers.
 ///
-/// @param jobs provides the `webhook_id` of an execution
+/// @param jobs provides the `execution_id` of an execution
 public record LeaseWriter(JobService jobs) {
 
   /// Writes a lease for the worker that holds it.
@@ -76,7 +77,7 @@ public record LeaseWriter(JobService jobs) {
   }
 
   private void execution(JobId job, Instant due, int attempt, JsonBuffer out) {
-    LocalNames.write("job_id", job.value(), out).name("webhook_id").text(jobs.webhookId(job, due));
+    ExecutionIds.write(jobs.webhookId(job, due), LocalNames.write("job_id", job.value(), out));
     out.name("scheduled_at").instant(due).name("attempt").number(attempt);
   }
 

@@ -9,6 +9,7 @@ import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.web.http.ExecutionIds;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +92,7 @@ public final class StepWriter {
   /// Writes the member `parent`.
   public static void write(ParentLink parent, String webhookId, JsonBuffer out) {
     out.name("parent").open('{').name("job_id").text(parent.id().name());
-    out.name("webhook_id").text(webhookId).name("scheduled_at").instant(parent.due());
+    ExecutionIds.write(webhookId, out).name("scheduled_at").instant(parent.due());
     writeName("group", parent.group(), out);
     out.name("key").text(parent.key()).close('}');
   }

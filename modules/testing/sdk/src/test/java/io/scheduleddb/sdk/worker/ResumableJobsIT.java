@@ -113,10 +113,10 @@ class ResumableJobsIT {
     assertEquals(List.of(7L, 2, 1), List.of(done.result(), done.attempts().size(), keys.size()));
     assertEquals(
         List.of("count STEP", "rest SLEEP", "send STEP"),
-        NODE.client().executions().steps("a", done.webhookId()).stream()
+        NODE.client().executions().steps(done.executionId()).stream()
             .map(step -> step.name() + " " + step.kind())
             .toList());
-    NODE.client().executions().redeliver("a", done.webhookId(), RequestOption.restart());
+    NODE.client().executions().redeliver(done.executionId(), RequestOption.restart());
     NODE.advance(DAY);
     assertEquals(2, Set.copyOf(keys).size());
   }

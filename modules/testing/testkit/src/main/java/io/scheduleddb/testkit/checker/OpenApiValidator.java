@@ -113,7 +113,7 @@ public final class OpenApiValidator {
 
   /// Returns the request's path without its namespace prefix.
   private static String local(HttpRequest request) {
-    return NAMESPACE.matcher(request.uri().getPath()).replaceFirst("");
+    return NAMESPACE.matcher(request.uri().getRawPath()).replaceFirst("");
   }
 
   /// Returns whether the response is one that any route under `/namespaces/` can give: 404 for an
@@ -121,7 +121,7 @@ public final class OpenApiValidator {
   /// request.
   private static boolean isNamespaceError(HttpRequest request, HttpResponse<String> response) {
     return Set.of(404, 405).contains(response.statusCode())
-        && !local(request).equals(request.uri().getPath());
+        && !local(request).equals(request.uri().getRawPath());
   }
 
   private void checkRequest(

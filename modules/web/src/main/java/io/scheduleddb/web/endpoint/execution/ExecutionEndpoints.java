@@ -2,6 +2,7 @@ package io.scheduleddb.web.endpoint.execution;
 
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.ExecutionState;
@@ -13,6 +14,7 @@ import io.scheduleddb.api.service.ExecutionService.Snapshot;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.ExecutionIds;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.AttemptRequestWriter;
 import io.scheduleddb.web.job.ControlForm;
@@ -134,26 +136,44 @@ public final class ExecutionEndpoints {
   }
 
   /// Returns the scheduled time of the execution in the path, which has either that time or the
-  /// `webhook-id`.
+  /// execution's ID.
   static Instant scheduledTime(ApiRequest exchange) {
     JobId id = exchange.id();
     String name = exchange.names().get(1);
+    boolean hasJob = exchange.endpoint().template().startsWith("/jobs/");
+    int at = name.lastIndexOf('@');
     try {
-      String millis = name.substring(name.lastIndexOf('@') + 1);
-      if (millis.length() == name.length()) {
+      if (at < 0 && hasJob) {
         return TimeParser.instant(name);
       }
-      Instant due = Instant.ofEpochMilli(Long.parseLong(millis));
-      if (exchange.parts().scheduling().webhookId(id, due).equals(name)) {
+      Instant due = Instant.ofEpochMilli(Long.parseLong(name.substring(at + 1)));
+      if (exchange.parts().scheduling().webhookId(id, due).equals(ExecutionIds.canonical(name))) {
         return due;
+      }
+      if (at > 0) {
+        requireNamespace(ExecutionIds.job(name), id.namespace());
       }
     } catch (InvalidFieldException | NumberFormatException e) {
       // Reported below.
     }
     throw new ProblemException(
         Problem.Kind.NOT_FOUND,
-        "an execution of job \""
-            + id
-            + "\" must be identified by its scheduled_at or its webhook_id");
+        hasJob
+            ? "an execution of job \""
+                + id
+                + "\" must be identified by its scheduled_at or its execution_id"
+            : "invalid execution ID: expected an execution_id such as " + ExecutionIds.EXAMPLE);
+  }
+
+  /// Only the path selects the namespace, because the request was authorized for that one.
+  private static void requireNamespace(String job, NamespaceName requested) {
+    int slash = job.indexOf('/');
+    String own = slash < 0 ? NamespaceName.DEFAULT.value() : job.substring(0, slash);
+    if (NamespaceName.isValid(own) && !own.equals(requested.value())) {
+      throw new ProblemException(
+          Problem.Kind.NOT_FOUND,
+          "the execution ID belongs to namespace \"%s\", not \"%s\"; start the path with /namespaces/%s"
+              .formatted(own, requested, own));
+    }
   }
 }

@@ -16,6 +16,7 @@ import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.ExecutionIds;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.job.ControlForm;
 import java.time.Instant;
@@ -121,7 +122,7 @@ public final class JobControlEndpoints {
     JsonBuffer out = new JsonBuffer().open('{');
     LocalNames.write("job_id", placed.job().id().value(), out);
     out.name("scheduled_at").instant(placed.due());
-    out.name("webhook_id").text(scheduling.webhookId(placed.job().id(), placed.due()));
+    ExecutionIds.write(scheduling.webhookId(placed.job().id(), placed.due()), out);
     out.name("origin").text(placed.origin().text());
     if (retryPending) {
       out.name("retry_pending").bool(true);

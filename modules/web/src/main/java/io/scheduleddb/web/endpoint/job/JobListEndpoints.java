@@ -23,6 +23,7 @@ import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
+import io.scheduleddb.web.http.ExecutionIds;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.JobFields;
 import io.scheduleddb.web.job.JobWriter;
@@ -221,11 +222,10 @@ public final class JobListEndpoints {
     String parent = query.one("parent");
     if (parent != null && (!parent.matches(".+@-?\\d+") || labels.containsKey(ParentLink.LABEL))) {
       throw QueryParameters.bad(
-          "parent", "must be the webhook_id of one execution, such as nightly@1767323046006");
+          "parent", "must be the execution_id of one execution, such as " + ExecutionIds.EXAMPLE);
     }
     if (parent != null) {
-      // A webhook_id that was pasted into a URL arrives without its own percent-encoding.
-      labels.put(ParentLink.LABEL, parent.replace(".", "%2E").replace("/", "%2F"));
+      labels.put(ParentLink.LABEL, ExecutionIds.canonical(parent));
     }
     return labels;
   }

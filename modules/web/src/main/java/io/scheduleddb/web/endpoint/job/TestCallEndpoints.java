@@ -8,6 +8,7 @@ import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.http.ExecutionIds;
 import io.scheduleddb.web.job.AttemptRequestWriter;
 import io.scheduleddb.web.job.ExecutionWriter;
 import io.scheduleddb.web.job.JobForm;
@@ -32,7 +33,7 @@ public final class TestCallEndpoints {
     exchange.note(spec.id().value());
     JsonBuffer out =
         new JsonBuffer().open('{').name("delivered").bool(test.result().errorType() == null);
-    ExecutionWriter.writeResult(test.result(), out.name("webhook_id").text(test.webhookId()));
+    ExecutionWriter.writeResult(test.result(), ExecutionIds.write(test.webhookId(), out));
     AttemptRequestWriter.write(
         new ExecutionService.AttemptRequest(1, true, test.call(), false, true), out);
     return review.warned(ApiResponse.ok(out.close('}')));

@@ -56,6 +56,7 @@ final class JobControlEndpointsTest {
     assertEquals(202, triggered.statusCode(), triggered.body());
     assertEquals(
         "{\"job_id\":\"a\",\"scheduled_at\":\"2026-01-02T03:04:05.007Z\","
+            + "\"execution_id\":\"a@1767323045007\","
             + "\"webhook_id\":\"a@1767323045007\",\"origin\":\"triggered\"}",
         triggered.body());
     assertEquals("\"1\"", triggered.headers().firstValue("ETag").orElse(""));
