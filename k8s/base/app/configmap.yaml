@@ -1,4 +1,4 @@
-# Settings shared by all nodes; `scheduled-db --help` lists the available ones. The rendered name ends in a hash of
+# Settings shared by all nodes; `scheduled-db help settings` lists the available ones. The rendered name ends in a hash of
 # the content, so a change restarts the pods.
 apiVersion: v1
 kind: ConfigMap

@@ -41,7 +41,7 @@ storage:
   # Defaults to the cluster's default StorageClass.
   className: ""
 
-# Settings of the server; `scheduled-db --help` lists them. A change restarts the pods.
+# Settings of the server; `scheduled-db help settings` lists them. A change restarts the pods.
 settings:
   SLOT_GAP: 10s
   SHUTDOWN_TIMEOUT: 20s

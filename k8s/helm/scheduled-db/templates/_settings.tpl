@@ -42,7 +42,7 @@ true
 {{- if has $name $overridden }}
 WARNING: settings.{{ $name }} has no effect, because the chart sets that variable. Remove it.
 {{- else if not (has $name $names) }}
-WARNING: settings.{{ $name }} isn't a setting that `scheduled-db --help` lists. Correct it, or move it to env.
+WARNING: settings.{{ $name }} isn't a setting that `scheduled-db help settings` lists. Correct it, or move it to env.
 {{- end -}}
 {{- end -}}
 {{- $settings := include "scheduled-db.effectiveSettings" . | fromJson -}}

@@ -11,14 +11,16 @@ import io.scheduleddb.cli.receiver.RunCommandsCommand;
 import io.scheduleddb.cli.terminal.BlockedOutputException;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.ClientVariables;
+import io.scheduleddb.cli.terminal.Screen;
+import io.scheduleddb.cli.terminal.ScreenText;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.work.WorkCommand;
 import java.io.BufferedOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.time.InstantSource;
@@ -39,16 +41,22 @@ public final class CommandLineClient {
   /// The environment variables that the CLI reads and a node ignores.
   public static final Set<String> VARIABLES = ClientVariables.ALL;
 
+  /// The column at which the top-level help describes a command.
+  public static final int COMMAND_INDENT = 17;
+
   private static final String PROGRAM = "scheduled-db";
+  private static final int SUMMARY_WIDTH = 80;
+  private static final int MIN_USAGE_WIDTH = 60;
+  private static final int USAGE_WIDTH = 100;
 
   /// Help for the connection options, which every command that contacts a server accepts.
   private static final String CONNECTION =
       """
 
-        These commands accept --server URL, --key-file FILE and --ca-file FILE, or SCHEDULED_DB_URL,
-        SCHEDULED_DB_KEY_FILE and SCHEDULED_DB_CA_FILE, or a saved --context NAME.
-        -n NAME or SCHEDULED_DB_NAMESPACE selects a namespace.
-        --proxy URL, --client-cert FILE and --client-key FILE set a proxy and a client certificate.
+        They accept --server URL, --key-file FILE and --ca-file FILE, the variables
+        SCHEDULED_DB_URL, SCHEDULED_DB_KEY_FILE and SCHEDULED_DB_CA_FILE, or a saved
+        --context NAME. -n NAME or SCHEDULED_DB_NAMESPACE selects a namespace. See
+        also --proxy URL, --client-cert FILE and --client-key FILE.
       """;
 
   private final Map<String, Supplier<CommandSpec>> commands = CommandTree.all();
@@ -84,8 +92,19 @@ public final class CommandLineClient {
   public String summary() {
     StringBuilder text = new StringBuilder();
     commands.forEach((name, command) ->
-        text.append("  %-14s%s%n".formatted(name, command.get().usageMessage().description()[0])));
+        text.append(
+            helpEntry(name, command.get().usageMessage().description()[0], COMMAND_INDENT)));
     return text.append(CONNECTION).toString();
+  }
+
+  /// Formats a name and its description, which starts at column `indent` and wraps at column 80.
+  public static String helpEntry(String name, String description, int indent) {
+    String margin = "\n" + " ".repeat(indent);
+    String start = "  " + name;
+    return start
+        + (start.length() < indent - 1 ? " ".repeat(indent - start.length()) : margin)
+        + String.join(margin, ScreenText.wrap(description, SUMMARY_WIDTH - indent))
+        + "\n";
   }
 
   /// Returns whether a command line that starts with this option belongs to [#run].
@@ -93,7 +112,15 @@ public final class CommandLineClient {
     return LeadingOptions.contain(option);
   }
 
-  /// Runs a command and returns its exit code.
+  /// Runs a command on this process's standard streams, and returns its exit code.
+  public int run(List<String> arguments) {
+    OutputStream out = new FileOutputStream(FileDescriptor.out);
+    OutputStream err = new FileOutputStream(FileDescriptor.err);
+    Map<String, String> environment = System.getenv();
+    return run(arguments, environment, System.in, out, err, Screen.ofProcess(environment, err));
+  }
+
+  /// Runs a command on streams that aren't terminals, and returns its exit code.
   ///
   /// @param out receives the results
   /// @param err receives errors and status messages
@@ -103,15 +130,29 @@ public final class CommandLineClient {
       InputStream in,
       OutputStream out,
       OutputStream err) {
+    return run(arguments, environment, in, out, err, Screen.of(0, err));
+  }
+
+  int run(
+      List<String> arguments,
+      Map<String, String> environment,
+      InputStream in,
+      OutputStream out,
+      OutputStream err,
+      Screen screen) {
     Terminal terminal =
         new Terminal(
             environment,
             in,
-            new PrintStream(new BufferedOutputStream(out), false, StandardCharsets.UTF_8),
-            new PrintStream(err, true, StandardCharsets.UTF_8),
+            new PrintStream(
+                new BufferedOutputStream(screen.out(out)), false, StandardCharsets.UTF_8),
+            new PrintStream(screen.err(err), true, StandardCharsets.UTF_8),
             ZoneId.systemDefault(),
-            InstantSource.system());
-    return run(arguments, terminal);
+            InstantSource.system(),
+            screen);
+    int exitCode = run(arguments, terminal);
+    screen.erase();
+    return exitCode;
   }
 
   int run(List<String> words, Terminal terminal) {
@@ -119,7 +160,7 @@ public final class CommandLineClient {
     CommandLine parser =
         new CommandLine(root(arguments.getFirst()))
             .setExpandAtFiles(false)
-            .setUsageHelpWidth(100)
+            .setUsageHelpWidth(USAGE_WIDTH)
             .setUsageHelpLongOptionsMaxWidth(36);
     try {
       ParseResult result = parser.parseArgs(arguments.toArray(String[]::new));
@@ -137,21 +178,15 @@ public final class CommandLineClient {
               ? "unexpected argument \"" + unmatched.getUnmatched().getFirst() + "\""
               : e.getMessage();
       terminal.say(PROGRAM + ": " + message);
-      StringWriter hints = new StringWriter();
-      String command = e.getCommandLine().getCommandSpec().qualifiedName();
+      CommandSpec command = e.getCommandLine().getCommandSpec();
       String hint =
           e instanceof UnmatchedArgumentException unmatched
               ? CommandHints.of(command, unmatched.getUnmatched().getFirst())
               : null;
-      if (hint != null) {
-        hints.append(hint).append('\n');
-      } else if (!UnmatchedArgumentException.printSuggestions(e, new PrintWriter(hints, true))) {
-        hints.append("Run ").append(command).append(" --help for usage.\n");
+      terminal.say(hint != null ? hint : "Run " + command.qualifiedName() + " --help for usage.");
+      if (command.parent() == null) {
+        terminal.say("Without a command, " + PROGRAM + " runs a node.");
       }
-      if (e.getCommandLine().getParent() == null) {
-        hints.append("Without a command, ").append(PROGRAM).append(" runs a node.\n");
-      }
-      terminal.err().print(hints);
       return CliException.USAGE;
     }
   }
@@ -159,11 +194,11 @@ public final class CommandLineClient {
   private static int run(ParseResult result, Terminal terminal) {
     CommandSpec command = result.commandSpec();
     if (result.isUsageHelpRequested()) {
-      command.commandLine().usage(terminal.out());
+      usage(command, terminal).usage(terminal.out());
       return 0;
     }
     if (!(command.userObject() instanceof Action action)) {
-      command.commandLine().usage(terminal.err());
+      usage(command, terminal).usage(terminal.err());
       return CliException.USAGE;
     }
     try (Invocation invocation = new Invocation(result, terminal)) {
@@ -188,6 +223,15 @@ public final class CommandLineClient {
       terminal.say(PROGRAM + ": internal error; please report it: " + summary(e));
       return CliException.INTERNAL;
     }
+  }
+
+  /// Narrows a command's help to the terminal.
+  private static CommandLine usage(CommandSpec command, Terminal terminal) {
+    int columns = terminal.screen().columns();
+    if (columns > 0 && columns < USAGE_WIDTH) {
+      command.usageMessage().longOptionsMaxWidth(24).width(Math.max(columns, MIN_USAGE_WIDTH));
+    }
+    return command.commandLine();
   }
 
   /// Describes an unexpected exception in one line, with the place in this program that caused it.

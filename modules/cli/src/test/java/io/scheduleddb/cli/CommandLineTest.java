@@ -2,6 +2,7 @@ package io.scheduleddb.cli;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.scheduleddb.cli.terminal.Screen;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -72,6 +73,11 @@ abstract class CommandLineTest {
   }
 
   final int run(String... words) {
+    return runOnTerminal(0, words);
+  }
+
+  /// @param columns the terminal's width, or 0 for pipes
+  final int runOnTerminal(int columns, String... words) {
     out.reset();
     err.reset();
     return new CommandLineClient()
@@ -80,7 +86,8 @@ abstract class CommandLineTest {
             environment,
             new ByteArrayInputStream("secret\n".getBytes(StandardCharsets.UTF_8)),
             out,
-            err);
+            err,
+            Screen.of(columns, err));
   }
 
   final String out() {

@@ -13,7 +13,6 @@ import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.config.SecurityWarnings;
-import io.scheduleddb.server.config.Setting;
 import io.scheduleddb.server.config.SettingSource;
 import io.scheduleddb.server.dev.DevCommand;
 import io.scheduleddb.server.process.CommandFailedException;
@@ -21,8 +20,6 @@ import io.scheduleddb.server.process.LoggingSetup;
 import io.scheduleddb.server.process.ProcessHalt;
 import io.scheduleddb.server.trust.SystemTrust;
 import io.scheduleddb.server.zones.ZoneDataChoice;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.lang.module.ModuleDescriptor;
 import java.security.Security;
 import java.util.List;
@@ -33,6 +30,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 
 /// The entry point: reads the settings, starts a node, and stops it on SIGTERM.
 ///
@@ -45,40 +43,9 @@ public final class Main {
   private static final String DEV = "dev";
   private static final String DISCARD_DAMAGED = "--discard-damaged";
 
-  private static final String COMMANDS =
-      """
-        scheduled-db [settings]
-            Run a node.
-        scheduled-db backup [--server URL] [--key-file FILE] [--ca-file FILE] [--output FILE]
-                            [settings]
-            Back up a running cluster to FILE (default: a new file in the current directory); - is
-            standard output. The default server is the node with these settings.
-        scheduled-db restore [--paused] FILE [settings]
-            Create a new cluster from a backup on this node, which must have no data yet;
-            - is standard input. With --paused, no call is made until "deliveries resume".
-        scheduled-db restore --check FILE
-            Check a backup; show what it contains and what a restore would deliver again.
-        scheduled-db audit verify [--server URL] [--key-file FILE] [--ca-file FILE] [--known VALUE]
-                                  [settings]
-            Verify that the audit log is unmodified. VALUE was printed by an earlier check.
-        scheduled-db health [--server URL] [--ca-file FILE] [settings]
-            Show the health of a node. Exit code 0: ready; 1: not ready; 69: not reachable.
-        scheduled-db dev [--port PORT] [--now INSTANT] [settings]
-            Run a test node with a manually advanced clock. See dev --help.
-        scheduled-db recover [--discard-damaged] [settings]
-            Turn this stopped node into a new single-node cluster. This is the last resort when a
-            majority of the nodes is permanently lost. With --discard-damaged, rows that fail their
-            checksums are deleted and listed, and a damaged log is replaced.
-
-      """;
-
-  /// The commands above, which work on a node or its files. All others belong to the command-line
-  /// client.
+  /// The commands that work on a node or its files. All others belong to the command-line client.
   private static final Set<String> OPERATOR_COMMANDS =
       Set.of("backup", "restore", "audit", "health", "recover");
-
-  /// The first column is as wide as the longest flag.
-  private static final String LINE = "  %-36s  %s%n";
 
   private Main() {}
 
@@ -87,14 +54,14 @@ public final class Main {
   public static void main(String[] arguments) {
     // The program's text is English, and programs read the numbers in it.
     Locale.setDefault(Locale.US);
-    List<String> words = List.of(arguments);
+    List<String> words = withHelpAsOption(List.of(arguments));
     String first = words.isEmpty() ? "" : words.getFirst();
     if (first.equals(DEV)) {
       dev(words.subList(1, words.size()));
     } else if (isClientCommand(first) || isAuditList(words)) {
       runClient(words);
     } else if (words.contains("--help") || first.equals("-h")) {
-      System.out.print(help());
+      System.out.print(ProgramHelp.of(first.startsWith("-") ? words.getLast() : first));
     } else if (words.contains("--version")) {
       System.out.println("scheduled-db " + version());
     } else if (first.isEmpty() || first.startsWith("--")) {
@@ -102,6 +69,17 @@ public final class Main {
     } else {
       command(first, words.subList(1, words.size()));
     }
+  }
+
+  /// Turns `help COMMAND` into `COMMAND --help`, and `help settings` into `--help settings`.
+  private static List<String> withHelpAsOption(List<String> words) {
+    if (words.isEmpty() || !Set.of("help", "--help", "-h").contains(words.getFirst())) {
+      return words;
+    }
+    List<String> topic = words.subList(1, words.size());
+    return topic.contains(ProgramHelp.SETTINGS)
+        ? List.of("--help", ProgramHelp.SETTINGS)
+        : Stream.concat(topic.stream(), Stream.of("--help")).toList();
   }
 
   private static boolean isClientCommand(String first) {
@@ -122,15 +100,7 @@ public final class Main {
     } catch (InvalidSettingException e) {
       ProcessHalt.halt(WRONG_SETTING, String.valueOf(e.getMessage()));
     }
-    int exitCode =
-        new CommandLineClient()
-            .run(
-                words,
-                System.getenv(),
-                System.in,
-                new FileOutputStream(FileDescriptor.out),
-                new FileOutputStream(FileDescriptor.err));
-    Runtime.getRuntime().halt(exitCode);
+    Runtime.getRuntime().halt(new CommandLineClient().run(words));
   }
 
   /// Chooses the JVM's time zone data and CA certificates, before a command can use either.
@@ -267,20 +237,5 @@ public final class Main {
         ? Objects.requireNonNullElse(
             Main.class.getPackage().getImplementationVersion(), "unversioned")
         : module.rawVersion().orElse("unversioned");
-  }
-
-  private static String help() {
-    StringBuilder help =
-        new StringBuilder("scheduled-db: a replicated job scheduler for webhooks and workers.\n\n");
-    help.append("Client commands (see COMMAND --help for details):\n");
-    help.append(new CommandLineClient().summary());
-    help.append("\nOperator commands:\n").append(COMMANDS);
-    help.append(
-        "Settings, as flags or environment variables (--http-port 9090, HTTP_PORT=9090):\n");
-    for (Setting setting : Setting.values()) {
-      help.append(LINE.formatted(setting.flag(), setting.meaning()));
-    }
-    help.append(LINE.formatted("--help", "show this help"));
-    return help.append(LINE.formatted("--version", "show the version")).toString();
   }
 }

@@ -67,8 +67,14 @@ public final class ApplyCommand {
     if (resources.isEmpty()) {
       terminal.say("The files contain no jobs, queues or calendars.");
     }
-    changes.forEach(this::apply);
-    obsolete.forEach(this::delete);
+    for (int i = 0; i < changes.size(); i++) {
+      terminal.progress("Applying", i, changes.size());
+      apply(changes.get(i));
+    }
+    for (int i = 0; i < obsolete.size(); i++) {
+      terminal.progress("Pruning", i, obsolete.size());
+      delete(obsolete.get(i));
+    }
     return failed ? CliException.REFUSED : 0;
   }
 

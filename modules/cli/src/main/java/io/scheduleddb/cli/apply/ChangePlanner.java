@@ -8,6 +8,7 @@ import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.job.JobDocuments;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.Terminal;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
@@ -26,6 +27,7 @@ final class ChangePlanner {
   static final String SET_LABEL = "apply-set";
 
   private final ServerConnection server;
+  private final Terminal terminal;
   private final @Nullable String set;
   private final Set<String> newCalendars = new HashSet<>();
   private final PlannedGraph graph = new PlannedGraph();
@@ -34,6 +36,7 @@ final class ChangePlanner {
   /// @param set the set that the jobs belong to, or null for none
   ChangePlanner(Invocation invocation, @Nullable String set) {
     this.server = invocation.server();
+    this.terminal = invocation.terminal();
     this.set = set;
   }
 
@@ -45,6 +48,7 @@ final class ChangePlanner {
   List<Change> plan(List<Resource> resources) {
     List<Change> changes = new ArrayList<>();
     for (Resource each : resources) {
+      terminal.progress("Comparing with the server", changes.size(), resources.size());
       try {
         changes.add(
             switch (each.kind()) {

@@ -10,6 +10,7 @@ import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
 import io.scheduleddb.cli.terminal.ResultPrinter;
 import io.scheduleddb.cli.terminal.TableColumn;
+import io.scheduleddb.cli.terminal.TableColumn.Role;
 import io.scheduleddb.cli.terminal.TimeText;
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -37,7 +38,9 @@ final class BacklogCommands {
       new Listing(
           "obstacles",
           "code",
-          List.of(TableColumn.field("CAUSE", "code"), TableColumn.field("EXPLANATION", "text")));
+          List.of(
+              TableColumn.field("CAUSE", "code"),
+              TableColumn.field("EXPLANATION", "text").as(Role.PROSE)));
 
   private BacklogCommands() {}
 
@@ -132,7 +135,11 @@ final class BacklogCommands {
             .with("handler", invocation.option("--handler"))
             .with("dry_run", dryRun ? true : null);
     ToLongFunction<String> sum =
-        CursorSteps.sum(url, step -> invocation.server().send("POST", step, body));
+        CursorSteps.sum(
+            url,
+            step -> invocation.server().send("POST", step, body),
+            "cancelled",
+            invocation.terminal());
     invocation
         .terminal()
         .out()

@@ -74,7 +74,9 @@ final class RescheduleCommand {
   /// the server limits the time that it spends on each page.
   private void forEachJob(boolean apply, Consumer<JsonObject> action) {
     String cursor = "";
+    long found = 0;
     do {
+      invocation.terminal().progress(apply ? "Jobs rescheduled" : "Affected jobs found", found);
       RequestUrl url =
           (apply
                   ? RequestUrl.of("admin", "tz-impact", "apply")
@@ -83,7 +85,9 @@ final class RescheduleCommand {
               .with("cursor", cursor.isEmpty() ? null : cursor);
       JsonObject page = invocation.server().send(apply ? "POST" : "GET", url, null).body();
       version = JsonFields.text(page, "zone_data");
-      JsonFields.objects(page, "jobs").forEach(action);
+      List<JsonObject> jobs = JsonFields.objects(page, "jobs");
+      jobs.forEach(action);
+      found += jobs.size();
       cursor = JsonFields.text(page, "next_cursor");
     } while (!cursor.isEmpty());
   }

@@ -1,6 +1,7 @@
 package io.scheduleddb.cli.connection;
 
 import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.Terminal;
 import jakarta.json.JsonNumber;
 import jakarta.json.JsonObject;
 import java.util.HashMap;
@@ -25,12 +26,20 @@ public final class CursorSteps {
   }
 
   /// Runs all steps, and returns the sum of each numeric field of the responses.
+  ///
+  /// @param counted the field that counts executions, whose sum is shown as progress
   public static ToLongFunction<String> sum(
-      RequestUrl url, Function<RequestUrl, ServerResponse> send) {
+      RequestUrl url,
+      Function<RequestUrl, ServerResponse> send,
+      String counted,
+      Terminal terminal) {
     Map<String, Long> sums = new HashMap<>();
     forEach(
         url,
-        send,
+        step -> {
+          terminal.progress("Executions so far", sums.getOrDefault(counted, 0L));
+          return send.apply(step);
+        },
         response ->
             response.forEach((name, value) -> {
               if (value instanceof JsonNumber number) {

@@ -9,6 +9,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /// A rejected request. The message usually comes from the server.
@@ -22,9 +23,16 @@ public final class RefusedException extends RuntimeException {
 
   private final int status;
   private final transient List<FieldError> errors;
+  private final transient UnaryOperator<String> rewrite;
 
   private RefusedException(int status, String detail, List<FieldError> errors) {
-    super(detail, null, false, false);
+    this(status, detail, errors, UnaryOperator.identity());
+  }
+
+  private RefusedException(
+      int status, String detail, List<FieldError> errors, UnaryOperator<String> rewrite) {
+    super(rewrite.apply(detail), null, false, false);
+    this.rewrite = rewrite;
     this.status = status;
     this.errors = List.copyOf(errors);
   }
@@ -71,6 +79,11 @@ public final class RefusedException extends RuntimeException {
     return new RefusedException(CONFLICT, detail, List.of());
   }
 
+  /// Returns a copy whose messages about fields are rewritten.
+  RefusedException rewritten(UnaryOperator<String> rewrite) {
+    return errors.isEmpty() ? this : new RefusedException(status, detail(), errors, rewrite);
+  }
+
   public boolean isNotFound() {
     return status == NOT_FOUND;
   }
@@ -96,7 +109,12 @@ public final class RefusedException extends RuntimeException {
     return errors.isEmpty()
         ? List.of(source.position() + ": " + title + ": " + detail())
         : errors.stream()
-            .map(each -> source.positionOf(each.pointer()) + ": " + title + ": " + each.text())
+            .map(each ->
+                source.positionOf(each.pointer())
+                    + ": "
+                    + title
+                    + ": "
+                    + rewrite.apply(each.text()))
             .toList();
   }
 

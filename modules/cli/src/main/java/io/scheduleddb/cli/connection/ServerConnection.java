@@ -17,6 +17,7 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Sends requests to a server and reads the responses.
@@ -30,6 +31,7 @@ public final class ServerConnection implements AutoCloseable {
   private final Credentials credentials;
   private final ServerTransport transport;
   private final NamespaceCheck namespace;
+  private UnaryOperator<String> fieldErrors = UnaryOperator.identity();
   private ServerWarnings warnings = new ServerWarnings(_ -> {});
 
   /// The API key from the settings. It takes precedence over a sign-in, so `login` is no remedy if
@@ -63,6 +65,11 @@ public final class ServerConnection implements AutoCloseable {
   /// Passes the server's warnings to `sink`. Must be called before the first request.
   public void onWarning(Consumer<String> sink) {
     warnings = new ServerWarnings(sink);
+  }
+
+  /// Rewrites the messages of errors that concern fields.
+  public void onFieldError(UnaryOperator<String> rewrite) {
+    fieldErrors = rewrite;
   }
 
   /// @throws RefusedException if the server rejects the request
@@ -193,7 +200,7 @@ public final class ServerConnection implements AutoCloseable {
       if (url.isOfChosenNamespace()) {
         namespace.after(e);
       }
-      throw e;
+      throw e.rewritten(fieldErrors);
     }
   }
 

@@ -49,9 +49,12 @@ final class ImportPreview {
   }
 
   /// Removes the jobs that the server rejects from the result.
-  void check() {
+  void check(Terminal terminal) {
     available = !result.jobs().isEmpty() && acceptsJobs();
+    int total = result.jobs().size();
+    int done = 0;
     for (ImportedJob job : result.jobs()) {
+      terminal.progress("Checking jobs", done++, total);
       excludeCalendar(job);
       if (available) {
         check(job);

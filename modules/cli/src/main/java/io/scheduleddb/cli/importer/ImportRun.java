@@ -74,7 +74,7 @@ final class ImportRun {
       result.note("The input has no scheduled entries.");
     }
     ImportPreview preview = new ImportPreview(invocation.server(), result);
-    preview.check();
+    preview.check(invocation.terminal());
     result.linkParents();
     writeCommands(result);
     preview.print(terminal);

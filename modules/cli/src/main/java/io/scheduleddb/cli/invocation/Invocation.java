@@ -94,13 +94,13 @@ public final class Invocation implements AutoCloseable {
   /// Returns a printer for a list in the requested format.
   public ResultPrinter printer(Listing listing) {
     if (!isAllNamespaces()) {
-      return new ResultPrinter(format(), terminal.out(), listing);
+      return new ResultPrinter(format(), terminal, listing);
     }
     if (format() == OutputFormat.NAME) {
       throw CliException.usage("-o name omits the namespace; use -o jsonl with -A");
     }
     TableColumn namespace = TableColumn.of("NAMESPACE", Namespaces::of);
-    return new ResultPrinter(format(), terminal.out(), listing.startingWith(namespace));
+    return new ResultPrinter(format(), terminal, listing.startingWith(namespace));
   }
 
   /// Fetches a list from the server and prints it.
@@ -157,8 +157,14 @@ public final class Invocation implements AutoCloseable {
               ? new ServerConnection(target, new RefreshingCredentials(target, terminal))
               : new ServerConnection(target);
       server.onWarning(text -> terminal.say("Warning: " + text));
+      server.onFieldError(this::withOptionNames);
     }
     return server;
+  }
+
+  /// Replaces the fields in a server's error with the options that set them.
+  public String withOptionNames(String message) {
+    return new OptionNames(parsed).rewrite(message);
   }
 
   /// Rejects a resource that names another namespace, unless `--namespace` sets its destination.

@@ -65,6 +65,7 @@ final class BackfillCommand {
     JsonObject options = options();
     RequestUrl url = RequestUrl.of("jobs", id, "backfill").with("dry_run", dryRun ? true : null);
     do {
+      terminal.progress("Executions so far", accepted);
       JsonObject body = JsonDocuments.JSON.createObjectBuilder(options).add("from", from).build();
       try {
         from = count(send(url, body));

@@ -9,6 +9,7 @@ import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
 import io.scheduleddb.cli.terminal.ResultPrinter;
 import io.scheduleddb.cli.terminal.TableColumn;
+import io.scheduleddb.cli.terminal.TableColumn.Role;
 import io.scheduleddb.cli.terminal.TimeText;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
@@ -27,7 +28,13 @@ final class ErrorGroupTable {
   private long other;
 
   int print(RequestUrl url, Invocation invocation) {
-    CursorSteps.forEach(url, invocation.server()::get, this::add);
+    CursorSteps.forEach(
+        url,
+        step -> {
+          invocation.terminal().progress("Error groups found", groups.size());
+          return invocation.server().get(step);
+        },
+        this::add);
     Instant now = invocation.terminal().now();
     List<TableColumn> columns =
         List.of(
@@ -40,13 +47,11 @@ final class ErrorGroupTable {
             TableColumn.wide(
                 "LATEST-JOB",
                 group -> JsonFields.text(JsonFields.object(group, "example"), "job_id")),
-            TableColumn.field("ERROR", "pattern"));
+            TableColumn.field("ERROR", "pattern").as(Role.PROSE));
     // A group can span namespaces, so it has no column for one.
     try (ResultPrinter printer =
         new ResultPrinter(
-            invocation.format(),
-            invocation.terminal().out(),
-            new Listing("groups", "id", columns))) {
+            invocation.format(), invocation.terminal(), new Listing("groups", "id", columns))) {
       groups.values().stream()
           .sorted(Comparator.comparingLong(group -> -JsonFields.number(group, "count")))
           .forEach(printer::add);

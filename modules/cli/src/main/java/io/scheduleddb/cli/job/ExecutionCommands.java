@@ -131,7 +131,8 @@ final class ExecutionCommands {
       execution = merged.build();
     }
     if (invocation.format().isTable()) {
-      new ExecutionDescription(invocation.terminal()).print(execution, attempt);
+      new ExecutionDescription(invocation.terminal(), invocation.format())
+          .print(execution, attempt);
     } else {
       ResultPrinter.document(invocation.format(), execution, invocation.terminal().out());
     }

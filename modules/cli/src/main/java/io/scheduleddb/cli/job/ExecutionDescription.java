@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /// Prints a human-readable description of one execution.
-record ExecutionDescription(Terminal terminal) {
+record ExecutionDescription(Terminal terminal, OutputFormat format) {
   private static final List<String> CHILD_STATES =
       List.of(
           "completed", "failed", "timeout", "cancelled", "missed", "skipped", "unknown", "open");
@@ -45,7 +45,9 @@ record ExecutionDescription(Terminal terminal) {
     JsonObject request = JsonFields.object(execution, "request");
     JsonObject parent = JsonFields.object(execution, "parent");
     line("Job", JsonFields.text(execution, "job_id"));
-    line("Webhook ID", JsonFields.text(execution, "webhook_id"));
+    line(
+        terminal.isInteractive() ? "Execution ID" : "Webhook ID",
+        JsonFields.text(execution, "webhook_id"));
     line("Scheduled", time(execution, "scheduled_at"));
     line("State", JsonFields.text(execution, "state"));
     line("Reason", DurationText.inStored(JsonFields.text(execution, "reason")));
@@ -80,7 +82,7 @@ record ExecutionDescription(Terminal terminal) {
                 TableColumn.of("STARTED", step -> time(step, "started_at")),
                 TableColumn.of("DURATION", this::duration),
                 TableColumn.of("STATE", this::state)));
-    try (ResultPrinter printer = new ResultPrinter(OutputFormat.TABLE, terminal.out(), listing)) {
+    try (ResultPrinter printer = new ResultPrinter(format, terminal, listing)) {
       steps.forEach(printer::add);
     }
     if (steps.stream().anyMatch(step -> JsonFields.number(step, "total") > 0)) {

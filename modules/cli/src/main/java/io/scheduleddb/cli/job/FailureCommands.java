@@ -99,7 +99,9 @@ public final class FailureCommands {
     ToLongFunction<String> sum =
         CursorSteps.sum(
             actionUrl("retry", invocation),
-            url -> invocation.server().postOnce(url, JsonObject.EMPTY_JSON_OBJECT));
+            url -> invocation.server().postOnce(url, JsonObject.EMPTY_JSON_OBJECT),
+            "taken",
+            invocation.terminal());
     printTaken(sum.applyAsLong("taken"), "retried", invocation);
     printSkipped(
         sum.applyAsLong("left"), "the retry has already started, or was refused", invocation);
@@ -118,7 +120,9 @@ public final class FailureCommands {
     ToLongFunction<String> sum =
         CursorSteps.sum(
             actionUrl("redeliver", invocation),
-            url -> invocation.server().send("POST", url, options));
+            url -> invocation.server().send("POST", url, options),
+            "taken",
+            invocation.terminal());
     long repaired = sum.applyAsLong("completed_since");
     printTaken(sum.applyAsLong("taken"), "redelivered", invocation);
     printSkipped(

@@ -67,6 +67,8 @@ final class JobBatches {
     BatchQueue queue = new BatchQueue(jobs);
     boolean reported = false;
     while (!queue.isEmpty()) {
+      String activity = invocation.has("--dry-run") ? "Checking jobs" : "Creating jobs";
+      invocation.terminal().progress(activity, jobs.size() - queue.count(), jobs.size());
       List<BatchQueue.Item> batch = queue.next();
       List<BatchQueue.Item> throttled = new ArrayList<>();
       String limit = send(batch, accepted, throttled);
@@ -149,7 +151,11 @@ final class JobBatches {
     String position = item.source().positionOf(pointer);
     invocation
         .terminal()
-        .say(position + (id.isEmpty() ? "" : ": job/" + id) + ": " + detail(problem));
+        .say(
+            position
+                + (id.isEmpty() ? "" : ": job/" + id)
+                + ": "
+                + invocation.withOptionNames(detail(problem)));
   }
 
   private static String detail(JsonObject problem) {

@@ -148,7 +148,14 @@ public final class JobChangeCommands {
     RequestUrl url = JobFilters.add(invocation, RequestUrl.of("jobs"));
     invocation
         .server()
-        .forEach(url, "jobs", Long.MAX_VALUE, job -> ids.add(JsonFields.text(job, "id")));
+        .forEach(
+            url,
+            "jobs",
+            Long.MAX_VALUE,
+            job -> {
+              ids.add(JsonFields.text(job, "id"));
+              invocation.terminal().progress("Jobs found", ids.size());
+            });
     return ids;
   }
 
@@ -168,7 +175,13 @@ public final class JobChangeCommands {
 
   private static int each(Change change, List<String> ids, Invocation invocation) {
     Map<String, String> refusals = new TreeMap<>();
+    int started = 0;
     for (String id : ids) {
+      if (started++ > 0) {
+        invocation
+            .terminal()
+            .progress("Jobs " + change.done, started - 1L - refusals.size(), ids.size());
+      }
       try {
         one(change, id, invocation);
         invocation.terminal().out().println("job/" + id + " " + change.done);
@@ -246,6 +259,7 @@ public final class JobChangeCommands {
     int sentIds = 0;
     String cursor = "";
     do {
+      invocation.terminal().progress(dryRun ? "Jobs counted" : "Jobs " + change.done, done);
       List<String> page = ids.subList(sentIds, Math.min(ids.size(), sentIds + MAX_BULK_IDS));
       sentIds += page.size();
       RequestUrl url =

@@ -225,8 +225,7 @@ final class JobDescription {
   private List<JsonObject> history(String id) {
     terminal.out().println();
     ResultPrinter printer =
-        new ResultPrinter(
-            invocation.format(), terminal.out(), JobListing.executions(terminal, false));
+        new ResultPrinter(invocation.format(), terminal, JobListing.executions(terminal, false));
     RequestUrl url = RequestUrl.of("jobs", id, "executions");
     List<JsonObject> executions = new ArrayList<>();
     invocation.server().forEach(url, "executions", EXECUTIONS_SHOWN, executions::add);

@@ -4,7 +4,9 @@ import io.scheduleddb.api.Abbreviation;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
+import io.scheduleddb.cli.terminal.OutputFormat;
 import io.scheduleddb.cli.terminal.TableColumn;
+import io.scheduleddb.cli.terminal.TableColumn.Role;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TimeText;
 import jakarta.json.JsonObject;
@@ -20,33 +22,39 @@ import org.jspecify.annotations.Nullable;
 final class JobListing {
   private static final List<TableColumn> SUBJECT =
       List.of(
-          TableColumn.field("QUEUE", "queue"),
-          TableColumn.of("WORK", row -> work(row, JsonFields.text(row, "payload_preview"))));
+          TableColumn.field("QUEUE", "queue").as(Role.MINOR),
+          TableColumn.of("WORK", row -> work(row, JsonFields.text(row, "payload_preview")))
+              .as(Role.TEXT));
 
   private JobListing() {}
 
   static Listing jobs(Invocation invocation) {
     Terminal terminal = invocation.terminal();
     Instant now = terminal.now();
+    boolean showsUrl = invocation.format() == OutputFormat.TABLE && terminal.isInteractive();
     List<TableColumn> columns =
         new ArrayList<>(
             List.of(
                 TableColumn.field("ID", "id"),
                 TableColumn.of("STATUS", PendingRetryText::status),
-                TableColumn.of("SCHEDULE", job -> truncate(schedule(job), 40)),
+                TableColumn.of("SCHEDULE", job -> truncate(schedule(job), 40)).as(Role.TEXT),
                 TableColumn.of("NEXT", job -> next(job, now)),
                 TableColumn.wide("NEXT-AT", job -> TimeText.local(nextCall(job), terminal.zone())),
                 TableColumn.wide("QUEUE", job -> JsonFields.text(job, "queue")),
                 TableColumn.wide("LABELS", job -> JsonFields.pairs(job, "labels")),
                 TableColumn.wide("URL", job -> JsonFields.text(job, "webhook_url")),
                 TableColumn.wide("HANDLER", job -> JsonFields.text(job, "handler")),
-                TableColumn.field("NAME", "name"),
-                TableColumn.of(
-                    "WORK", job -> work(job, Objects.toString(job.get("payload"), "")))));
+                TableColumn.field("NAME", "name").as(Role.TEXT),
+                TableColumn.of("WORK", job -> jobWork(job, showsUrl)).as(Role.TEXT)));
     if (invocation.has("--parent")) {
       columns.add(1, TableColumn.field("KEY", "child_key"));
     }
     return new Listing("jobs", "id", columns);
+  }
+
+  private static String jobWork(JsonObject job, boolean showsUrl) {
+    String url = showsUrl ? JsonFields.text(job, "webhook_url").replaceFirst("^https?://", "") : "";
+    return (url + " " + work(job, Objects.toString(job.get("payload"), ""))).strip();
   }
 
   /// Describes what a job does, which identifies it if its ID is generated.
@@ -106,13 +114,14 @@ final class JobListing {
                 row -> TimeText.local(JsonFields.instant(row, "scheduled_at"), terminal.zone())),
             TableColumn.of("OUTCOME", JobListing::outcome),
             TableColumn.of(
-                "ATTEMPTS", row -> String.valueOf(JsonFields.objects(row, "attempts").size())),
+                    "ATTEMPTS", row -> String.valueOf(JsonFields.objects(row, "attempts").size()))
+                .as(Role.MINOR),
             TableColumn.of("ANSWER", row -> response(last(row))),
-            TableColumn.of("TOOK", JobListing::duration),
+            TableColumn.of("TOOK", JobListing::duration).as(Role.MINOR),
             TableColumn.wide("LATE", row -> milliseconds(last(row), "lateness_ms")),
             TableColumn.wide("NODE", row -> JsonFields.text(last(row), "node_id")),
             TableColumn.wide("ORIGIN", row -> JsonFields.text(row, "origin")),
-            TableColumn.of("MESSAGE", JobListing::message));
+            TableColumn.of("MESSAGE", JobListing::message).as(Role.TEXT));
     return new Listing(
         "executions",
         ofManyJobs ? "job_id" : "scheduled_at",

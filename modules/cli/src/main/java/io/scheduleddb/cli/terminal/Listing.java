@@ -10,7 +10,11 @@ import java.util.stream.Stream;
 /// @param id the field that identifies an item
 public record Listing(String name, String id, List<TableColumn> columns) {
   public Listing {
-    columns = List.copyOf(columns);
+    columns =
+        Stream.concat(
+                columns.stream().limit(1).map(first -> first.as(TableColumn.Role.KEY)),
+                columns.stream().skip(1))
+            .toList();
   }
 
   /// Returns a copy with an additional first column.

@@ -6,23 +6,29 @@ import java.io.PrintStream;
 /// Streams a list of any length in the requested format.
 public final class ResultPrinter implements AutoCloseable {
   private static final int CHECKED_EVERY = 500;
+  private static final int UNLIMITED = 1_000_000;
   private static final String ITEM_INDENT = " ".repeat(8);
 
   private final OutputFormat format;
+  private final Terminal terminal;
   private final PrintStream out;
   private final Listing listing;
   private final TableWriter table;
   private boolean empty = true;
   private long count;
 
-  public ResultPrinter(OutputFormat format, PrintStream out, Listing listing) {
+  public ResultPrinter(OutputFormat format, Terminal terminal, Listing listing) {
     this.format = format;
-    this.out = out;
+    this.terminal = terminal;
+    this.out = terminal.out();
     this.listing = listing;
     boolean wide = format == OutputFormat.WIDE;
+    int columns = format.isTable() ? terminal.screen().columns() : 0;
     this.table =
         new TableWriter(
-            out, listing.columns().stream().filter(each -> wide || !each.wide()).toList());
+            out,
+            listing.columns().stream().filter(each -> wide || !each.wide()).toList(),
+            wide && columns > 0 ? UNLIMITED : columns);
   }
 
   /// Prints a single document in a machine-readable format.
@@ -83,5 +89,9 @@ public final class ResultPrinter implements AutoCloseable {
       case TABLE, WIDE, JSONL, NAME -> {}
     }
     flush();
+    if (!table.hidden().isEmpty()) {
+      String note = "Not shown: " + String.join(", ", table.hidden()) + ". Use -o wide.";
+      ScreenText.wrap(note, terminal.screen().columns()).forEach(terminal::say);
+    }
   }
 }

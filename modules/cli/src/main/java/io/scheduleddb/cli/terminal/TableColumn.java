@@ -7,10 +7,29 @@ import java.util.function.Function;
 ///
 /// @param wide whether the column appears only in wide tables
 /// @param text extracts the cell from a row; empty if there is no value
-public record TableColumn(String title, boolean wide, Function<JsonObject, String> text) {
+public record TableColumn(
+    String title, boolean wide, Role role, Function<JsonObject, String> text) {
+
+  /// Determines what happens to a column if a terminal is too narrow for the table.
+  public enum Role {
+    /// Identifies the row, so it is kept. A table's first column always has this role.
+    KEY,
+    /// Shown whole or omitted, unless it is very long.
+    VALUE,
+    /// A value that is omitted first.
+    MINOR,
+    /// Cut to make room for other columns.
+    TEXT,
+    /// Continued on further lines. It must be the last column.
+    PROSE
+  }
+
+  public TableColumn as(Role other) {
+    return new TableColumn(title, wide, other, text);
+  }
 
   public static TableColumn of(String title, Function<JsonObject, String> text) {
-    return new TableColumn(title, false, text);
+    return new TableColumn(title, false, Role.VALUE, text);
   }
 
   /// Returns a column that shows a field unchanged.
@@ -19,6 +38,6 @@ public record TableColumn(String title, boolean wide, Function<JsonObject, Strin
   }
 
   public static TableColumn wide(String title, Function<JsonObject, String> text) {
-    return new TableColumn(title, true, text);
+    return new TableColumn(title, true, Role.VALUE, text);
   }
 }

@@ -4,6 +4,7 @@ import jakarta.json.JsonObject;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Writes a table of any length. The first rows determine the column widths, which grow as later
 /// rows require.
@@ -11,15 +12,20 @@ final class TableWriter {
   /// The number of rows that are buffered to compute the widths.
   private static final int BUFFERED_ROWS = 500;
 
+  static final String EMPTY = "-";
+
   private static final String GAP = "   ";
 
   private final PrintStream out;
   private final List<TableColumn> columns;
   private final List<List<String>> rows = new ArrayList<>();
   private final int[] widths;
+  private final @Nullable FittedTable fitted;
   private boolean headerWritten;
 
-  TableWriter(PrintStream out, List<TableColumn> columns) {
+  /// @param available the terminal's width, or 0 if `out` isn't a terminal
+  TableWriter(PrintStream out, List<TableColumn> columns, int available) {
+    this.fitted = available > 0 ? new FittedTable(out, columns, available) : null;
     this.out = out;
     this.columns = List.copyOf(columns);
     this.widths = columns.stream().mapToInt(each -> each.title().length()).toArray();
@@ -33,10 +39,25 @@ final class TableWriter {
   }
 
   private static String cell(String text) {
-    return text.isEmpty() ? "-" : CellText.clean(text);
+    return text.isEmpty() ? EMPTY : CellText.clean(text);
+  }
+
+  /// Returns the titles of the columns that didn't fit the terminal.
+  List<String> hidden() {
+    return fitted == null ? List.of() : fitted.hidden();
   }
 
   void flush() {
+    if (fitted != null) {
+      fitted.write(rows);
+    } else {
+      writePiped();
+    }
+    rows.clear();
+    out.flush();
+  }
+
+  private void writePiped() {
     for (List<String> row : rows) {
       for (int i = 0; i < widths.length; i++) {
         widths[i] = Math.max(widths[i], CellText.width(row.get(i)));
@@ -47,8 +68,6 @@ final class TableWriter {
       write(columns.stream().map(TableColumn::title).toList());
     }
     rows.forEach(this::write);
-    rows.clear();
-    out.flush();
   }
 
   private void write(List<String> row) {

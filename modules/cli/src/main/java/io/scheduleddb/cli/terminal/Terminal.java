@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +19,42 @@ public record Terminal(
     PrintStream out,
     PrintStream err,
     ZoneId zone,
-    InstantSource clock) {
+    InstantSource clock,
+    Screen screen) {
 
   public Terminal {
     environment = Map.copyOf(environment);
+  }
+
+  /// Creates a terminal whose streams are pipes or files.
+  public Terminal(
+      Map<String, String> environment,
+      InputStream in,
+      PrintStream out,
+      PrintStream err,
+      ZoneId zone,
+      InstantSource clock) {
+    this(environment, in, out, err, zone, clock, Screen.of(0, err));
+  }
+
+  /// Returns whether a person reads standard output. Otherwise, its format must not change.
+  public boolean isInteractive() {
+    return screen.columns() > 0;
+  }
+
+  /// Shows how many items a long operation has handled, if standard error is a terminal.
+  public void progress(String activity, long done) {
+    progress(activity, String.format(Locale.ROOT, "%,d", done));
+  }
+
+  /// Like [#progress(String, long)], for a known number of items.
+  public void progress(String activity, long done, long total) {
+    progress(activity, String.format(Locale.ROOT, "%,d of %,d", done, total));
+  }
+
+  private void progress(String activity, String amount) {
+    out.flush();
+    screen.progress(activity, amount);
   }
 
   /// Returns the value of an environment variable, or null if it is unset or blank.

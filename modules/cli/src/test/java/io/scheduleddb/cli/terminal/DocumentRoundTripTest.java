@@ -9,9 +9,13 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -83,7 +87,15 @@ class DocumentRoundTripTest {
   private static String printed(OutputFormat format, JsonObject... items) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, false, StandardCharsets.UTF_8);
-    try (ResultPrinter printer = new ResultPrinter(format, out, JOBS)) {
+    Terminal terminal =
+        new Terminal(
+            Map.of(),
+            InputStream.nullInputStream(),
+            out,
+            out,
+            ZoneOffset.UTC,
+            InstantSource.system());
+    try (ResultPrinter printer = new ResultPrinter(format, terminal, JOBS)) {
       List.of(items).forEach(printer::add);
     }
     String text = bytes.toString(StandardCharsets.UTF_8);

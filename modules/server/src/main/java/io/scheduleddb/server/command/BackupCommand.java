@@ -3,6 +3,7 @@ package io.scheduleddb.server.command;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.store.StorageException;
+import io.scheduleddb.cli.ProgressLine;
 import io.scheduleddb.link.BackupClient;
 import io.scheduleddb.link.LinkOptions;
 import io.scheduleddb.server.config.Configuration;
@@ -86,8 +87,8 @@ public final class BackupCommand {
   }
 
   private BackupClient.Received download(WritableByteChannel out) {
-    try {
-      return client.download(node, out);
+    try (ProgressLine progress = new ProgressLine("Waiting for the node to create the backup")) {
+      return client.download(node, new ProgressChannel(out, progress));
     } catch (ProblemException e) {
       throw CommandFailedException.refused(node + " refused the backup request", e.problem());
     } catch (PeerLinkException e) {
@@ -106,7 +107,9 @@ public final class BackupCommand {
     try (PartialFile partial = PartialFile.in(folder)) {
       BackupClient.Received received = download(partial.channel());
       partial.finish();
-      BackupFormat.verifyDownload(partial.file());
+      try (var _ = new ProgressLine("Verifying the backup")) {
+        BackupFormat.verifyDownload(partial.file());
+      }
       Path file = named ? wanted : wanted.resolve(received.name());
       partial.keepAs(file);
       report(received, file.toString());

@@ -91,14 +91,14 @@ public final class SettingSource {
     }
   }
 
-  /// Suggests flags with the same suffix, such as `--http-port` for `--port`, or points to
-  /// `--help`.
+  /// Suggests flags with the same suffix, such as `--http-port` for `--port`, or points to `help
+  /// settings`.
   private static String advice(String flag) {
     String end = flag.replaceFirst("^-+", "-");
     List<String> near =
         Stream.of(Setting.values()).map(Setting::flag).filter(each -> each.endsWith(end)).toList();
     return near.isEmpty() || end.length() < 3
-        ? "--help lists them"
+        ? "scheduled-db help settings lists them"
         : "did you mean " + String.join(" or ", near) + "?";
   }
 

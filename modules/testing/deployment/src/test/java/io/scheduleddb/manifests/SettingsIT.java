@@ -33,7 +33,7 @@ class SettingsIT {
   @TempDir Path folder;
 
   private static Set<String> known() {
-    String help = Shell.run(Path.of("."), COMMAND, "--help");
+    String help = Shell.run(Path.of("."), COMMAND, "help", "settings");
     return Pattern.compile("(?m)^  --([\\w-]+)")
         .matcher(help)
         .results()
