@@ -2,6 +2,7 @@ package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -135,6 +136,7 @@ final class QueueOrderHistory implements SimulationObserver {
   }
 
   /// A takeover keeps a call from being queued, while jobs with its key and higher priorities are.
+  /// The call is then missed, because the promises expect one kind of job in a queue.
   private void overtakeUnqueued(String queue) {
     SimulatedNode elected = cluster.someNode();
     if (calm || !elected.isReachable() || cluster.leader() == null) {
@@ -143,13 +145,20 @@ final class QueueOrderHistory implements SimulationObserver {
     Queue strict =
         Queue.unlimited(queue)
             .copy(it -> {
-              it.order = new Queue.Order(false, true);
+              it.order = new Queue.Order(true, true);
               it.keyConcurrency = 0;
             });
     ask(services -> services.queues().put(strict, null));
     cluster.advance(Duration.ofMillis(200));
     cluster.elect(elected);
-    JobValues call = draft(CALLS, "k0", 0).values().copy().set(JobSchema.QUEUE, queue);
+    JobValues call =
+        draft(CALLS, "k0", 0)
+            .values()
+            .copy()
+            .set(JobSchema.QUEUE, queue)
+            .set(JobSchema.DELAY, null)
+            .set(JobSchema.TIMESTAMP, cluster.now().minusSeconds(60))
+            .set(JobSchema.MISFIRE_POLICY, Misfire.SKIP);
     for (JobDraft draft :
         List.of(
             new JobDraft(call, null, null, LeaseUsers.TEAM),
