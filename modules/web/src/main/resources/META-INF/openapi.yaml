@@ -3916,7 +3916,7 @@ components:
         namespace: {type: string, description: Omitted in the default namespace}
         scheduled_at: {type: string, format: date-time}
         execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
-        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
+        webhook_id: {type: string, description: The older name of `execution_id`}
         origin: {$ref: '#/components/schemas/Origin'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         recorded_at: {type: string, format: date-time}
@@ -3943,7 +3943,7 @@ components:
         namespace: {type: string, description: Omitted in the default namespace}
         scheduled_at: {type: string, format: date-time}
         execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
-        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
+        webhook_id: {type: string, description: The older name of `execution_id`}
         origin: {$ref: '#/components/schemas/Origin'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         recorded_at: {type: string, format: date-time}
@@ -4004,7 +4004,7 @@ components:
       properties:
         delivered: {type: boolean, description: Whether the receiver responded with a 2xx status}
         execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
-        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
+        webhook_id: {type: string, description: The older name of `execution_id`}
         http_status: {type: integer, format: int32}
         retry_after_ms: {type: integer, format: int64}
         response_time_ms: {type: integer, format: int64}
@@ -4262,7 +4262,7 @@ components:
         namespace: {type: string, description: Omitted in the default namespace}
         scheduled_at: {type: string, format: date-time}
         execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
-        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
+        webhook_id: {type: string, description: The older name of `execution_id`}
         origin: {$ref: '#/components/schemas/Origin'}
     QueueRate:
       type: object
@@ -4532,7 +4532,7 @@ components:
         job_id: {type: string}
         namespace: {type: string, description: 'Omitted in the default namespace'}
         execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
-        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
+        webhook_id: {type: string, description: The older name of `execution_id`}
         scheduled_at: {type: string, format: date-time}
         attempt: {type: integer, format: int32}
         fence: {type: integer, format: int64, description: 'The fencing token, which is greater for every later lease of the execution'}
@@ -4570,7 +4570,7 @@ components:
         job_id: {type: string}
         namespace: {type: string, description: 'Omitted in the default namespace'}
         execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
-        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
+        webhook_id: {type: string, description: The older name of `execution_id`}
         scheduled_at: {type: string, format: date-time}
         attempt: {type: integer, format: int32}
         fence: {type: integer, format: int64, description: 'The fencing token, which is greater for every later lease of the execution'}
@@ -4880,7 +4880,7 @@ components:
       properties:
         job_id: {type: string}
         execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
-        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
+        webhook_id: {type: string, description: The older name of `execution_id`}
         scheduled_at: {type: string, format: date-time}
         group: {type: string}
         use: {type: integer, format: int32, description: 'From 2, if the parent has used the name of the group before'}
@@ -5266,7 +5266,7 @@ components:
       properties:
         scheduled_at: {type: string, format: date-time}
         execution_id: {type: string, description: 'Identifies the execution, and is the same for all its attempts'}
-        webhook_id: {type: string, deprecated: true, description: The older name of `execution_id`}
+        webhook_id: {type: string, description: The older name of `execution_id`}
         origin: {$ref: '#/components/schemas/Origin'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         recorded_at: {type: string, format: date-time}

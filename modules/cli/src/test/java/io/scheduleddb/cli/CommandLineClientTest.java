@@ -128,7 +128,7 @@ class CommandLineClientTest extends CommandLineTest {
         "POST /jobs/batch [{\"id\":\"a\",\"delay\":\"0s\"},{\"payload\":1,\"delay\":\"0s\"},{\"delay\":\"0s\"}]",
         requests.getFirst());
     assertEquals("1 job created\n", out());
-    assertEquals(file + ", line 3: /delay is wrong\n1 job already existed\n1 job refused\n", err());
+    assertEquals(file + ", line 3: --in is wrong\n1 job already existed\n1 job refused\n", err());
     run("jobs", "create", "-f", file.toString(), "-o", "name");
     assertEquals("a\nb\n", out());
     assertEquals(64, run("jobs", "create", "one", "-f", file.toString()));

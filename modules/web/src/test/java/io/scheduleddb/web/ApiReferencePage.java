@@ -117,7 +117,7 @@ final class ApiReferencePage {
     map(schema, "properties")
         .forEach((field, value) -> {
           // The concepts page lists the older names.
-          if (value instanceof Map<?, ?> property && property.containsKey("deprecated")) {
+          if (text(value, "description").startsWith("The older name of ")) {
             return;
           }
           boolean required = list(schema, "required").contains(field);
