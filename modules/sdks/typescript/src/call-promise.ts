@@ -18,7 +18,7 @@ export interface Trace {
 
 export type Settlement = { value: unknown } | { error: unknown };
 
-/** The promise of a step or wait, which can tell what the handler does with it. */
+/** The promise of a step or wait, which can detect what the handler does with it. */
 export class CallPromise {
   readonly promise: Promise<unknown>;
   readonly #consumers: PromiseConsumers;

@@ -250,7 +250,7 @@ export class HandlerPass {
     this.queue.unwind(calls, new JobSuspension());
   }
 
-  /** A step that has failed beside a wait, or after the handler's end, would otherwise not be retried. */
+  /** A step that has failed during a wait, or after the handler's end, would otherwise not be retried. */
   #failIfUnhandled(): void {
     const canRetry = ({ failure }: Call) => !failure?.stored || !this.names.isPermanent(failure.stored);
     const call = this.queue.rejected.find(

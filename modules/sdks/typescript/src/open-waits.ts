@@ -6,7 +6,7 @@ import { startTimer } from './timing.js';
 
 const MIN_CHECK_MS = 20;
 
-/** Tells the server about the waits of one pass: while its lease is open, and when it is suspended. */
+/** Reports the waits of one pass to the server: while its lease is open, and when it is suspended. */
 export class OpenWaits {
   readonly #pass: HandlerPass;
   readonly #requests: StepRequests;

@@ -15,7 +15,7 @@ export interface StoredError {
   /** The names of its class and superclasses, up to `Error` or `Object`, which are left out. */
   classes?: string[] | undefined;
   fields?: Record<string, unknown> | undefined;
-  /** What was thrown, if it wasn't an object. */
+  /** The thrown value, if it wasn't an object. */
   value?: unknown;
 }
 
@@ -101,7 +101,7 @@ export function recreatedError({ name, message, code, classes = [], fields, valu
   const builtIn = classes.map(globalClass).find(Boolean);
   Object.setPrototypeOf(error, (builtIn ?? Error).prototype);
   if (classes[0] !== builtIn?.name) {
-    // Stands in for the class, so that `constructor.name` is the same.
+    // Replaces the class, so that `constructor.name` is the same.
     const standIn = Object.defineProperty(class extends ((builtIn ?? Error) as ErrorConstructor) {}, 'name', {
       value: classes[0],
     });

@@ -4786,7 +4786,7 @@ components:
         until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
         children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
         timeout: {type: string, description: 'How long to wait for the group or event. By default, the wait for a group ends only if its children have been inactive for 24 hours'}
-        delay: {type: string, description: 'The length of a sleep or, without `name`, of a snooze. Beside `waits`, it can be 0'}
+        delay: {type: string, description: 'The length of a sleep or, without `name`, of a snooze. With `waits`, it can be 0'}
         checkpoint: {description: The checkpoint of a snooze}
         log: {type: string, description: 'The last lines of the log of this lease'}
 

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What runs, and what is stored, as a voter's headroom shrinks.
+/// Tests the attempts and the stored output as a voter's headroom shrinks.
 class StorageHoldTest {
   private static final Headroom AMPLE = headroom(150);
   private static final Headroom LOW = headroom(100);

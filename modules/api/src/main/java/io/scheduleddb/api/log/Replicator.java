@@ -26,8 +26,9 @@ public interface Replicator extends AutoCloseable {
     return submit(command);
   }
 
-  /// Tells the leader that a request on this node waits for the effect of a command from any node,
-  /// so that it defers none until shortly after `end` has completed. Best effort and non-blocking.
+  /// Notifies the leader that a request on this node waits for the effect of a command from any
+  /// node, so that it defers none until shortly after `end` has completed. Best effort and
+  /// non-blocking.
   default void expedite(CompletableFuture<?> end) {}
 
   /// Runs `submissions`, and may hold back the commands that it submits until it ends, so that they

@@ -71,7 +71,7 @@ final class OptionNames {
       return Optional.of("--set " + dotted);
     }
     String[] parts = path.split("/", 2);
-    // The key of a header or label tells repeated options apart.
+    // The key of a header or label identifies a repeated option.
     String key = parts.length == 1 || parts[1].matches("\\d+") ? "" : " " + parts[1];
     return typed(path).or(() -> typed(parts[0]).map(name -> name + key));
   }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Tells followers the leader's commit index immediately, when something on them waits for it.
+/// Sends followers the leader's commit index immediately, when something on them waits for it.
 /// Otherwise they learn it after a [CommitDelay]. Does nothing on a follower. Thread-safe and
 /// non-blocking.
 public final class CommitNotifier {

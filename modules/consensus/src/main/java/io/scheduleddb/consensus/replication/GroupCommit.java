@@ -8,7 +8,7 @@ import java.time.Duration;
 /// Waiting helps only if requests arrive regardless of the responses. Callers that wait for each
 /// response send nothing meanwhile, and would only be slowed down. The two look alike in advance,
 /// so each wait is judged afterward: it was useful if a command arrived after its first third.
-/// Entries keep waiting while about a quarter of the waits are useful. Otherwise they try again at
+/// Entries keep waiting while about a quarter of the waits are useful. Otherwise they retry at
 /// growing intervals, and only when commands overlap, which those of a lone caller never do.
 ///
 /// All times are `System.nanoTime` values. Used only by the thread `proposer`.

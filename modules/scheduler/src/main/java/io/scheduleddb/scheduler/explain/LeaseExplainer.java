@@ -72,7 +72,7 @@ final class LeaseExplainer {
     return reasons;
   }
 
-  /// Says if an execution was suspended because its step or children were refused.
+  /// Reports if an execution was suspended because its step or children were refused.
   private static void addLackOfRoom(
       StoredLease lease, JobStore.Reader reader, List<Reason> reasons) {
     String lacking = reader.notes().note(lease.job(), lease.due(), ExecutionNote.AWAITS_ROOM);

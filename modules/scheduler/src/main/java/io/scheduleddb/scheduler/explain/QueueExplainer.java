@@ -79,7 +79,7 @@ record QueueExplainer(JobStore.Reader reader) {
     }
   }
 
-  /// Says if a rate delays the end of a wait, which users expect to be exact.
+  /// Reports if a rate delays the end of a wait, which users expect to be exact.
   private void addWakeUp(SlotEntry entry, Standing standing, Instant now, List<Reason> reasons) {
     if (!reader.leases().isSuspended(entry)) {
       return;

@@ -12,7 +12,7 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import java.util.Map;
 
-/// Refuses new jobs at the limits of the cluster, and tells the client what frees them.
+/// Refuses new jobs at the limits of the cluster, and explains how to make room.
 public record JobCapacity(
     SchedulerOptions options, Capacity capacity, JobStore.Reader reader, Replicator replicator) {
 
@@ -49,7 +49,7 @@ public record JobCapacity(
     }
   }
 
-  /// Tells the leader about a request that needs more than the tenth that it keeps free anyway.
+  /// Reports to the leader a request that needs more than the tenth that it keeps free anyway.
   private void requestRoom(int more, Map<JobStatus, Long> counts) {
     if (more > Math.ceilDiv(options.jobLimit(), 10)
         && counts.getOrDefault(JobStatus.COMPLETED, 0L)

@@ -77,7 +77,7 @@ final class OutputLimiter {
     };
   }
 
-  /// Replaces a log and a stack trace by a note, so that nobody concludes that there was none.
+  /// Replaces a log and a stack trace by a note, so that they don't appear to be missing.
   private static AttemptOutput noted(AttemptOutput output, @Nullable String result) {
     return new AttemptOutput(
         output.log() == null ? null : DROPPED,

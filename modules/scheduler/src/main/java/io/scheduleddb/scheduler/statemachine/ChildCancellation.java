@@ -54,7 +54,7 @@ final class ChildCancellation {
           && entry != null
           && entry.state() == QUEUED
           && hasDefaultTimeout(link, context)) {
-        // Nobody has asked for this loss, so it is a failure: it is listed, and sends
+        // No user requested this loss, so it is a failure: it is listed, and sends
         // notifications.
         StepOperations.cancelChildrenOf(child, entry, context);
         QueueTicket ticket = context.ticket(entry);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Keeps the records of a child's parent and other ancestors current, in the transaction that
 /// changes a child.
 final class ChildOutcomes {
-  /// What is kept of an error once the failures of a parent have reached their limit.
+  /// The part of an error that is kept once the failures of a parent have reached their limit.
   private static final int SHORT_ERROR_BYTES = 100;
 
   private ChildOutcomes() {}

@@ -82,7 +82,7 @@ final class RefusedSteps {
     }
   }
 
-  /// Once the budget allows no start at all, a snooze would help nobody.
+  /// Once the budget allows no start at all, a snooze would have no effect.
   private static boolean lacksSpace(Problem problem, ApplyContext context) {
     WriteBudget budget = context.writer().writeBudget();
     return problem.code() == Problem.Code.MAX_BYTES_REACHED

@@ -12,9 +12,9 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 
 /// Decides what an operation may do to an execution whose call another leader may have made.
 ///
-/// Such a call can't be undone, but it needn't be repeated either. The operation therefore has the
-/// same effect as on an execution that hasn't started, and its response waits until that leader
-/// can't start calls.
+/// Such a call can't be undone, but it isn't repeated either. The operation therefore has the same
+/// effect as on an execution that hasn't started, and its response waits until that leader can't
+/// start calls.
 final class UncertainCalls {
   private UncertainCalls() {}
 

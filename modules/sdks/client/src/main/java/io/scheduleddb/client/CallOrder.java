@@ -125,7 +125,7 @@ final class CallOrder {
     if (awaitsRival(first.getValue().call(), first.getKey())) {
       return false;
     }
-    // A future can't tell which of two finished results came first, so the handler must be waiting.
+    // A future can't show which of two finished results came first, so the handler must be waiting.
     hasHandlerBlocked |= !isBusy(threads.own());
     return first.getValue().call().thread.equals(lastReleased)
         || now - releasedAt >= REACTION_NANOS
@@ -168,7 +168,7 @@ final class CallOrder {
     return now() - waitEndedAt >= REACTION_NANOS;
   }
 
-  /** Returns whether no thread has done anything for so long that all must be waiting. */
+  /** Returns whether all threads have been idle long enough to count as waiting. */
   boolean isIdle() {
     if (hasBusyBranch() || isBusy(threads.own())) {
       busyAt = now();

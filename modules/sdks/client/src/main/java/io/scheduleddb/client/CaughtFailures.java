@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The exceptions that steps have thrown in one pass. A handler that reaches a wait has acted on
  * them, so they are stored, and later passes take the same branches. They are also stored before a
  * later step's result, as {@link ProvisionalFailures}, and before a later use of their name
- * succeeds: a retry can't be told from the next round of a loop, so later passes must repeat the
+ * succeeds: a retry looks the same as the next round of a loop, so later passes must repeat the
  * same tries. It isn't thread-safe.
  */
 final class CaughtFailures {
@@ -103,7 +103,7 @@ final class CaughtFailures {
     unobserved.values().removeIf(siblings -> !siblings.contains(thread));
   }
 
-  /** Forgets a failure that has been stored, or whose use is tried again. */
+  /** Forgets a failure that has been stored, or whose use is retried. */
   void remove(StepId id) {
     unstored.remove(id);
     unobserved.remove(id);

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a handler's own thread from its branches, which are all other threads that call its steps.
- * A handler without branches is never delayed for them.
+ * Distinguishes a handler's own thread from its branches, the other threads that call its steps. A
+ * handler without branches is never delayed for them.
  *
  * <p>A branch shows itself only when it calls a step. Creating a thread is an earlier sign, which
  * an inheritable thread-local detects. Threads inherit nothing but a flag of the JDK's own class.

@@ -36,7 +36,7 @@ final class OpenCalls {
     wakeFirst();
   }
 
-  /** Tells the step that encloses a successful one about it, and about those inside it. */
+  /** Reports a successful step, and those inside it, to the enclosing step. */
   void noteInside(StepCall call) {
     for (StepCall outer : calls) {
       if (outer.encloses(call) && outer.isWorking.get()) {

@@ -16,7 +16,7 @@ final class StepCall {
   /** A reading of {@link CallOrder#now}. */
   final long enteredAt;
 
-  /** What was stored when the call began. */
+  /** The stored step when the call began. */
   final @Nullable Step stored;
 
   /** True while the step's work runs. The threads that the work starts inherit it. */

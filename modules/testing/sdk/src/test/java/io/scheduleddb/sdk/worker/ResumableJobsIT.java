@@ -616,7 +616,7 @@ class ResumableJobsIT {
             try {
               job.step("a", Object.class, Object::new);
             } catch (RuntimeException e) {
-              // The handler tries again.
+              // The handler retries.
             }
           }
           events.add("spun");

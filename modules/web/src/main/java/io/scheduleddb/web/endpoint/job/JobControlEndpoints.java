@@ -80,7 +80,7 @@ public final class JobControlEndpoints {
     return JobWriteEndpoints.job(parts.scheduling(), job).warning(held(resumable));
   }
 
-  /// Says what a pause holds besides the executions that haven't started.
+  /// Describes the work that a pause holds, other than executions that haven't started.
   private static List<String> held(List<StepService.Resumable> executions) {
     List<StepService.Resumable> held =
         executions.stream().filter(StepService.Resumable::isHeld).toList();
