@@ -22,6 +22,6 @@ export interface ClientOptions {
   createAgent?: ((options: AgentOptions) => Agent) | undefined;
   /** The time limit for a request, including its retries. Default: 10,000. */
   timeoutMs?: number | undefined;
-  /** Receives the server's warnings, such as a reference to a missing secret. Default: `process.emitWarning`. */
+  /** Receives the server's warnings. By default, each goes to `process.emitWarning` once an hour. */
   onWarning?: ((message: string) => void) | undefined;
 }

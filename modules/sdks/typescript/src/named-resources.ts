@@ -31,10 +31,18 @@ export class NamedResources<Input, Stored, Item = Stored> extends Resource {
   }
 }
 
+type Patch<T> = T extends object ? { [Name in keyof T]?: Patch<T[Name]> | null | undefined } : T;
+type QueuePatch = Patch<Api.QueueRequest>;
+
 /** The operations on queues. */
 export class Queues extends NamedResources<Api.QueueRequest, Api.QueueSettings, Api.Queue> {
   constructor(transport: Transport) {
     super(transport, 'queues');
+  }
+
+  /** Changes the given settings, and keeps the others. `null` restores a default. */
+  async update(name: string, patch: QueuePatch, options?: RequestOptions): Promise<Api.QueueSettings> {
+    return this.transport.send('PATCH', path`/queues/${name}`, { ...options, body: patch, repeatable: true });
   }
 
   async pause(name: string, body?: Api.ReasonRequest, options?: RequestOptions): Promise<Api.QueueSettings> {

@@ -716,6 +716,8 @@ export interface ExecutionPage {
 }
 
 export interface SettledPage {
+  /** The only states that are included. Present if the request has no `status` */
+  default_status?: string[];
   executions: SettledExecution[];
   next_cursor?: string;
 }
@@ -749,16 +751,23 @@ export interface Queue {
   /** Omitted in the default namespace */
   namespace?: string;
   rate?: QueueRate;
+  /** The maximum number of concurrent calls. Unlimited if omitted */
   concurrency?: number;
-  /** 0 means no limit */
+  /**
+   * The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0,
+   * which means no limit
+   */
   key_concurrency: number;
   key_rate?: QueueRate;
-  /** `fair`, or omitted for the default order */
+  /** `fair` serves concurrency keys in turn. `oldest` if omitted */
   order?: string;
+  /** Whether a higher priority starts first, however long other jobs have waited */
   strict_priority?: boolean;
+  /** How long successful jobs are kept, from 1 minute to the retention of the cluster */
   keep_completed?: string;
-  signing_secret?: string;
   oauth2?: OAuth2Credentials;
+  /** The name of the secret that signs the calls of jobs that don't set their own */
+  signing_secret?: string;
   on_failure?: NoticeRule;
   on_success?: NoticeRule;
   paused: boolean;
@@ -796,15 +805,15 @@ export interface QueueRequest {
    */
   key_concurrency?: number;
   key_rate?: QueueRate;
-  /** `fair` serves concurrency keys in turn. Default: `oldest` */
+  /** `fair` serves concurrency keys in turn. `oldest` if omitted */
   order?: 'oldest' | 'fair';
   /** Whether a higher priority starts first, however long other jobs have waited */
   strict_priority?: boolean;
   /** How long successful jobs are kept, from 1 minute to the retention of the cluster */
   keep_completed?: string;
+  oauth2?: OAuth2Credentials;
   /** The name of the secret that signs the calls of jobs that don't set their own */
   signing_secret?: string;
-  oauth2?: OAuth2Credentials;
   on_failure?: NoticeRule | string;
   on_success?: NoticeRule | string;
   /** Whether the queue is paused. Unchanged if omitted */
@@ -818,16 +827,23 @@ export interface QueueSettings {
   /** Omitted in the default namespace */
   namespace?: string;
   rate?: QueueRate;
+  /** The maximum number of concurrent calls. Unlimited if omitted */
   concurrency?: number;
-  /** 0 means no limit */
+  /**
+   * The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0,
+   * which means no limit
+   */
   key_concurrency: number;
   key_rate?: QueueRate;
-  /** `fair`, or omitted for the default order */
+  /** `fair` serves concurrency keys in turn. `oldest` if omitted */
   order?: string;
+  /** Whether a higher priority starts first, however long other jobs have waited */
   strict_priority?: boolean;
+  /** How long successful jobs are kept, from 1 minute to the retention of the cluster */
   keep_completed?: string;
-  signing_secret?: string;
   oauth2?: OAuth2Credentials;
+  /** The name of the secret that signs the calls of jobs that don't set their own */
+  signing_secret?: string;
   on_failure?: NoticeRule;
   on_success?: NoticeRule;
   paused: boolean;
@@ -962,6 +978,8 @@ export interface LeasePage {
 }
 
 export interface ErrorGroups {
+  /** The only states that are included. Present if the request has no `status` */
+  default_status?: string[];
   /** Up to 200, largest first */
   groups: ErrorGroup[];
   /** The number of executions in further groups */
@@ -1463,8 +1481,8 @@ export interface WaitingHandler {
 
 export interface QueueObstacle {
   /**
-   * `no_worker`, `paused`, `deliveries_paused`, `storage_hold`, `held`, `concurrency`, `rate`, `keys`, `quota` or
-   * `workers_busy`
+   * `unknown_queue`, `no_worker`, `paused`, `deliveries_paused`, `storage_hold`, `held`, `concurrency`, `rate`, `keys`,
+   * `quota` or `workers_busy`
    */
   code: string;
   text: string;

@@ -6,7 +6,7 @@ import { apiError, ScheduledDbError, UnavailableError } from './errors.js';
 import { decode, encodeRequest } from './json.js';
 import { type ApiRequest, headersOf, inRange, path, queryString } from './request.js';
 import type { Problem } from './schemas.js';
-import { emitWarning } from './workerd.js';
+import { boundedWarnings } from './warnings.js';
 
 export const MAX_TIMEOUT_MS = 86_400_000;
 /** The length of a long poll. It stays below 15 seconds, a common response timeout of proxies. */
@@ -73,7 +73,7 @@ export class Transport {
       this.#headers.authorization = `Bearer ${apiKey}`;
     }
     this.timeoutMs = inRange('timeoutMs', options.timeoutMs ?? 10_000, 1, MAX_TIMEOUT_MS);
-    this.onWarning = options.onWarning ?? emitWarning;
+    this.onWarning = options.onWarning ?? boundedWarnings();
   }
 
   async send<T>(method: string, route: string, request: TransportRequest = {}): Promise<T> {

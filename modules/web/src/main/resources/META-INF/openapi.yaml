@@ -20,8 +20,9 @@ info:
     type, more than 32 levels of nesting, or a parameter without a value. Only `dry_run` and `atomic` can appear without
     a value, which means true.
 
-    **Warnings.** A successful response can have `Warning` headers of the form `299 - "text"`, for example if a job or
-    queue refers to a secret that doesn't exist.
+    **Warnings.** A successful response has `Warning` headers of the form `299 - "text"` if the request probably won't
+    have the intended effect, for example because a job is cancelled or a queue is unknown. The texts are for people,
+    and can change.
 
     **Compatibility.** Later releases may add response fields, and add values to fields whose values are listed here.
     Clients must ignore what they don't recognize.
@@ -1743,6 +1744,35 @@ paths:
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
+    patch:
+      tags: [queues]
+      operationId: patchQueue
+      summary: Change some of a queue's settings
+      description: |
+        Applies a JSON merge patch (RFC 7396) to the fields of `QueueRequest`. `null` restores a default. Other settings
+        and the pause keep their values, even if other requests change them at the same time. The exception is a
+        `key_concurrency` of 0, which becomes 1 if the queue stops being fair.
+      requestBody:
+        required: true
+        content:
+          application/merge-patch+json:
+            schema: {type: object}
+            example: {concurrency: 5, rate: null}
+          application/json:
+            schema: {type: object}
+      responses:
+        '200': {$ref: '#/components/responses/Queue'}
+        '201': {$ref: '#/components/responses/Queue'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '412': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '429': {$ref: '#/components/responses/Limited'}
@@ -4078,6 +4108,7 @@ components:
       additionalProperties: true
       required: [groups, other]
       properties:
+        default_status: {type: array, items: {type: string}, description: 'The only states that are included. Present if the request has no `status`'}
         groups: {type: array, items: {$ref: '#/components/schemas/ErrorGroup'}, description: 'Up to 200, largest first'}
         other: {type: integer, format: int64, description: 'The number of executions in further groups'}
         next_cursor: {type: string}
@@ -4138,6 +4169,7 @@ components:
       additionalProperties: true
       required: [executions]
       properties:
+        default_status: {type: array, items: {type: string}, description: 'The only states that are included. Present if the request has no `status`'}
         executions:
           type: array
           items: {$ref: '#/components/schemas/SettledExecution'}
@@ -4406,14 +4438,14 @@ components:
       type: object
       properties:
         rate: {$ref: '#/components/schemas/QueueRate'}
-        concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The maximum number of concurrent calls. Unlimited if omitted}
+        concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'The maximum number of concurrent calls. Unlimited if omitted'}
         key_concurrency: {type: integer, format: int32, minimum: 0, maximum: 1000, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit'}
         key_rate: {$ref: '#/components/schemas/QueueRate'}
-        order: {type: string, enum: [oldest, fair], description: '`fair` serves concurrency keys in turn. Default: `oldest`'}
+        order: {type: string, enum: [oldest, fair], description: '`fair` serves concurrency keys in turn. `oldest` if omitted'}
         strict_priority: {type: boolean, description: 'Whether a higher priority starts first, however long other jobs have waited'}
-        keep_completed: {type: string, description: 'How long successful jobs are kept, from 1 minute to the retention of the cluster', example: 1h}
-        signing_secret: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$', description: The name of the secret that signs the calls of jobs that don't set their own}
+        keep_completed: {type: string, example: 1h, description: 'How long successful jobs are kept, from 1 minute to the retention of the cluster'}
         oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
+        signing_secret: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$', description: 'The name of the secret that signs the calls of jobs that don''t set their own'}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
         on_success: {$ref: '#/components/schemas/NoticeRule'}
         paused: {type: boolean, description: Whether the queue is paused. Unchanged if omitted}
@@ -4426,14 +4458,14 @@ components:
         name: {type: string}
         namespace: {type: string, description: Omitted in the default namespace}
         rate: {$ref: '#/components/schemas/QueueRate'}
-        concurrency: {type: integer, format: int32}
-        key_concurrency: {type: integer, format: int32, description: 0 means no limit}
+        concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent calls. Unlimited if omitted'}
+        key_concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit'}
         key_rate: {$ref: '#/components/schemas/QueueRate'}
-        order: {type: string, description: '`fair`, or omitted for the default order'}
-        strict_priority: {type: boolean}
-        keep_completed: {type: string}
-        signing_secret: {type: string}
+        order: {type: string, description: '`fair` serves concurrency keys in turn. `oldest` if omitted'}
+        strict_priority: {type: boolean, description: 'Whether a higher priority starts first, however long other jobs have waited'}
+        keep_completed: {type: string, description: 'How long successful jobs are kept, from 1 minute to the retention of the cluster'}
         oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
+        signing_secret: {type: string, description: 'The name of the secret that signs the calls of jobs that don''t set their own'}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
         on_success: {$ref: '#/components/schemas/NoticeRule'}
         paused: {type: boolean}
@@ -4446,14 +4478,14 @@ components:
         name: {type: string}
         namespace: {type: string, description: Omitted in the default namespace}
         rate: {$ref: '#/components/schemas/QueueRate'}
-        concurrency: {type: integer, format: int32}
-        key_concurrency: {type: integer, format: int32, description: 0 means no limit}
+        concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent calls. Unlimited if omitted'}
+        key_concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit'}
         key_rate: {$ref: '#/components/schemas/QueueRate'}
-        order: {type: string, description: '`fair`, or omitted for the default order'}
-        strict_priority: {type: boolean}
-        keep_completed: {type: string}
-        signing_secret: {type: string}
+        order: {type: string, description: '`fair` serves concurrency keys in turn. `oldest` if omitted'}
+        strict_priority: {type: boolean, description: 'Whether a higher priority starts first, however long other jobs have waited'}
+        keep_completed: {type: string, description: 'How long successful jobs are kept, from 1 minute to the retention of the cluster'}
         oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
+        signing_secret: {type: string, description: 'The name of the secret that signs the calls of jobs that don''t set their own'}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
         on_success: {$ref: '#/components/schemas/NoticeRule'}
         paused: {type: boolean}
@@ -4491,7 +4523,7 @@ components:
       additionalProperties: true
       required: [code, text]
       properties:
-        code: {type: string, description: '`no_worker`, `paused`, `deliveries_paused`, `storage_hold`, `held`, `concurrency`, `rate`, `keys`, `quota` or `workers_busy`'}
+        code: {type: string, description: '`unknown_queue`, `no_worker`, `paused`, `deliveries_paused`, `storage_hold`, `held`, `concurrency`, `rate`, `keys`, `quota` or `workers_busy`'}
         text: {type: string}
         handler: {type: string}
         waiting: {type: integer, format: int64, description: 'The number of executions, unless the obstacle concerns the whole queue'}

@@ -1,7 +1,7 @@
 // The entry point. It loads the session, and then shows the sign-in form or the pages.
 import { html, render, useEffect } from './standalone.module.js';
 import { ActionButton } from './components/controls.js';
-import { Dialogs, toast, Toasts } from './components/dialogs.js';
+import { Dialogs, Toasts, warn } from './components/dialogs.js';
 import { loaded } from './components/page.js';
 import { apiEvents, get, request } from './lib/api.js';
 import { HEARTBEAT_SECONDS, HEARTBEAT_TIMEOUT_MS, useConnection } from './lib/connection.js';
@@ -52,6 +52,6 @@ function App({ signInError }) {
 document.documentElement.dataset.theme = localStorage.getItem('theme') || '';
 addEventListener('keydown', searchOnSlash);
 addEventListener('keydown', moveOnArrow);
-apiEvents.onWarning = text => toast(`Warning: ${text}`);
+apiEvents.onWarning = warn;
 completeSignIn().then(() => null, error => error).then(signInError =>
   render(html`<${App} signInError=${signInError} /><${Toasts} /><${Dialogs} />`, document.body));

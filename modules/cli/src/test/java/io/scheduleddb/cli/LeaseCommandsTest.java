@@ -36,13 +36,13 @@ class LeaseCommandsTest extends CommandLineTest {
   }
 
   @Test
-  void changingAQueueDoesNotSendItsWorkersBack() {
+  void changingAQueueSendsOnlyTheNamedLimits() {
     responses.put(
         "GET /queues/q",
         "{\"name\":\"q\",\"leased\":1,\"workers\":[{\"worker\":\"w\",\"handlers\":[\"h\"]}]}");
-    responses.put("PUT /queues/q", "{}");
-    assertEquals(0, run("queues", "set", "q", "--concurrency", "2"));
-    assertEquals("PUT /queues/q {\"concurrency\":2}", requests.getLast());
+    responses.put("PATCH /queues/q", "{}");
+    assertEquals(0, run("queues", "set", "q", "--concurrency", "2", "--rate", "none"));
+    assertEquals("PATCH /queues/q {\"concurrency\":2,\"rate\":null}", requests.getLast());
     assertEquals(0, run("queues", "workers", "q", "-o", "name"));
     assertEquals("w\n", out());
   }
@@ -100,16 +100,16 @@ class LeaseCommandsTest extends CommandLineTest {
   }
 
   @Test
-  void aNewOrderGetsItsOwnKeyLimitAndANewRateKeepsItsBurst() {
+  void aNewRateLeavesItsBurstAloneAndABurstNeedsARate() {
     responses.put(
         "GET /queues/q",
         "200 {'key_concurrency':1,'rate':{'starts':1,'per':'PT1S','burst':5}}".replace('\'', '"'));
-    responses.put("PUT /queues/q", "200 {}");
+    responses.put("PATCH /queues/q", "200 {}");
     assertEquals(
         0,
         run("queues", "set", "q", "--order", "fair", "--rate", "2/m", "--strict-priority", "true"));
     assertEquals(
-        "PUT /queues/q {'rate':{'starts':2,'per':'1m','burst':5},'order':'fair','strict_priority':true}",
+        "PATCH /queues/q {'order':'fair','strict_priority':true,'rate':{'starts':2,'per':'1m'}}",
         requests.getLast().replace('"', '\''));
     assertEquals(64, run("queues", "set", "q", "--key-burst", "5"));
     assertTrue(err().contains("--key-burst needs a rate"), err());

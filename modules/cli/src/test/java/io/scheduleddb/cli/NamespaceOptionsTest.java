@@ -115,7 +115,7 @@ class NamespaceOptionsTest extends CommandLineTest {
     assertEquals(0, run("namespaces", "set", "billing", "--max-bytes", "5MB"), this::err);
     assertEquals("PUT /namespaces/billing {\"max_bytes\":5000000}", requests.getLast());
     assertEquals(0, run("namespaces", "set", "billing", "--max-bytes", "none"), this::err);
-    assertEquals("PUT /namespaces/billing {}", requests.getLast());
+    assertEquals("PUT /namespaces/billing {\"max_bytes\":null}", requests.getLast());
     assertEquals(0, run("namespaces", "get", "billing"), this::err);
     assertTrue(out().contains("1.5KiB") && out().contains("1MiB"), this::out);
     run("namespaces", "set", "billing", "--max-bytes", "5m");
@@ -132,7 +132,7 @@ class NamespaceOptionsTest extends CommandLineTest {
         run("namespaces", "set", "billing", "--create-rate", "100/s", "--concurrency", "none"),
         this::err);
     assertEquals(
-        "PUT /namespaces/billing {\"max_jobs\":9,\"create_rate\":{\"starts\":100,\"per\":\"1s\"}}",
+        "PUT /namespaces/billing {\"max_jobs\":9,\"concurrency\":null,\"create_rate\":{\"starts\":100,\"per\":\"1s\"}}",
         requests.getLast());
     responses.put("GET /namespaces?limit=500", "{\"namespaces\":[" + billing + "]}");
     assertEquals(0, run("namespaces"), this::err);

@@ -1,8 +1,13 @@
 package io.scheduleddb.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The server's warnings go to standard error and don't fail the command.
 class ServerWarningsTest extends CommandLineTest {
@@ -15,5 +20,32 @@ class ServerWarningsTest extends CommandLineTest {
     assertEquals(0, run("secrets", "delete", "crm"), this::err);
     assertEquals("Warning: used by 2 jobs (a, b)\nWarning: used by 1 queue (mail)\n", err());
     assertEquals("secret/crm deleted\n", out());
+  }
+
+  @Test
+  void printsALimitedNumberAlsoForLists() {
+    responses.put("GET /queues?limit=500", "{\"queues\":[]}");
+    for (int i = 0; i < 150; i++) {
+      warnings.add("299 - \"" + i + "\"");
+    }
+    assertEquals(0, run("queues", "list"), this::err);
+    assertTrue(
+        err().contains("Warning: 99\nWarning: further warnings are omitted\nNo queues"), err());
+  }
+
+  @Test
+  void applySaysThatAnUnchangedResourceDoesNotRun(@TempDir Path directory) throws IOException {
+    responses.put("GET /jobs/a", "{\"id\":\"a\",\"manual\":true,\"status\":\"cancelled\"}");
+    responses.put("PUT /jobs/a?dry_run=true", "{\"job\":{\"id\":\"a\",\"manual\":true}}");
+    responses.put("GET /queues/q", "{\"name\":\"q\",\"paused\":true}");
+    responses.put("PUT /queues/q?dry_run=true", "{\"name\":\"q\",\"paused\":false}");
+    String file =
+        Files.writeString(
+                directory.resolve("a.yaml"),
+                "{queues: [{name: q, paused: false}], jobs: [{id: a, manual: true}]}")
+            .toString();
+    assertEquals(0, run("apply", "-f", file), this::err);
+    assertEquals("queue/q unchanged (paused)\njob/a unchanged (cancelled)\n", out());
+    assertTrue(err().contains("run queues resume q"), err());
   }
 }

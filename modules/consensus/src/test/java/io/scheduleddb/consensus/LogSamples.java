@@ -525,6 +525,7 @@ public final class LogSamples {
             List.of(),
             false));
     all.put("create-job-telling", telling(notifications));
+    all.put("put-queue-expected", new QueueCommand.PutQueue(queue, true, Queue.unlimited("mail")));
     all.put("put-queue-least", new QueueCommand.PutQueue(Queue.unlimited("mail"), false));
     all.put("delete-queue", new QueueCommand.DeleteQueue("mail"));
     all.put("pause-queue", new QueueCommand.PauseQueue("mail", true, "receiver is down"));

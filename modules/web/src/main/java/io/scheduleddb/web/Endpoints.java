@@ -15,6 +15,7 @@ import io.scheduleddb.web.endpoint.NotificationEndpoints;
 import io.scheduleddb.web.endpoint.OpenApiEndpoint;
 import io.scheduleddb.web.endpoint.OverviewEndpoints;
 import io.scheduleddb.web.endpoint.QueueEndpoints;
+import io.scheduleddb.web.endpoint.QueueWriteEndpoints;
 import io.scheduleddb.web.endpoint.SecretEndpoints;
 import io.scheduleddb.web.endpoint.SessionEndpoints;
 import io.scheduleddb.web.endpoint.SigningKeyEndpoints;
@@ -156,10 +157,11 @@ final class Endpoints {
             "/queues/{name}",
             QueueEndpoints.QUERY,
             exchange -> QueueEndpoints.queue(exchange, workers)),
-        Endpoint.put("/queues/{name}", Set.of("dry_run"), QueueEndpoints::put),
-        Endpoint.delete("/queues/{name}", QueueEndpoints::delete),
-        Endpoint.post("/queues/{name}/pause", Set.of(), QueueEndpoints::pause),
-        Endpoint.post("/queues/{name}/resume", Set.of(), QueueEndpoints::resume),
+        Endpoint.put("/queues/{name}", Set.of("dry_run"), QueueWriteEndpoints::put),
+        Endpoint.patch("/queues/{name}", QueueWriteEndpoints::patch),
+        Endpoint.delete("/queues/{name}", QueueWriteEndpoints::delete),
+        Endpoint.post("/queues/{name}/pause", Set.of(), QueueWriteEndpoints::pause),
+        Endpoint.post("/queues/{name}/resume", Set.of(), QueueWriteEndpoints::resume),
         Endpoint.post(
             "/queues/{name}/empty", BacklogEndpoints.EMPTY_QUERY, BacklogEndpoints::empty),
         Endpoint.post("/queues/{name}/leases", Set.of(), leases::poll).needing(Permission.WORK),

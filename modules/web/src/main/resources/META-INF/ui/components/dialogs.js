@@ -3,6 +3,7 @@ import { html, useLayoutEffect, useRef, useState } from '../standalone.module.js
 import { ErrorNotice } from './page.js';
 
 const TOAST_MS = 8_000;
+const MAX_WARNINGS = 5;
 
 /**
  * @typedef {object} Confirmation
@@ -19,14 +20,21 @@ const TOAST_MS = 8_000;
  * @typedef {Confirmation & {resolve: () => void}} OpenDialog
  */
 
-/** @type {{showToast: (text: string) => void, openDialog: (dialog: OpenDialog) => void}} set by the components */
-const mounted = { showToast: () => {}, openDialog: () => {} };
+/** @type {Record<'showToast'|'showWarning', (text: string) => void> & {openDialog: (dialog: OpenDialog) => void}} */
+const mounted = { showToast: () => {}, showWarning: () => {}, openDialog: () => {} };
+
+/** @type {(text: string) => void} shows a warning until the user dismisses it */
+export const warn = text => mounted.showWarning(text);
 
 /** @type {(text: string) => void} */
 export const toast = text => mounted.showToast(text);
 
 export function Toasts() {
   const [toasts, setToasts] = useState(/** @type {{text: string}[]} */ ([]));
+  const [warnings, setWarnings] = useState(/** @type {string[]} */ ([]));
+  /** @type {(all: string[], text: string) => string[]} */
+  const without = (all, text) => all.filter(each => each !== text);
+  mounted.showWarning = text => setWarnings(all => [...without(all, text), text].slice(-MAX_WARNINGS));
   mounted.showToast = text => {
     const added = { text };
     setToasts(all => [...all, added]);
@@ -34,6 +42,11 @@ export function Toasts() {
   };
   return html`
     <div class="toasts" role="status" aria-live="polite">
+      ${warnings.map(text => html`
+        <div key=${text} class="warning">
+          <span>Warning: ${text}</span>
+          <button onClick=${() => setWarnings(all => without(all, text))}>Dismiss</button>
+        </div>`)}
       ${toasts.map(each => html`<div key=${each}>${each.text}</div>`)}
     </div>`;
 }

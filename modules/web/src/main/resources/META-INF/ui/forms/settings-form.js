@@ -28,21 +28,27 @@ class ConcurrentChange extends Error {
 export const loadFields = async path => members((await exchange('GET', path)).json);
 
 /**
- * Saves the edited fields of a queue or namespace. PUT replaces all settings and has no If-Match, so the others are
- * read again just before saving.
- * @type {(path: string, fields: Field[], original: Fields, edited: Fields, load?: typeof loadFields) => Promise<void>}
+ * Returns the current settings of a queue or namespace, and throws if someone else has changed an edited field.
+ * @type {(path: string, fields: Field[], original: Fields, edited: Fields) => Promise<Fields>}
  */
-export async function saveSettings(path, fields, original, edited, load = loadFields) {
-  const latest = await load(path);
+export async function loadUnlessChanged(path, fields, original, edited) {
+  const latest = await loadFields(path);
   const conflicts = fields.filter(({ name }) =>
     new Set([original, edited, latest].map(each => each.get(name))).size === 3);
   if (conflicts.length > 0) {
     throw new ConcurrentChange(conflicts, latest);
   }
-  const merged = rebase(original, edited, latest);
-  // A queue stays paused or running if the request doesn't say which.
-  merged.delete('paused');
-  await request('PUT', path, objectText(merged));
+  return latest;
+}
+
+/**
+ * Saves the edited fields of a namespace. PUT replaces all settings and has no If-Match, so the others are read again
+ * just before saving.
+ * @type {(path: string, fields: Field[], original: Fields, edited: Fields) => Promise<void>}
+ */
+export async function saveSettings(path, fields, original, edited) {
+  const latest = await loadUnlessChanged(path, fields, original, edited);
+  await request('PUT', path, objectText(rebase(original, edited, latest)));
 }
 
 /**

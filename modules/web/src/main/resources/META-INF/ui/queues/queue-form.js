@@ -4,8 +4,9 @@ import { toast } from '../components/dialogs.js';
 import { loaded, Page } from '../components/page.js';
 import { FieldError } from '../forms/field-values.js';
 import { NOTICE_FIELDS, OAUTH_MEMBERS, rateField } from '../forms/object-fields.js';
-import { loadFields, saveSettings, SettingsForm } from '../forms/settings-form.js';
+import { loadFields, loadUnlessChanged, SettingsForm } from '../forms/settings-form.js';
 import { request } from '../lib/api.js';
+import { mergePatch } from '../lib/json-merge.js';
 import { objectText } from '../lib/json-text.js';
 import { queuePath } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
@@ -19,15 +20,6 @@ const NAME = { name: 'name', type: 'name', required: true, wide: true };
 function rateWithBurst(name, label) {
   const { fields = [], ...rate } = rateField(name, label, 'Starts');
   return { ...rate, fields: [...fields, { name: 'burst', type: 'integer', placeholder: 'Evenly spaced' }] };
-}
-
-/** @type {(path: string) => Promise<Fields>} omits the default of `key_concurrency`, which depends on the order */
-async function loadQueue(path) {
-  const queue = await loadFields(path);
-  if (queue.get('key_concurrency') === (queue.has('order') ? '0' : '1')) {
-    queue.delete('key_concurrency');
-  }
-  return queue;
 }
 
 /** @type {Field[]} */
@@ -76,13 +68,22 @@ async function save(original, edited, fields) {
   const name = JSON.parse(edited.get('name') ?? '""');
   if (!original.has('name')) {
     // Every name refers to a queue, so a queue counts as new until it has settings.
-    const existing = await loadQueue(queuePath(name));
+    const existing = await loadFields(queuePath(name));
+    if (existing.get('key_concurrency') === '1') {
+      existing.delete('key_concurrency');
+    }
     if (fields.some(field => field !== NAME && existing.has(field.name))) {
       throw new FieldError('/name', `The queue ${name} already exists.`);
     }
     await request('PUT', queuePath(name), objectText(edited));
   } else {
-    await saveSettings(queuePath(name), fields, original, edited, loadQueue);
+    await loadUnlessChanged(queuePath(name), fields, original, edited);
+    // The default of key_concurrency depends on the order, so a new order is sent with the value that the form shows.
+    const known = new Map(original);
+    if (original.get('order') !== edited.get('order') && edited.has('key_concurrency')) {
+      known.delete('key_concurrency');
+    }
+    await request('PATCH', queuePath(name), mergePatch(known, edited));
   }
   toast(`The queue ${name} was saved.`);
   location.hash = `#${queuePath(name)}`;
@@ -90,7 +91,7 @@ async function save(original, edited, fields) {
 
 /** @param {PageProps} props */
 export function QueueFormPage({ route: { rest: [name] } }) {
-  const source = useData(async () => name ? loadQueue(queuePath(name)) : new Map(), [name]);
+  const source = useData(async () => name ? loadFields(queuePath(name)) : new Map(), [name]);
   return html`
     <${Page} title=${name ? `Edit queue ${name}` : 'New queue'} parent=${['Queues', '#/queues']}>
       ${source.data ? html`

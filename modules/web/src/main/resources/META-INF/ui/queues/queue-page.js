@@ -18,7 +18,7 @@ import { deleteQueue, emptyQueue } from './queue-repairs.js';
 
 const MAX_HANDLERS = 10;
 /** The obstacles that don't go away by themselves. */
-const NEEDS_ATTENTION = ['no_worker', 'paused', 'deliveries_paused', 'storage_hold'];
+const NEEDS_ATTENTION = ['unknown_queue', 'no_worker', 'paused', 'deliveries_paused', 'storage_hold'];
 
 /** @param {PageProps} props */
 export function QueuePage({ route: { rest: [name] }, can }) {

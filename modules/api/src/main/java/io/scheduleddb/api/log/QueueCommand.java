@@ -20,8 +20,14 @@ public sealed interface QueueCommand extends Command {
   /// Sets the limits of a queue.
   ///
   /// @param keepsPause whether to keep the current pause state instead of the one in `queue`
-  record PutQueue(Queue queue, boolean keepsPause)
-      implements QueueCommand, ClientCommand<Reply.QueueSet>, StoringCommand {}
+  /// @param expected if set, the command is refused unless the queue has these settings, apart from
+  ///   its pause
+  record PutQueue(Queue queue, boolean keepsPause, @Nullable Queue expected)
+      implements QueueCommand, ClientCommand<Reply.QueueSet>, StoringCommand {
+    public PutQueue(Queue queue, boolean keepsPause) {
+      this(queue, keepsPause, null);
+    }
+  }
 
   /// Removes the settings of a queue.
   record DeleteQueue(String name) implements QueueCommand, ClientCommand<Reply.Deleted> {}
@@ -53,7 +59,7 @@ public sealed interface QueueCommand extends Command {
             CommandType.define(50, PutQueue.class)
                 .write(Types::writePut)
                 .read(Types::readPut)
-                .since(it -> format(it.queue()))
+                .since(it -> it.expected() == null ? format(it.queue()) : LogFormat.VERSION_1_3)
                 .auditSubject(it -> it.queue().name())
                 .locks(
                     it -> it.queue().paused() ? new CommandLock.OfQueue(it.queue().name()) : null)
@@ -137,6 +143,8 @@ public sealed interface QueueCommand extends Command {
         out.number(18, queue.keyRate().burst());
       }
       out.maybeSpan(19, queue.keepCompleted());
+      out.maybeMessage(
+          20, put.expected(), (inner, expected) -> writePut(inner, new PutQueue(expected, false)));
     }
 
     private static PutQueue readPut(ProtoFields in) {
@@ -155,7 +163,8 @@ public sealed interface QueueCommand extends Command {
               new Queue.Order(in.flag(14), in.flag(15)),
               in.small(16) == 0 ? null : new Queue.Rate(in.small(16), in.span(17), in.small(18)),
               in.maybe(19, ProtoReader::span));
-      return new PutQueue(queue, in.flag(8));
+      return new PutQueue(
+          queue, in.flag(8), in.maybeMessage(20, inner -> readPut(inner.fields()).queue()));
     }
 
     private static int format(Queue queue) {

@@ -19,7 +19,14 @@ public interface QueueService {
   /// Replaces the settings of a queue.
   ///
   /// @param paused null to keep the current pause state
-  Reply.QueueSet put(Queue queue, @Nullable Boolean paused);
+  /// @param expected the settings from which `queue` was derived, or null. If they have changed
+  ///   since, the call fails with `PRECONDITION_FAILED`
+  Reply.QueueSet put(Queue queue, @Nullable Boolean paused, @Nullable Queue expected);
+
+  /// Replaces the settings of a queue, whatever they are.
+  default Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
+    return put(queue, paused, null);
+  }
 
   /// Removes the settings of a queue, which then has no limits.
   void delete(String name);
@@ -33,6 +40,12 @@ public interface QueueService {
 
   /// Returns the settings of a queue from this node's store, without counting its load.
   Queue settings(String name);
+
+  /// Returns whether a queue has stored settings, according to this node's store.
+  boolean hasSettings(String name);
+
+  /// Returns whether a queue has settings or jobs, according to this node's store.
+  boolean exists(String name);
 
   /// Returns the settings of a namespace's queues from this node's store.
   List<Queue> settings(NamespaceName namespace);

@@ -80,10 +80,10 @@ public final class ApplyCommand {
 
   private void apply(Change change) {
     try {
-      if (!dryRun && change.isNeeded()) {
-        put(change);
-      }
-      report(change.resource().title(), change.verb());
+      // Only the server knows whether a change revives a job. Its dry run warns if it doesn't.
+      String halt = !change.isNeeded() ? change.halt() : dryRun ? "" : Change.haltOf(put(change));
+      report(change.resource().title(), change.verb() + (halt.isEmpty() ? "" : " (" + halt + ")"));
+      warnIfPauseDiffers(change);
       change.differences().forEach(line -> terminal.show("  " + line));
     } catch (RefusedException e) {
       failed = true;
@@ -92,16 +92,32 @@ public final class ApplyCommand {
     }
   }
 
-  private void put(Change change) {
+  /// A pause alone is no change, so that a deployment doesn't undo an operator's pause.
+  private void warnIfPauseDiffers(Change change) {
+    Resource resource = change.resource();
+    boolean wanted = JsonFields.isTrue(resource.body(), "paused");
+    if (resource.kind() == Resource.Kind.QUEUE
+        && !change.isNeeded()
+        && resource.body().containsKey("paused")
+        && wanted == change.halt().isEmpty()) {
+      terminal.say(
+          "Warning: paused: %s was not applied to %s; run queues %s %s"
+              .formatted(wanted, resource.title(), wanted ? "pause" : "resume", resource.name()));
+    }
+  }
+
+  /// Stores a resource, and returns the response.
+  private JsonObject put(Change change) {
     Resource resource = change.resource();
     RequestUrl url = RequestUrl.of(resource.kind().list, resource.name());
-    if (resource.kind() != Resource.Kind.JOB) {
-      invocation.server().send("PUT", url, resource.body());
-    } else if (change.before() == null) {
-      invocation.server().send("PUT", url, resource.body(), "If-None-Match", "*");
-    } else {
-      invocation.server().send("PUT", url, resource.body(), "If-Match", change.revision());
+    String[] condition = {};
+    if (resource.kind() == Resource.Kind.JOB) {
+      condition =
+          change.before() == null
+              ? new String[] {"If-None-Match", "*"}
+              : new String[] {"If-Match", change.revision()};
     }
+    return invocation.server().send("PUT", url, resource.body(), condition).body();
   }
 
   private void report(String title, String verb) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.apply;
 
+import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,14 +11,19 @@ import org.jspecify.annotations.Nullable;
 /// @param before the stored resource, or null if it doesn't exist
 /// @param after the resource after the change
 /// @param relinks whether a predecessor of the job is created, which changes the job in any case
+/// @param halt why the stored resource doesn't run, such as `paused`; empty if it does
 record Change(
     Resource resource,
     String revision,
     @Nullable JsonObject before,
     JsonObject after,
-    boolean relinks) {
-  Change(Resource resource, String revision, @Nullable JsonObject before, JsonObject after) {
-    this(resource, revision, before, after, false);
+    boolean relinks,
+    String halt) {
+  /// Returns the state of a job or queue if it keeps it from running, or else an empty string.
+  static String haltOf(JsonObject resource) {
+    String status =
+        JsonFields.isTrue(resource, "paused") ? "paused" : JsonFields.text(resource, "status");
+    return List.of("pending", "in_progress").contains(status) ? "" : status;
   }
 
   List<String> differences() {

@@ -87,7 +87,12 @@ final class ChangePlanner {
     List<String> times = List.of("created_at", "updated_at");
     JsonObject after = JsonDocuments.without(preview(calendar, calendar.body()), times);
     return new Change(
-        calendar, "", stored == null ? null : JsonDocuments.without(stored.body(), times), after);
+        calendar,
+        "",
+        stored == null ? null : JsonDocuments.without(stored.body(), times),
+        after,
+        false,
+        "");
   }
 
   /// Plans a queue. Queues exist implicitly, so this is never a creation. Runtime state, including
@@ -107,7 +112,12 @@ final class ChangePlanner {
             "paused",
             "reason");
     return new Change(
-        queue, "", JsonDocuments.without(before, state), JsonDocuments.without(after, state));
+        queue,
+        "",
+        JsonDocuments.without(before, state),
+        JsonDocuments.without(after, state),
+        false,
+        Change.haltOf(before));
   }
 
   private Change job(Resource job) {
@@ -127,7 +137,8 @@ final class ChangePlanner {
             stored == null ? "" : stored.revision(),
             before,
             after,
-            graph.followsCreated(body));
+            graph.followsCreated(body),
+            stored == null ? "" : Change.haltOf(stored.body()));
     graph.add(change);
     return change;
   }

@@ -7,10 +7,12 @@ import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.TimeText;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import java.util.function.Predicate;
 
 /// Parses and formats limits: numbers, sizes and rates such as `600/1m`.
 final class Limits {
-  /// The option value that removes a limit.
+  /// The option value that removes a limit. It is sent as null, which both `PUT` and `PATCH`
+  /// accept.
   private static final String NONE = "none";
 
   private Limits() {}
@@ -31,35 +33,38 @@ final class Limits {
       String option, String field, JsonObjectBuilder limits, Invocation invocation) {
     String rate = invocation.option(option);
     if (NONE.equals(rate)) {
-      limits.remove(field);
+      limits.addNull(field);
     } else if (rate != null) {
       limits.add(field, read(option, rate));
     }
   }
 
-  /// Changes a rate limit and its burst. Each keeps its value in `before` if its option is absent.
-  static void setRate(
+  /// Adds the changes of a rate limit and its burst to a merge patch.
+  ///
+  /// @param isSet asks the server whether a field has a value
+  static void patchRate(
       String option,
       String burstOption,
       String field,
-      JsonObject before,
-      JsonObjectBuilder limits,
+      Predicate<String> isSet,
+      JsonObjectBuilder patch,
       Invocation invocation) {
     String text = invocation.option(option);
-    if (NONE.equals(text) || (text == null && !before.containsKey(field))) {
+    if (text == null && !invocation.has(burstOption)) {
+      return;
+    }
+    if (NONE.equals(text) || (text == null && !isSet.test(field))) {
       if (!NONE.equals(invocation.option(burstOption, NONE))) {
         throw CliException.usage(burstOption + " needs a rate; set it with " + option);
       }
-      limits.remove(field);
+      setRate(option, field, patch, invocation);
       return;
     }
     JsonObjectBuilder rate =
-        JsonDocuments.JSON.createObjectBuilder(JsonFields.object(before, field));
-    if (text != null) {
-      read(option, text).forEach(rate::add);
-    }
+        JsonDocuments.JSON.createObjectBuilder(
+            text == null ? JsonObject.EMPTY_JSON_OBJECT : read(option, text));
     setNumber(burstOption, "burst", rate, invocation);
-    limits.add(field, rate);
+    patch.add(field, rate);
   }
 
   /// Sets or removes a field that the server parses, if its option is present.
@@ -67,7 +72,7 @@ final class Limits {
       String option, String field, JsonObjectBuilder limits, Invocation invocation) {
     String text = invocation.option(option);
     if (NONE.equals(text)) {
-      limits.remove(field);
+      limits.addNull(field);
     } else if (text != null) {
       limits.add(field, text);
     }
@@ -104,7 +109,7 @@ final class Limits {
       String option, String field, JsonObjectBuilder limits, Invocation invocation) {
     String size = invocation.option(option);
     if (NONE.equals(size)) {
-      limits.remove(field);
+      limits.addNull(field);
     } else if (size != null) {
       limits.add(field, ByteSizes.parse(option, size));
     }
@@ -114,7 +119,7 @@ final class Limits {
   static void setNumber(
       String option, String field, JsonObjectBuilder limits, Invocation invocation) {
     if (NONE.equals(invocation.option(option))) {
-      limits.remove(field);
+      limits.addNull(field);
     } else if (invocation.has(option)) {
       limits.add(field, invocation.number(option, 1));
     }

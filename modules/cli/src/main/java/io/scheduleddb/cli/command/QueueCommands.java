@@ -13,6 +13,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `queues list`, `workers`, `set`, `pause`, `resume` and `delete`.
@@ -130,33 +131,22 @@ final class QueueCommands {
 
   private static int set(Invocation invocation) {
     RequestUrl url = RequestUrl.of("queues", invocation.arguments().getFirst());
-    JsonObject before = invocation.server().get(url).body();
-    JsonObjectBuilder queue =
-        JsonDocuments.JSON.createObjectBuilder(
-            JsonDocuments.without(
-                before,
-                List.of(
-                    "name",
-                    "namespace",
-                    "waiting",
-                    "waiting_since",
-                    "held_until",
-                    "leased",
-                    "workers",
-                    "in_flight",
-                    "reason")));
-    if (before.getInt("key_concurrency", 1) == (isFair(before) ? 0 : 1)) {
-      // The default depends on the order.
-      queue.remove("key_concurrency");
-    }
+    JsonObjectBuilder queue = JsonDocuments.JSON.createObjectBuilder();
     Limits.setText("--order", "order", queue, invocation);
     Limits.setBoolean("--strict-priority", "strict_priority", queue, invocation);
     Limits.setText("--keep-completed", "keep_completed", queue, invocation);
     Limits.setNumber("--concurrency", "concurrency", queue, invocation);
     Limits.setNumber("--key-concurrency", "key_concurrency", queue, invocation);
-    Limits.setRate("--rate", "--burst", "rate", before, queue, invocation);
-    Limits.setRate("--key-rate", "--key-burst", "key_rate", before, queue, invocation);
-    invocation.server().send("PUT", url, queue.build());
+    Predicate<String> isSet = field -> invocation.server().get(url).body().containsKey(field);
+    Limits.patchRate("--rate", "--burst", "rate", isSet, queue, invocation);
+    Limits.patchRate("--key-rate", "--key-burst", "key_rate", isSet, queue, invocation);
+    JsonObject patch = queue.build();
+    invocation.server().send("PATCH", url, patch);
+    if (patch.isEmpty()) {
+      invocation
+          .terminal()
+          .say("Warning: no limit was changed; name one, such as --concurrency 10");
+    }
     invocation.terminal().out().println("queue/" + invocation.arguments().getFirst() + " set");
     return 0;
   }

@@ -112,7 +112,6 @@ public final class ServerConnection implements AutoCloseable {
   }
 
   private ServerResponse respond(HttpResult.Response response) {
-    warnings.report(response.headers());
     String revision = response.headers().firstValue("ETag").orElse("");
     try (InputStream in = response.content().stream()) {
       byte[] bytes = in.readAllBytes();
@@ -195,7 +194,10 @@ public final class ServerConnection implements AutoCloseable {
   private HttpResult.Response exchange(
       String method, RequestUrl url, Map<String, String> headers, @Nullable String body) {
     try {
-      return transport.send(method, url.path(settings.namespace()), headers, body);
+      HttpResult.Response response =
+          transport.send(method, url.path(settings.namespace()), headers, body);
+      warnings.report(response.headers());
+      return response;
     } catch (RefusedException e) {
       if (url.isOfChosenNamespace()) {
         namespace.after(e);

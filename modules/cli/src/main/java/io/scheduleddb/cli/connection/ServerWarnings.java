@@ -11,9 +11,8 @@ final class ServerWarnings {
   /// A proxy may join several headers into one. Codes other than 299 come from caches.
   private static final Pattern WARNING = Pattern.compile("\\b299 \\S+ \"([^\"]*)\"");
 
-  /// The number of warnings to remember. Further warnings are still reported, but may be reported
-  /// more than once.
-  private static final int MAX_REMEMBERED = 1_000;
+  /// Bounds the output of a command that sends thousands of requests.
+  private static final int MAX_REPORTED = 100;
 
   private final Consumer<String> sink;
   private final Set<String> reported = new HashSet<>();
@@ -27,8 +26,12 @@ final class ServerWarnings {
         .matcher(String.join(", ", headers.allValues("Warning")))
         .results()
         .map(match -> match.group(1))
-        .filter(text ->
-            reported.size() < MAX_REMEMBERED ? reported.add(text) : !reported.contains(text))
-        .forEach(sink);
+        .forEach(this::report);
+  }
+
+  private void report(String text) {
+    if (reported.size() <= MAX_REPORTED && reported.add(text)) {
+      sink.accept(reported.size() > MAX_REPORTED ? "further warnings are omitted" : text);
+    }
   }
 }

@@ -1,6 +1,8 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Queue;
@@ -61,10 +63,32 @@ public final class ReplicatedQueueService implements QueueService {
   }
 
   @Override
-  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
+  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused, @Nullable Queue expected) {
     check(queue);
     Queue wanted = queue.paused(paused != null && paused, queue.reason());
-    return commandClient.submit(new QueueCommand.PutQueue(wanted, paused == null));
+    try {
+      return commandClient.submit(new QueueCommand.PutQueue(wanted, paused == null, expected));
+    } catch (ProblemException refusal) {
+      if (expected == null || refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
+        throw refusal;
+      }
+      // Older nodes can't compare the settings.
+      return put(queue, paused, null);
+    }
+  }
+
+  @Override
+  public boolean hasSettings(String name) {
+    return commandClient.reader().queues().queue(name) != null;
+  }
+
+  @Override
+  public boolean exists(String name) {
+    // Names are printable ASCII, so none sorts between this text and `name`.
+    int last = name.length() - 1;
+    String before = name.substring(0, last) + (char) (name.charAt(last) - 1) + (char) 0x7f;
+    return commandClient.reader().queues().queues(before, 1).stream()
+        .anyMatch(queue -> queue.name().equals(name));
   }
 
   @Override

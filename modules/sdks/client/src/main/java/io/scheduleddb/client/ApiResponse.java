@@ -3,7 +3,6 @@ package io.scheduleddb.client;
 import io.scheduleddb.client.http.HttpResult;
 import io.scheduleddb.client.json.JsonReader;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -28,10 +27,6 @@ public final class ApiResponse {
   /** Returns the first value of a header. The name is case-insensitive. */
   public Optional<String> header(String name) {
     return response.headers().firstValue(name);
-  }
-
-  List<String> warnings() {
-    return response.headers().allValues("Warning");
   }
 
   /** Returns the raw body. */

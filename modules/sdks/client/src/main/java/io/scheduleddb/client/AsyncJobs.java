@@ -170,7 +170,7 @@ public final class AsyncJobs {
             .field("until", span.toString())
             .with(options)
             .repeatable(),
-        response -> job(warned(response)));
+        AsyncJobs::job);
   }
 
   /** Runs {@link Jobs#resume} asynchronously. */
@@ -180,15 +180,14 @@ public final class AsyncJobs {
 
   private CompletableFuture<Job> act(String id, String action, RequestOption... options) {
     return requests.send(
-        ApiRequest.post(JOBS, id, action).with(options).repeatable(),
-        response -> job(warned(response)));
+        ApiRequest.post(JOBS, id, action).with(options).repeatable(), AsyncJobs::job);
   }
 
   /** Runs {@link Jobs#trigger} asynchronously. */
   public CompletableFuture<Occurrence> trigger(String id, RequestOption... options) {
     return requests.send(
         ApiRequest.post(JOBS, id, "trigger").with(options).once(requests.timeLimit()),
-        response -> new Occurrence(warned(response).json()));
+        response -> new Occurrence(response.json()));
   }
 
   /** Runs {@link Jobs#triggerWith} asynchronously. */
@@ -199,7 +198,7 @@ public final class AsyncJobs {
             .field("payload", Payloads.encode(payload, requests.codec()))
             .with(options)
             .once(requests.timeLimit()),
-        response -> new Occurrence(warned(response).json()));
+        response -> new Occurrence(response.json()));
   }
 
   /** Runs {@link Jobs#sendEvent} asynchronously. */
@@ -276,11 +275,6 @@ public final class AsyncJobs {
     return requests.sendLong(
         request.with(options).parameter("dry_run", true).repeatable(),
         response -> new BulkResult(response.json(), "done", "refused"));
-  }
-
-  private ApiResponse warned(ApiResponse response) {
-    requests.warnings().log("The server accepted a request with a warning: ", response);
-    return response;
   }
 
   private static Job job(ApiResponse response) {

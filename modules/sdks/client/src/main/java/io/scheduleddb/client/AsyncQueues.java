@@ -34,6 +34,14 @@ public final class AsyncQueues {
     return requests.send(request.with(options), AsyncQueues::queue);
   }
 
+  /** Runs {@link Queues#update} asynchronously. */
+  public CompletableFuture<Queue> update(
+      String name, QueueLimits changes, RequestOption... options) {
+    ApiRequest request = ApiRequest.patch(QUEUES, name);
+    changes.apply(request);
+    return requests.send(request.with(options), AsyncQueues::queue);
+  }
+
   /** Runs {@link Queues#pause} asynchronously. */
   public CompletableFuture<Queue> pause(String name, RequestOption... options) {
     return act(name, "pause", options);

@@ -181,7 +181,7 @@ final class CreateBatcher {
       calls.forEach(call -> call.resend(requests, !isRejected));
       return;
     }
-    requests.warnings().log(new ApiResponse(response));
+    requests.warnings().log(response.headers());
     for (int i = 0; i < calls.size(); i++) {
       JsonObject result = results.get(i);
       Optional<JsonObject> job =

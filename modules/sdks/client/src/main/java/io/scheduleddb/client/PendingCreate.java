@@ -72,12 +72,7 @@ final class PendingCreate {
   /** Sends the call alone, and returns a future that completes when the request has ended. */
   CompletableFuture<?> send(Requests requests) {
     CompletableFuture<Job> sent =
-        requests.send(
-            request,
-            response -> {
-              requests.warnings().log(response);
-              return new Job(response.json(), response.status());
-            });
+        requests.send(request, response -> new Job(response.json(), response.status()));
     result.whenComplete((job, thrown) -> {
       if (result.isCancelled()) {
         sent.cancel(true);

@@ -30,6 +30,14 @@ public final class Queues {
     return Requests.await(async.set(name, limits, options));
   }
 
+  /**
+   * Changes the given limits of a queue, and keeps the others. To remove one, {@linkplain
+   * QueueLimits#set set} it to null.
+   */
+  public Queue update(String name, QueueLimits changes, RequestOption... options) {
+    return Requests.await(async.update(name, changes, options));
+  }
+
   /** Pauses a queue. None of its calls start until it is resumed. */
   public Queue pause(String name, RequestOption... options) {
     return Requests.await(async.pause(name, options));

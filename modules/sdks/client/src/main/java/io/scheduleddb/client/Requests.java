@@ -22,9 +22,15 @@ final class Requests {
   private final NodeClient nodes;
   private final Duration timeLimit;
   private final PayloadCodec codec;
-  private final ServerWarnings warnings = new ServerWarnings();
+  private final ServerWarnings warnings;
 
   Requests(NodeClient nodes, Duration timeLimit, PayloadCodec codec) {
+    this(nodes, timeLimit, codec, new ServerWarnings());
+  }
+
+  private Requests(
+      NodeClient nodes, Duration timeLimit, PayloadCodec codec, ServerWarnings warnings) {
+    this.warnings = warnings;
     this.nodes = nodes;
     this.timeLimit = timeLimit;
     this.codec = codec;
@@ -55,7 +61,7 @@ final class Requests {
    * application's requests don't wait for each other.
    */
   Requests independent() {
-    return new Requests(nodes.independent(), timeLimit, codec);
+    return new Requests(nodes.independent(), timeLimit, codec, warnings);
   }
 
   /** Returns the time limit that lets each attempt of a long poll wait this long. */
@@ -126,7 +132,7 @@ final class Requests {
             isOpen));
   }
 
-  private static ApiResponse response(ApiRequest request, HttpResult result) {
+  private ApiResponse response(ApiRequest request, HttpResult result) {
     if (result instanceof HttpResult.Silence silence) {
       throw NoAnswerException.of(request, silence);
     }
@@ -135,6 +141,7 @@ final class Requests {
     if (received.status() / 100 != 2 && !isMissing) {
       throw ApiException.refused(received);
     }
+    warnings.log(received.headers());
     return new ApiResponse(received);
   }
 

@@ -1,27 +1,43 @@
 package io.scheduleddb.client;
 
 import java.lang.System.Logger.Level;
+import java.net.http.HttpHeaders;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Logs the server's warnings about jobs, without repeating them for every job. */
+/** Logs the server's warnings, each once per period and only so many. Thread-safe. */
 final class ServerWarnings {
-  private static final int MAX_REMEMBERED_WARNINGS = 100;
+  /** A proxy may join several headers into one. Codes other than 299 come from caches. */
+  private static final Pattern WARNING = Pattern.compile("\\b299 \\S+ \"([^\"]*)\"");
 
-  private final Set<String> logged = ConcurrentHashMap.newKeySet();
+  private static final int MAX_PER_PERIOD = 100;
+  private static final Duration PERIOD = Duration.ofHours(1);
 
-  void log(ApiResponse response) {
-    log("A job was stored with a warning: ", response);
+  private final Set<String> logged = new HashSet<>();
+  private long periodStartNanos = System.nanoTime();
+
+  void log(HttpHeaders headers) {
+    for (String header : headers.allValues("Warning")) {
+      for (Matcher warning = WARNING.matcher(header); warning.find(); ) {
+        log(warning.group(1));
+      }
+    }
   }
 
-  void log(String prefix, ApiResponse response) {
-    for (String warning : response.warnings()) {
-      if (logged.size() > MAX_REMEMBERED_WARNINGS) {
-        logged.clear();
-      }
-      if (logged.add(warning)) {
-        BackgroundLog.log(Level.WARNING, prefix + warning.replaceFirst("^299 - \"(.*)\"$", "$1"));
-      }
+  private synchronized void log(String text) {
+    if (System.nanoTime() - periodStartNanos > PERIOD.toNanos()) {
+      periodStartNanos = System.nanoTime();
+      logged.clear();
+    }
+    if (logged.size() <= MAX_PER_PERIOD && logged.add(text)) {
+      BackgroundLog.log(
+          Level.WARNING,
+          logged.size() > MAX_PER_PERIOD
+              ? "Further warnings from the server are omitted for up to an hour"
+              : "The server accepted a request with a warning: " + text);
     }
   }
 }

@@ -102,7 +102,8 @@ class CombinedCreatesIT {
         line -> !(line.getMessage().contains("absent") && logged.complete(line.getMessage())));
     try {
       jobs.enqueue(job(0).set("signing_secret", "absent"));
-      assertTrue(logged.get().startsWith("A job was stored with a warning: "), logged.get());
+      assertTrue(
+          logged.get().startsWith("The server accepted a request with a warning: "), logged.get());
     } finally {
       logger.setFilter(null);
       logger.setLevel(null);

@@ -26,7 +26,7 @@ class DependenciesIT {
         FILES
             + """
             set +e
-            apply() { scheduled-db apply --set s --prune "$@" 2>&1; }
+            apply() { scheduled-db apply --set s --prune "$@" 2>&1 | grep -v 'has no webhook_url'; }
             apply -f child.yaml -f root.yaml
             apply -f child.yaml -f root.yaml
             apply -f child.yaml

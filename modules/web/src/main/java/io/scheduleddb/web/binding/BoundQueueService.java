@@ -36,9 +36,21 @@ record BoundQueueService(QueueService all, SortedSet<String> names) implements Q
   }
 
   @Override
-  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
+  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused, @Nullable Queue expected) {
     requireAllowed(queue);
-    return all.put(queue, paused);
+    return all.put(queue, paused, expected);
+  }
+
+  @Override
+  public boolean hasSettings(String name) {
+    require(name);
+    return all.hasSettings(name);
+  }
+
+  @Override
+  public boolean exists(String name) {
+    require(name);
+    return all.exists(name);
   }
 
   @Override

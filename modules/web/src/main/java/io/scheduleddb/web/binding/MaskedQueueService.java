@@ -17,11 +17,23 @@ record MaskedQueueService(QueueService all) implements QueueService {
     all.check(queue);
   }
 
-  /// The result needs no masking, because its notification rules are the ones that the caller just
-  /// sent.
+  /// Masks the result of a patch. Otherwise, the rules are the ones that the caller just sent.
   @Override
-  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
-    return all.put(queue, paused);
+  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused, @Nullable Queue expected) {
+    Reply.QueueSet set = all.put(queue, paused, expected);
+    return expected == null
+        ? set
+        : new Reply.QueueSet(NotificationMask.of(set.queue()), set.created());
+  }
+
+  @Override
+  public boolean hasSettings(String name) {
+    return all.hasSettings(name);
+  }
+
+  @Override
+  public boolean exists(String name) {
+    return all.exists(name);
   }
 
   @Override

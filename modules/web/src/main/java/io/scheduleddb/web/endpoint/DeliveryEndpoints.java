@@ -4,6 +4,7 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.web.endpoint.common.PauseWarnings;
 import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.endpoint.job.JobWriteEndpoints;
 import io.scheduleddb.web.http.ApiRequest;
@@ -19,7 +20,8 @@ public final class DeliveryEndpoints {
     String body = request.content().text();
     var _ = ControlForm.read(body);
     Job job = service(request).retryNow(request.id(), request.key(body), request.ifMatch());
-    return JobWriteEndpoints.job(request.parts().scheduling(), job);
+    return JobWriteEndpoints.job(request.parts().scheduling(), job)
+        .warning(PauseWarnings.of(request, job));
   }
 
   public static ApiResponse state(ApiRequest request) {

@@ -23,6 +23,7 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.resource.NamespaceFields;
 import io.scheduleddb.web.resource.NotificationFields;
+import io.scheduleddb.web.resource.RateFields;
 import java.time.Instant;
 
 /// The endpoints that manage namespaces.
@@ -124,8 +125,8 @@ public final class NamespaceEndpoints {
     if (quota.maxBytes() > 0) {
       out.name("max_bytes").number(quota.maxBytes());
     }
-    QueueEndpoints.write("create_rate", quota.createRate(), out);
-    QueueEndpoints.write("call_rate", quota.callRate(), out);
+    RateFields.write("create_rate", quota.createRate(), out);
+    RateFields.write("call_rate", quota.callRate(), out);
     if (quota.concurrency() > 0) {
       out.name("concurrency").number(quota.concurrency());
     }

@@ -1,97 +1,39 @@
 package io.scheduleddb.web.endpoint;
 
-import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.QueueLeases;
 import io.scheduleddb.api.lease.WorkerStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
-import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.api.store.QueueStore;
-import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.endpoint.common.NamespacePages;
-import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
+import io.scheduleddb.web.endpoint.common.UnknownNames;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
-import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.lease.QueueDiagnosis;
 import io.scheduleddb.web.lease.WorkerDirectory;
 import io.scheduleddb.web.resource.LeaseWriter;
-import io.scheduleddb.web.resource.NotificationFields;
-import io.scheduleddb.web.resource.OAuthFields;
-import io.scheduleddb.web.resource.QueueFields;
-import java.util.ArrayList;
+import io.scheduleddb.web.resource.QueueSchema;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/// The endpoints under `/queues`.
+/// The endpoints that read queues.
 public final class QueueEndpoints {
   public static final Set<String> QUERY = Set.of("explain", QueryParameters.CONSISTENCY);
   public static final Set<String> LIST_QUERY =
       Set.of("explain", "cursor", "limit", QueryParameters.CONSISTENCY);
 
-  private static final String LIMITED_KEYS =
-      "with key_concurrency, a failing job holds its key, so new jobs with a concurrency_key"
-          + " get the short retry policy (5 attempts within 15 s) unless they set retry";
-
   private QueueEndpoints() {}
-
-  public static ApiResponse put(ApiRequest exchange) {
-    String name = exchange.name("queue");
-    QueueFields fields = QueueFields.read(exchange.content().requiredText(), exchange.rawId());
-    QueueService queues = exchange.parts().services().queues();
-    Queue wanted = fields.queue(name);
-    exchange.parts().services().notifications().check(wanted.notifications());
-    SecretWarnings secrets =
-        new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
-    secrets.check(wanted);
-    List<String> warnings = new ArrayList<>(secrets.warnings());
-    if (wanted.order().fair() && wanted.keyConcurrency() > 0) {
-      warnings.add(LIMITED_KEYS);
-    }
-    if (exchange.query().bool("dry_run")) {
-      queues.check(wanted);
-      return ApiResponse.ok(settings(wanted, new JsonBuffer().open('{')).close('}'))
-          .warning(warnings);
-    }
-    Reply.QueueSet set = queues.put(wanted, fields.paused);
-    if (set.queue().paused()) {
-      TakeoverBarrier.await(exchange);
-    }
-    Status status = set.created() ? Status.CREATED_201 : Status.OK_200;
-    return ApiResponse.json(status, settings(set.queue(), new JsonBuffer().open('{')).close('}'))
-        .with(exchange.location("/queues/" + exchange.rawId()))
-        .warning(warnings);
-  }
-
-  public static ApiResponse delete(ApiRequest exchange) {
-    exchange.parts().services().queues().delete(exchange.name("queue"));
-    return ApiResponse.noContent();
-  }
-
-  public static ApiResponse pause(ApiRequest exchange) {
-    String reason = ControlForm.read(exchange.content().text(), "reason").reason;
-    Queue paused = exchange.parts().services().queues().pause(exchange.name("queue"), reason);
-    TakeoverBarrier.await(exchange);
-    return ApiResponse.ok(settings(paused, new JsonBuffer().open('{')).close('}'));
-  }
-
-  public static ApiResponse resume(ApiRequest exchange) {
-    ControlForm.read(exchange.content().text());
-    Queue resumed = exchange.parts().services().queues().resume(exchange.name("queue"));
-    return ApiResponse.ok(settings(resumed, new JsonBuffer().open('{')).close('}'));
-  }
 
   public static ApiResponse queue(ApiRequest exchange, WorkerDirectory workers) {
     Consistency consistency = exchange.awaitConsistency();
@@ -137,11 +79,14 @@ public final class QueueEndpoints {
       List<WorkerStatus> polling = pollers.getOrDefault(name, List.of());
       write(held, polling, out);
       if (explains) {
+        // A queue that workers poll isn't misspelled, even if it has no jobs yet.
+        boolean isUsed = shown.load().waiting() > 0 || !polling.isEmpty();
         new QueueDiagnosis(
                 shown,
                 exchange.parts().services().queues().constraints(name),
                 polling,
                 held.holders(),
+                isUsed || queues.size() > 1 ? null : UnknownNames.ofQueue(exchange, name),
                 exchange.parts().clock().instant())
             .write(out);
       }
@@ -171,41 +116,9 @@ public final class QueueEndpoints {
     }
   }
 
-  /// Writes the rate, or nothing if it is null.
-  static void write(String name, Queue.@Nullable Rate rate, JsonBuffer out) {
-    if (rate != null) {
-      out.name(name).open('{').name("starts").number(rate.starts());
-      out.name("per").text(rate.period().toString());
-      if (rate.burst() > 0) {
-        out.name("burst").number(rate.burst());
-      }
-      out.close('}');
-    }
-  }
-
-  private static JsonBuffer settings(Queue queue, JsonBuffer out) {
+  static JsonBuffer settings(Queue queue, JsonBuffer out) {
     LocalNames.write("name", queue.name(), out);
-    write("rate", queue.rate(), out);
-    if (queue.concurrency() > 0) {
-      out.name("concurrency").number(queue.concurrency());
-    }
-    out.name("key_concurrency").number(queue.keyConcurrency());
-    write("key_rate", queue.keyRate(), out);
-    if (queue.order().fair()) {
-      out.name("order").text("fair");
-    }
-    if (queue.order().strictPriority()) {
-      out.name("strict_priority").bool(true);
-    }
-    if (queue.keepCompleted() != null) {
-      out.name("keep_completed").text(queue.keepCompleted().toString());
-    }
-    if (queue.oauth() != null) {
-      OAuthFields.write("oauth2", queue.oauth(), out);
-    }
-    out.maybeText("signing_secret", queue.signingSecret());
-    NotificationFields.write(queue.notifications(), out);
-    out.name("paused").bool(queue.paused());
+    QueueSchema.write(queue, out).name("paused").bool(queue.paused());
     out.maybeText("reason", queue.reason());
     return out;
   }

@@ -84,12 +84,24 @@ public record ApiResponse(
     return new ApiResponse(status, type, body, more, stream, file, refusal, created);
   }
 
-  /// Adds a `Warning` header with the given texts, in the form that Kubernetes uses.
-  ///
-  /// @param texts printable ASCII, without double quotes or backslashes
+  /// Adds `Warning` headers with the given texts, which may contain user input.
   public ApiResponse warning(List<String> texts) {
-    String[] values = texts.stream().map(text -> "299 - \"" + text + "\"").toArray(String[]::new);
-    return texts.isEmpty() ? this : with(HeaderValues.create(HeaderNames.WARNING, values));
+    if (texts.isEmpty()) {
+      return this;
+    }
+    // A later header would replace an earlier one of the same name.
+    List<String> all = new ArrayList<>();
+    List<Header> others = new ArrayList<>();
+    for (Header header : headers) {
+      if (header.headerName().equals(HeaderNames.WARNING)) {
+        all.addAll(WarningHeader.texts(header));
+      } else {
+        others.add(header);
+      }
+    }
+    all.addAll(texts);
+    others.add(WarningHeader.of(all));
+    return new ApiResponse(status, type, body, others, stream, file, refusal, created);
   }
 
   public ApiResponse typed(Header type) {

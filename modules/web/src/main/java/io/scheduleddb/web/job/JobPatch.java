@@ -1,24 +1,19 @@
 package io.scheduleddb.web.job;
 
 import io.scheduleddb.api.JsonBuffer;
-import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.web.json.CompactJson;
-import io.scheduleddb.web.json.FieldErrors;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.web.json.JsonInput;
-import io.scheduleddb.web.json.ObjectReader;
-import jakarta.json.stream.JsonParser.Event;
-import java.util.LinkedHashMap;
+import io.scheduleddb.web.json.MergePatch;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// Applies a merge patch (RFC 7396) to a job's API representation. Read-only fields are removed
 /// first, and so is `type`, which follows from the schedule. Unpatched values keep their exact
 /// text.
 public final class JobPatch {
-  static final String JSON_NULL = "null";
+  static final String JSON_NULL = MergePatch.JSON_NULL;
 
   private JobPatch() {}
 
@@ -28,9 +23,9 @@ public final class JobPatch {
   public static String apply(String patch, JobSpec spec) {
     JsonBuffer shown = new JsonBuffer().open('{');
     JobWriter.writeSpec(spec, shown);
-    Map<String, Object> job = read(JsonInput.decoded(shown.close('}').toBytes()));
+    Map<String, Object> job = MergePatch.read(JsonInput.decoded(shown.close('}').toBytes()));
     job.keySet().removeIf(name -> !JobFields.TABLE.containsKey(name) || name.equals("type"));
-    Map<String, Object> changes = read(patch);
+    Map<String, Object> changes = MergePatch.read(patch);
     SchedulePatch.removeReplacedSchedule(job, changes);
     removeReplacedTarget(job, changes);
     removeReplacedPayload(job, changes);
@@ -38,16 +33,14 @@ public final class JobPatch {
       job.remove("unique_for");
     }
     PolicyPatch.removeDefaults(job, changes, spec);
-    JsonBuffer merged = new JsonBuffer();
-    write(merge(job, changes), merged);
-    return merged.toString();
+    return MergePatch.apply(job, changes);
   }
 
   /// Checks a patch's syntax.
   ///
   /// @throws ProblemException if the patch isn't a JSON object
   public static void requireObject(String patch) {
-    var _ = read(patch);
+    var _ = MergePatch.read(patch);
   }
 
   /// Removes the settings that no longer apply if the patch removes the URL, or switches between a
@@ -83,71 +76,11 @@ public final class JobPatch {
     }
   }
 
-  /// Returns whether a patch sets or removes the member at `path`.
-  static boolean sets(String patch, List<String> path) {
-    Object value = read(patch);
-    for (String name : path) {
-      value = value instanceof Map<?, ?> members ? members.get(name) : null;
-    }
-    return value != null;
-  }
-
-  /// Parses an object's members. A nested object becomes a map, and any other value its compact
-  /// text.
-  static Map<String, Object> read(String json) {
-    try (JsonInput in = new JsonInput(json)) {
-      if (in.next() != Event.START_OBJECT) {
-        throw new ProblemException(Problem.field("", "the body must be a JSON object"));
-      }
-      FieldErrors errors = new FieldErrors();
-      Map<String, Object> members = members(in, errors);
-      in.end();
-      errors.refuse();
-      return members;
-    }
-  }
-
-  private static Map<String, Object> members(JsonInput in, FieldErrors errors) {
-    Map<String, Object> members = new LinkedHashMap<>();
-    ObjectReader.readMembers(in, errors, name -> members.put(name, value(in)));
-    return members;
-  }
-
-  private static Object value(JsonInput in) {
-    if (in.event() != Event.START_OBJECT) {
-      return CompactJson.copy(in);
-    }
-    FieldErrors inside = new FieldErrors();
-    Map<String, Object> members = members(in, inside);
-    inside.throwInside();
-    return members;
-  }
-
-  private static Object merge(@Nullable Object target, Object patch) {
-    if (!(patch instanceof Map<?, ?> changes)) {
-      return patch;
-    }
-    Map<String, Object> merged = new LinkedHashMap<>();
-    if (target instanceof Map<?, ?> members) {
-      members.forEach((name, value) -> merged.put((String) name, value));
-    }
-    changes.forEach((name, value) -> {
-      if (value.equals(JSON_NULL)) {
-        merged.remove((String) name);
-      } else {
-        merged.put((String) name, merge(merged.get((String) name), value));
-      }
-    });
-    return merged;
-  }
-
-  private static void write(Object value, JsonBuffer out) {
-    if (!(value instanceof Map<?, ?> members)) {
-      out.raw(value.toString());
-      return;
-    }
-    out.open('{');
-    members.forEach((name, member) -> write(member, out.escapedName((String) name)));
-    out.close('}');
+  /// Returns a warning for each unknown field that a patch removes. Any other value is rejected.
+  public static List<String> warnings(String patch) {
+    return MergePatch.read(patch).keySet().stream()
+        .filter(name -> !JobFields.TABLE.containsKey(name) && !JobSchema.SHOWN.contains(name))
+        .map(name -> "the patch removes nothing with " + name + ", which is not a known field")
+        .toList();
   }
 }

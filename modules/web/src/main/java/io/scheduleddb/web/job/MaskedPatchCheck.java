@@ -3,6 +3,7 @@ package io.scheduleddb.web.job;
 import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.NotificationRule;
@@ -11,6 +12,7 @@ import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.web.json.MergePatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,11 +35,30 @@ public final class MaskedPatchCheck {
       masked(shown.target().headers(), patched.get(JobSchema.WEBHOOK_HEADERS, List.of()))
           .forEach(name -> moved.add(List.of(JobSchema.WEBHOOK_HEADERS.name(), name)));
     }
-    addMoved(JobSchema.ON_FAILURE, shown.notifications().onFailure(), patched, moved);
-    addMoved(JobSchema.ON_SUCCESS, shown.notifications().onSuccess(), patched, moved);
+    addMoved(
+        shown.notifications(),
+        JobNotifications.of(patched.get(JobSchema.ON_FAILURE), patched.get(JobSchema.ON_SUCCESS)),
+        moved);
+    requireSet(moved, patch);
+  }
+
+  /// Makes the same check for the notification rules of a queue.
+  public static void require(JobNotifications shown, String patch, JobNotifications patched) {
+    List<List<String>> moved = new ArrayList<>();
+    addMoved(shown, patched, moved);
+    requireSet(moved, patch);
+  }
+
+  private static void addMoved(
+      JobNotifications shown, JobNotifications patched, List<List<String>> moved) {
+    addMoved(JobSchema.ON_FAILURE, shown.onFailure(), patched.onFailure(), moved);
+    addMoved(JobSchema.ON_SUCCESS, shown.onSuccess(), patched.onSuccess(), moved);
+  }
+
+  private static void requireSet(List<List<String>> moved, String patch) {
     List<String> kept =
         moved.stream()
-            .filter(path -> !JobPatch.sets(patch, path))
+            .filter(path -> !MergePatch.sets(patch, path))
             .map(path -> String.join(".", path))
             .toList();
     if (!kept.isEmpty()) {
@@ -52,9 +73,8 @@ public final class MaskedPatchCheck {
   private static void addMoved(
       JobField<NotificationRule> field,
       @Nullable NotificationRule shown,
-      JobDraft patched,
+      @Nullable NotificationRule rule,
       List<List<String>> moved) {
-    NotificationRule rule = patched.get(field);
     NotificationDestination before =
         shown == null || !shown.isCalled() ? null : shown.destination();
     NotificationDestination after = rule == null || !rule.isCalled() ? null : rule.destination();

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.web.json.MergePatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,7 +37,7 @@ public final class PolicyPatch {
     if (!before.retry().isDefault() || draft.get(JobSchema.UNTIL_NEXT_EXECUTION) != null) {
       return draft;
     }
-    Map<String, Object> changes = JobPatch.read(patch);
+    Map<String, Object> changes = MergePatch.read(patch);
     return changes.get(JobSchema.RETRIES) instanceof Map<?, ?> && !shortensRetries(changes, before)
         ? draft.with(JobSchema.UNTIL_NEXT_EXECUTION, true)
         : draft;

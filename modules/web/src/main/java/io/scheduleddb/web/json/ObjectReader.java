@@ -109,8 +109,8 @@ public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> re
     errors.throwInside();
   }
 
-  /// Suggests the fields whose names contain `name`, such as `webhook_url` for `url`, or lists all
-  /// fields if none does.
+  /// Suggests the fields whose names contain `name`, such as `webhook_url` for `url`, or one that
+  /// is spelled almost the same. Otherwise lists all fields.
   private String suggestion(String name) {
     String wanted = letters(name);
     List<String> near =
@@ -118,6 +118,10 @@ public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> re
             .filter(field -> wanted.length() > 2 && letters(field).contains(wanted))
             .sorted()
             .toList();
+    String misspelled = NearNames.nearest(name, new TreeSet<>(fields.keySet()));
+    if (near.isEmpty() && misspelled != null) {
+      near = List.of(misspelled);
+    }
     return near.isEmpty()
         ? "; allowed fields: " + String.join(", ", new TreeSet<>(fields.keySet()))
         : "; did you mean " + String.join(" or ", near) + "?";

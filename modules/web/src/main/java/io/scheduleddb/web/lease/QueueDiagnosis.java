@@ -24,11 +24,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param pollers the workers that have polled recently, with all their handlers
 /// @param holders the workers that hold leases, with only the handlers of those leases
+/// @param absence says that the queue is unknown; null if it isn't
 public record QueueDiagnosis(
     QueueService.Details details,
     QueueService.Constraints constraints,
     List<WorkerStatus> pollers,
     List<WorkerStatus> holders,
+    @Nullable String absence,
     Instant now) {
   /// @param waiting 0 if the obstacle concerns the whole queue
   private record Obstacle(String code, String text, @Nullable String handler, int waiting) {
@@ -66,6 +68,9 @@ public record QueueDiagnosis(
 
   private List<Obstacle> obstacles() {
     List<Obstacle> all = new ArrayList<>();
+    if (absence != null) {
+      all.add(new Obstacle("unknown_queue", "The " + absence));
+    }
     // Executions that become due during this pause don't reach their queue, so they aren't counted.
     if (constraints.deliveriesPaused()) {
       all.add(new Obstacle("deliveries_paused", "Deliveries are paused in the whole cluster"));

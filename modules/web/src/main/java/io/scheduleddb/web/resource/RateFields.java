@@ -2,6 +2,7 @@ package io.scheduleddb.web.resource;
 
 import static io.scheduleddb.web.json.Scalars.field;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Queue.Rate;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonInput;
@@ -15,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The parsed members of a rate limit.
-final class RateFields {
+public final class RateFields {
   private static final int MAX_STARTS = 1_000_000;
   private static final Duration MAX_PERIOD = Duration.ofDays(7);
 
@@ -46,6 +47,18 @@ final class RateFields {
       throw new InvalidFieldException("must have starts and per");
     }
     return new Rate(fields.starts, fields.per, fields.burst);
+  }
+
+  /// Writes the rate, or nothing if it is null.
+  public static void write(String name, @Nullable Rate rate, JsonBuffer out) {
+    if (rate != null) {
+      out.name(name).open('{').name("starts").number(rate.starts());
+      out.name("per").text(rate.period().toString());
+      if (rate.burst() > 0) {
+        out.name("burst").number(rate.burst());
+      }
+      out.close('}');
+    }
   }
 
   private static int count(JsonInput in) {

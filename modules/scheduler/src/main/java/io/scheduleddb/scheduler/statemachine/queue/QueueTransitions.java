@@ -24,9 +24,16 @@ public final class QueueTransitions {
     QueueStore.Settings queues = context.writer().queues().settings();
     Queue before = queues.queue(put.queue().name());
     Queue after = put.queue();
+    Queue current = Objects.requireNonNullElse(before, Queue.unlimited(after.name()));
+    if (put.expected() != null
+        && !put.expected().paused(false, null).equals(current.paused(false, null))) {
+      return new Reply.Refused(
+          Problem.of(
+              Problem.Kind.PRECONDITION_FAILED,
+              "queue \"" + after.name() + "\" was changed concurrently"));
+    }
     if (put.keepsPause()) {
-      after =
-          after.paused(before != null && before.paused(), before == null ? null : before.reason());
+      after = after.paused(current.paused(), current.reason());
     }
     return set(before, after, context);
   }

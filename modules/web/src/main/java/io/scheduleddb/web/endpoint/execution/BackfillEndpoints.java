@@ -2,9 +2,12 @@ package io.scheduleddb.web.endpoint.execution;
 
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.RedeliveryService;
+import io.scheduleddb.web.endpoint.common.PauseWarnings;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
@@ -28,9 +31,11 @@ public final class BackfillEndpoints {
       plan.first().forEach(out::instant);
       return ApiResponse.ok(out.close(']').close('}'));
     }
+    Job job = exchange.parts().scheduling().job(id, Consistency.LEADER);
     RedeliveryService.Backfilled backfilled =
         redeliveries.backfill(id, backfill, exchange.ifMatch());
-    return ApiResponse.json(Status.ACCEPTED_202, write(id, backfilled).close('}'));
+    return ApiResponse.json(Status.ACCEPTED_202, write(id, backfilled).close('}'))
+        .warning(PauseWarnings.ofRepetition(exchange, job));
   }
 
   private static JsonBuffer write(JobId id, RedeliveryService.Backfilled backfilled) {

@@ -11,6 +11,7 @@ import io.scheduleddb.web.endpoint.common.BulkLog;
 import io.scheduleddb.web.endpoint.common.BulkResponse;
 import io.scheduleddb.web.endpoint.common.FilterParameters;
 import io.scheduleddb.web.endpoint.common.ListResponse;
+import io.scheduleddb.web.endpoint.common.UnknownNames;
 import io.scheduleddb.web.endpoint.job.BulkEndpoints;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -66,7 +67,8 @@ public final class BacklogEndpoints {
     long left = matches.stream().filter(refusals::containsKey).count();
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("taken").number(matches.size() - left).name("left").number(left);
-    return ApiResponse.ok(BulkResponse.close(out, dryRun, pager.cursor()));
+    return ApiResponse.ok(BulkResponse.close(out, dryRun, pager.cursor()))
+        .warning(UnknownNames.ofFilter(request));
   }
 
   /// `POST /queues/{name}/empty`.
@@ -78,6 +80,7 @@ public final class BacklogEndpoints {
             request.name("queue"),
             FilterParameters.handler(request.query()),
             Cursor.backlogPosition(request.query()));
+    String absence = UnknownNames.ofQueue(request, request.name("queue"));
     QueueBacklog.Emptied emptied =
         request
             .parts()
@@ -92,7 +95,10 @@ public final class BacklogEndpoints {
     out.name("recurring").number(emptied.recurring()).name("left").number(emptied.left());
     QueueBacklog.Position next = emptied.next();
     return ApiResponse.ok(
-        BulkResponse.close(
-            out, dryRun, next == null ? null : Cursor.of(next.job(), next.due().toEpochMilli())));
+            BulkResponse.close(
+                out,
+                dryRun,
+                next == null ? null : Cursor.of(next.job(), next.due().toEpochMilli())))
+        .warning(absence == null ? List.of() : List.of(absence));
   }
 }

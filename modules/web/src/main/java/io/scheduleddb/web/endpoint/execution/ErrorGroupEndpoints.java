@@ -40,9 +40,8 @@ public final class ErrorGroupEndpoints {
   private ErrorGroupEndpoints() {}
 
   public static ApiResponse list(ApiRequest request) {
-    ExecutionPager pager =
-        new ExecutionPager(
-            request, ExecutionQuery.read(request, Set.of(ExecutionProgress.Kind.RETRYING)));
+    ExecutionQuery query = ExecutionQuery.read(request, Set.of(ExecutionProgress.Kind.RETRYING));
+    ExecutionPager pager = new ExecutionPager(request, query);
     ExecutionService executions = request.parts().services().executions();
     Map<ErrorGroup, Tally> groups = new LinkedHashMap<>();
     do {
@@ -72,6 +71,7 @@ public final class ErrorGroupEndpoints {
     out.close(']')
         .name("other")
         .number(largest.stream().skip(MAX_LISTED_GROUPS).mapToLong(tally -> tally.count).sum());
+    query.writeImplied(request, out);
     return ApiResponse.ok(BulkResponse.close(out, false, pager.cursor()));
   }
 

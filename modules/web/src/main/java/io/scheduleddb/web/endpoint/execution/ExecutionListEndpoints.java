@@ -27,6 +27,7 @@ public final class ExecutionListEndpoints {
     JobService jobs = exchange.parts().scheduling();
     ExecutionService executions = exchange.parts().services().executions();
     StepService steps = exchange.parts().services().steps();
+    ExecutionQuery query = ExecutionQuery.read(exchange, Set.of());
     return new ListResponse<Snapshot, String>(
             out -> out.name("executions"),
             (it, out) -> {
@@ -35,10 +36,9 @@ public final class ExecutionListEndpoints {
               ExecutionWriter.writeFirstStart(steps.startedAt(it.job(), it.execution().due()), out);
               out.close('}');
             },
-            cursor -> cursor)
-        .respond(
-            exchange,
-            new ExecutionPager(exchange, ExecutionQuery.read(exchange, Set.of())).next(limit));
+            cursor -> cursor,
+            out -> query.writeImplied(exchange, out))
+        .respond(exchange, new ExecutionPager(exchange, query).next(limit));
   }
 
   private static void write(ExecutionService.Subject subject, JsonBuffer out) {

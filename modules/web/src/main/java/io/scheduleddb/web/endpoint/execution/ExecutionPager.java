@@ -8,6 +8,7 @@ import io.scheduleddb.api.service.ExecutionService.OpenPage;
 import io.scheduleddb.api.service.ExecutionService.OpenPlace;
 import io.scheduleddb.api.service.ExecutionService.Snapshot;
 import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.web.endpoint.common.ChildFilter;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.Cursor;
 import java.time.Instant;
@@ -28,6 +29,7 @@ final class ExecutionPager {
   private static final HistoryEntry.Place FIRST_FINISHED =
       new HistoryEntry.Place(Instant.ofEpochMilli(Long.MAX_VALUE), 0, Instant.EPOCH);
 
+  private final ApiRequest request;
   private final NodeServices node;
   private final ExecutionQuery query;
   private final ScanBudget budget = new ScanBudget();
@@ -36,6 +38,7 @@ final class ExecutionPager {
   private HistoryEntry.@Nullable Place finishedAfter;
 
   ExecutionPager(ApiRequest request, ExecutionQuery query) {
+    this.request = request;
     this.node = request.parts();
     this.query = query;
     openAfter = query.states().isEmpty() ? null : Cursor.openPlace(request.query());
@@ -59,7 +62,7 @@ final class ExecutionPager {
   ResultPage<Snapshot, String> next(int limit) {
     ResultPage<Snapshot, String> page;
     do {
-      page = read(limit);
+      page = ChildFilter.ofJobs(request, read(limit), Snapshot::id);
       consistency = Consistency.LOCAL;
     } while (canContinue() && !page.items().hasNext());
     return page;

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint.execution;
 
+import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.NameSyntax;
 import io.scheduleddb.api.delivery.ErrorFilter;
 import io.scheduleddb.api.delivery.ErrorGroup;
@@ -86,6 +87,16 @@ record ExecutionQuery(HistoryEntry.Filter filter, Set<Kind> states) {
     return outcomes.isEmpty() && states.isEmpty()
         ? new ExecutionQuery(filter(exchange, UNDELIVERED), defaultStates)
         : new ExecutionQuery(filter(exchange, outcomes), states);
+  }
+
+  /// Writes the member `default_status` if the request has left the choice of states to the server.
+  void writeImplied(ApiRequest exchange, JsonBuffer out) {
+    if (exchange.query().all("status").isEmpty()) {
+      out.name("default_status").open('[');
+      filter.outcomes().stream().sorted().forEach(outcome -> out.text(outcome.text()));
+      states.stream().sorted().forEach(state -> out.text(state.text()));
+      out.close(']');
+    }
   }
 
   /// Reads a query for finished executions only.

@@ -13,6 +13,8 @@ import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.web.endpoint.common.BulkLog;
 import io.scheduleddb.web.endpoint.common.BulkResponse;
 import io.scheduleddb.web.endpoint.common.ListResponse;
+import io.scheduleddb.web.endpoint.common.PauseWarnings;
+import io.scheduleddb.web.endpoint.common.UnknownNames;
 import io.scheduleddb.web.endpoint.job.JobControlEndpoints;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -46,7 +48,8 @@ public final class RedeliveryEndpoints {
             .redeliveries()
             .redeliver(id, due, form.redelivery(), exchange.key(body), exchange.ifMatch());
     return JobControlEndpoints.placed(placed, scheduling)
-        .warning(omittedDependents(placed.job(), scheduling));
+        .warning(omittedDependents(placed.job(), scheduling))
+        .warning(PauseWarnings.ofRepetition(exchange, placed.job()));
   }
 
   /// Warns of the dependents that were created before the job changed its type. No outcome of the
@@ -100,6 +103,7 @@ public final class RedeliveryEndpoints {
     }
     String cursor = result.next() == null ? null : Cursor.of(result.next());
     return ApiResponse.json(
-        dryRun ? Status.OK_200 : Status.ACCEPTED_202, BulkResponse.close(out, dryRun, cursor));
+            dryRun ? Status.OK_200 : Status.ACCEPTED_202, BulkResponse.close(out, dryRun, cursor))
+        .warning(UnknownNames.ofFilter(exchange));
   }
 }

@@ -13,8 +13,10 @@ import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.SelectedJob;
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.endpoint.common.BulkLog;
+import io.scheduleddb.web.endpoint.common.ChildFilter;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
+import io.scheduleddb.web.endpoint.common.UnknownNames;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -82,6 +84,7 @@ public final class BulkEndpoints {
       request.rights().require(Permission.TRIGGER);
     }
     Selection selection = form.ids() == null ? matching(request) : listed(form.ids(), request);
+    List<String> warnings = UnknownNames.ofFilter(request);
     NodeServices node = request.parts();
     BulkChange change =
         new BulkChange(
@@ -110,7 +113,7 @@ public final class BulkEndpoints {
       int done = selection.ids.size() - refusals.size();
       BulkLog.write(request, Scalars.word(form.action()), done, refusals.size(), form.reason());
     }
-    return ApiResponse.ok(result(selection, refusals, dryRun, recurring.size()));
+    return ApiResponse.ok(result(selection, refusals, dryRun, recurring.size())).warning(warnings);
   }
 
   private static Selection matching(ApiRequest request) {
@@ -129,7 +132,9 @@ public final class BulkEndpoints {
             .scheduling()
             .jobs(filter, Cursor.number(query), limit, request.awaitConsistency());
     Map<JobId, SelectedJob> matched = new LinkedHashMap<>();
-    page.items().forEachRemaining(job -> matched.put(job.id(), SelectedJob.of(job, filter)));
+    ChildFilter.jobs(request, page)
+        .items()
+        .forEachRemaining(job -> matched.put(job.id(), SelectedJob.of(job, filter)));
     return new Selection(List.copyOf(matched.keySet()), matched, page.next());
   }
 

@@ -2,6 +2,7 @@ package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -52,6 +53,7 @@ public final class DraftReview {
     if (reviewed++ < MAX_REVIEWED_JOBS) {
       warnings.addAll(scheduling.warnings(draft));
     }
+    JobWarnings.of(draft).forEach(this::warn);
     warnIfKeyIsUnlimited(draft);
   }
 
@@ -63,25 +65,30 @@ public final class DraftReview {
         || queues.settings(queue).keyConcurrency() > 0) {
       return;
     }
-    String warning =
+    warn(
         "hold_key has no effect, because queue %s runs any number of jobs with one key; set its key_concurrency"
-            .formatted(NamespaceName.local(queue));
+            .formatted(NamespaceName.local(queue)));
+  }
+
+  private void warn(String warning) {
     if (warnings.size() < MAX_WARNINGS && !warnings.contains(warning)) {
       warnings.add(warning);
     }
   }
 
-  /// Warns if a create has the ID of a finished job, and returns `stored`.
+  /// Warns if a create has the ID of a job that won't run, and returns `stored`.
   Reply.Stored created(Reply.Stored stored) {
-    Job job = stored.job();
-    if (stored.match() == Reply.Match.ID
-        && job.status().isFinal()
-        && warnings.size() < MAX_WARNINGS) {
-      warnings.add(
-          "job %s has already finished as %s and won't run again; trigger it, or use unique_key instead of an ID"
-              .formatted(job.id().name(), job.status().text()));
+    if (stored.match() == Reply.Match.ID) {
+      JobWarnings.ofStatus(stored.job()).forEach(this::warn);
     }
     return stored;
+  }
+
+  /// Warns if replacing `stored` with `spec` would leave a job that won't run.
+  void previewedReplacement(Job stored, JobSpec spec) {
+    if (!stored.status().isFinal() || spec.isDueAs(stored.spec())) {
+      JobWarnings.ofStatus(stored).forEach(this::warn);
+    }
   }
 
   /// Warns if the job of a dry run has a key that another job holds.
@@ -93,9 +100,14 @@ public final class DraftReview {
     }
   }
 
-  /// Warns if a replaced one-time job will run more than once, unless it asks to queue its runs.
+  /// Warns if a replaced job won't run. Also warns if a one-time job will run more than once,
+  /// unless it asks to queue its runs.
   void replaced(Reply.Stored stored, JobService jobs) {
     Job job = stored.job();
+    // A repeated request finds the job as its first try has left it, which may have run since.
+    if (stored.match() != Reply.Match.IDEMPOTENCY_KEY) {
+      JobWarnings.ofStatus(job).forEach(this::warn);
+    }
     boolean runsAgain = job.nextDue() != null || !job.spec().schedule().hasInstants();
     boolean queuesRuns = job.spec().policies().overlap() == Policies.Overlap.QUEUE;
     Instant earlier =

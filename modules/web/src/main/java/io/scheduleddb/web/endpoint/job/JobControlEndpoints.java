@@ -13,6 +13,7 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.web.access.Permission;
+import io.scheduleddb.web.endpoint.common.PauseWarnings;
 import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -52,6 +53,7 @@ public final class JobControlEndpoints {
     boolean retryPending =
         !job.spec().schedule().recurring() && scheduling.pendingRetry(job) != null;
     return placed(placed, scheduling, retryPending)
+        .warning(PauseWarnings.of(exchange, job))
         .warning(
             exchange.parts().services().steps().resumableExecutions(job).stream()
                 .filter(each -> each.isSuspended() && !each.due().equals(placed.due()))
@@ -110,7 +112,7 @@ public final class JobControlEndpoints {
     ControlForm form = ControlForm.read(exchange.content().text(), "misfire_policy", "reason");
     NodeServices parts = exchange.parts();
     Job job = parts.pauses().resume(exchange.id(), form.misfire, form.reason, exchange.ifMatch());
-    return JobWriteEndpoints.job(parts.scheduling(), job);
+    return JobWriteEndpoints.job(parts.scheduling(), job).warning(PauseWarnings.of(exchange, job));
   }
 
   public static ApiResponse placed(Reply.Placed placed, JobService scheduling) {

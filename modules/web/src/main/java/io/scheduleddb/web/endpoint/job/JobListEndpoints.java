@@ -18,6 +18,7 @@ import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.api.service.OverviewService.DuePlace;
 import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.web.endpoint.common.ChildFilter;
 import io.scheduleddb.web.endpoint.common.FilterParameters;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.http.ApiRequest;
@@ -90,7 +91,7 @@ public final class JobListEndpoints {
                   write(out, overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
                 }
               })
-          .respond(exchange, upcoming(exchange, filter, limit));
+          .respond(exchange, ChildFilter.jobs(exchange, upcoming(exchange, filter, limit)));
     }
     long after = Cursor.number(query);
     boolean counted =
@@ -118,7 +119,10 @@ public final class JobListEndpoints {
                 write(out, overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
               }
             })
-        .respond(exchange, scheduling.jobs(filter, after, limit, exchange.awaitConsistency()));
+        .respond(
+            exchange,
+            ChildFilter.jobs(
+                exchange, scheduling.jobs(filter, after, limit, exchange.awaitConsistency())));
   }
 
   private static void write(JsonBuffer out, OverviewService.Matches matches) {

@@ -54,10 +54,13 @@ public final class JobReplaceEndpoints {
             : draft;
     review.check(kept);
     if (exchange.query().bool("dry_run")) {
-
-      return review.warned(
-          JobWriteEndpoints.preview(
-              scheduling.previewReplacement(kept, expected, JobWriteEndpoints.PREVIEWED)));
+      JobService.Preview preview =
+          scheduling.previewReplacement(kept, expected, JobWriteEndpoints.PREVIEWED);
+      Job current = find(id, scheduling, Consistency.LOCAL);
+      if (current != null) {
+        review.previewedReplacement(current, preview.spec());
+      }
+      return review.warned(JobWriteEndpoints.preview(preview));
     }
     IdempotencyKey key = exchange.key(body);
     Reply.Stored stored =
@@ -75,13 +78,18 @@ public final class JobReplaceEndpoints {
 
   /// Returns whether the job exists, and its retries stop at its next execution.
   private static boolean stopsRetrying(JobId id, JobService jobs) {
+    Job job = find(id, jobs, Consistency.LINEARIZABLE);
+    return job != null && job.spec().retry().stopsAtNextExecution();
+  }
+
+  private static @Nullable Job find(JobId id, JobService jobs, Consistency consistency) {
     try {
-      return jobs.job(id, Consistency.LINEARIZABLE).spec().retry().stopsAtNextExecution();
+      return jobs.job(id, consistency);
     } catch (ProblemException refusal) {
       if (refusal.problem().kind() != Problem.Kind.NOT_FOUND) {
         throw refusal;
       }
-      return false;
+      return null;
     }
   }
 
@@ -126,7 +134,9 @@ public final class JobReplaceEndpoints {
                     () -> patched(exchange, id, key, expected, _ -> patch, review::check)));
     review.replaced(stored, scheduling);
     Job job = exchange.unmaskedJobs().withWholeJob(stored).job();
-    return review.warned(JobWriteEndpoints.job(scheduling, exchange.shown(job)));
+    return review
+        .warned(JobWriteEndpoints.job(scheduling, exchange.shown(job)))
+        .warning(JobPatch.warnings(patch));
   }
 
   private static @Nullable IdempotencyKey patchKey(ApiRequest exchange, String patch) {

@@ -1,0 +1,68 @@
+package io.scheduleddb.web.endpoint.common;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.service.QueueService;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.json.NearNames;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Recognizes requests for a queue that nothing else refers to. Every valid name is a queue, so a
+/// typo would otherwise look like success.
+public final class UnknownNames {
+  private UnknownNames() {}
+
+  /// Returns a text that says that a queue is unknown, or null if it has jobs or settings.
+  ///
+  /// @param name the qualified name
+  public static @Nullable String ofQueue(ApiRequest exchange, String name) {
+    return exists(exchange, name) ? null : absence(name, nearest(exchange, name));
+  }
+
+  /// Returns a warning if a queue is unknown and another has nearly the same name.
+  public static List<String> ofMisspelledQueue(ApiRequest exchange, String name) {
+    String near = exists(exchange, name) ? null : nearest(exchange, name);
+    return near == null
+        ? List.of()
+        : List.of("queue %s is new; did you mean %s?".formatted(NamespaceName.local(name), near));
+  }
+
+  /// Returns a warning if a bulk action filters by an unknown queue. Call it before deleting jobs.
+  public static List<String> ofFilter(ApiRequest exchange) {
+    List<String> warnings = new ArrayList<>();
+    if (exchange.query().one("cursor") != null || exchange.rights().binding().isBound()) {
+      return warnings;
+    }
+    for (String queue : FilterParameters.queues(exchange)) {
+      String absence = ofQueue(exchange, queue);
+      if (absence != null) {
+        warnings.add("nothing matches, because " + absence);
+      }
+    }
+    return warnings;
+  }
+
+  private static String absence(String name, @Nullable String near) {
+    return "queue %s is unknown: it has no jobs or settings%s"
+        .formatted(NamespaceName.local(name), near == null ? "" : "; did you mean " + near + "?");
+  }
+
+  private static boolean exists(ApiRequest exchange, String name) {
+    QueueService queues = exchange.parts().services().queues();
+    if (queues.exists(name)) {
+      return true;
+    }
+    // Its first job may not have reached this node yet.
+    exchange.catchUp(exchange.query().consistency());
+    return queues.exists(name);
+  }
+
+  private static @Nullable String nearest(ApiRequest exchange, String name) {
+    return NearNames.nearest(
+        NamespaceName.local(name),
+        exchange.parts().services().queues().settings(NamespaceName.of(name)).stream()
+            .map(queue -> NamespaceName.local(queue.name()))
+            .toList());
+  }
+}

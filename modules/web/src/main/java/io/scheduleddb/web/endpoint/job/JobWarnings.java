@@ -1,0 +1,65 @@
+package io.scheduleddb.web.endpoint.job;
+
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.step.ParentLink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/// Words the warnings about a job that is stored, but won't do what its sender probably expects.
+final class JobWarnings {
+  private static final Pattern UUID =
+      Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}");
+
+  private JobWarnings() {}
+
+  /// Returns the warnings that follow from a job's fields.
+  static List<String> of(JobDraft draft) {
+    List<String> warnings = new ArrayList<>();
+    // A manual job may exist only to start its dependents.
+    if (draft.get(JobSchema.WEBHOOK_URL, "").isEmpty()
+        && draft.get(JobSchema.HANDLER) == null
+        && !draft.get(JobSchema.MANUAL, false)
+        && draft.get(JobSchema.ON_SUCCESS) == null) {
+      warnings.add(
+          subject(draft)
+              + " has no webhook_url or handler, so its executions complete without doing anything");
+    }
+    if (draft.get(JobSchema.LABELS, Map.of()).containsKey(ParentLink.LABEL)) {
+      warnings.add(
+          "the label %s doesn't make %s a child job; only a handler can create children"
+              .formatted(ParentLink.LABEL, subject(draft)));
+    }
+    return warnings;
+  }
+
+  /// Omits a generated ID, so that clients recognize the same warning about their next job.
+  private static String subject(JobDraft draft) {
+    return draft.id() == null || UUID.matcher(draft.id().name()).matches()
+        ? "the job"
+        : "job " + draft.id().name();
+  }
+
+  /// Returns a warning with a remedy if a declared job won't run in its current status.
+  static List<String> ofStatus(Job job) {
+    String subject = "job " + job.id().name();
+    return switch (job.status()) {
+      case PENDING, IN_PROGRESS -> List.of();
+      case PAUSED -> List.of(subject + " is paused and stays paused; resume it to let it run");
+      case CANCELLED ->
+          List.of(subject + " is cancelled and won't run again; delete it, then create it again");
+      case COMPLETED, FAILED, TIMEOUT ->
+          List.of(
+              "%s has already finished as %s and won't run again; trigger it%s"
+                  .formatted(
+                      subject,
+                      job.status().text(),
+                      job.spec().schedule().recurring()
+                          ? " to run it once, or extend its schedule"
+                          : ", change its time, or use unique_key instead of an ID"));
+    };
+  }
+}

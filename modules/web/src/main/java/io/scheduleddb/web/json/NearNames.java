@@ -1,0 +1,54 @@
+package io.scheduleddb.web.json;
+
+import java.util.Collection;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the name that a user has probably misspelled.
+public final class NearNames {
+  /// Shorter names are all similar to each other.
+  private static final int MIN_CHARS = 3;
+
+  /// From this length on, a name may have two mistakes.
+  private static final int LONG_CHARS = 9;
+
+  private NearNames() {}
+
+  /// Returns the candidate that is closest to `name`, or null if none is close. Names that differ
+  /// only in digits, such as `shard-1` and `shard-2`, aren't close.
+  public static @Nullable String nearest(String name, Collection<String> candidates) {
+    String wanted = name.toLowerCase(Locale.ROOT);
+    int allowed = wanted.length() < MIN_CHARS ? 0 : wanted.length() < LONG_CHARS ? 1 : 2;
+    for (int edits = 0; edits <= allowed; edits++) {
+      for (String candidate : candidates) {
+        if (isWithin(edits, wanted, 0, candidate.toLowerCase(Locale.ROOT), 0)
+            && !withoutDigits(name).equals(withoutDigits(candidate))) {
+          return candidate;
+        }
+      }
+    }
+    return null;
+  }
+
+  private static String withoutDigits(String name) {
+    return name.replaceAll("\\d", "");
+  }
+
+  /// Returns whether that many insertions, deletions, replacements or swaps make the rest of `a`
+  /// equal to the rest of `b`.
+  private static boolean isWithin(int edits, String a, int i, String b, int j) {
+    while (i < a.length() && j < b.length() && a.charAt(i) == b.charAt(j)) {
+      i++;
+      j++;
+    }
+    if (i == a.length() || j == b.length()) {
+      return a.length() - i + b.length() - j <= edits;
+    }
+    boolean isSwap = a.regionMatches(i, b, j + 1, 1) && a.regionMatches(i + 1, b, j, 1);
+    return edits > 0
+        && (isWithin(edits - 1, a, i + 1, b, j + 1)
+            || isWithin(edits - 1, a, i + 1, b, j)
+            || isWithin(edits - 1, a, i, b, j + 1)
+            || (isSwap && isWithin(edits - 1, a, i + 2, b, j + 2)));
+  }
+}

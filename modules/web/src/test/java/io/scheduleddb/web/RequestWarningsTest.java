@@ -1,0 +1,162 @@
+package io.scheduleddb.web;
+
+import static io.scheduleddb.web.HttpWorker.at;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Requests that succeed without having the intended effect say so, and others don't warn.
+final class RequestWarningsTest {
+  private static final String TARGET = "'queue':'mail','handler':'h'";
+  private static final String CRON = "{'cron_expression':'0 2 * * *'," + TARGET + "}";
+
+  private final ParentWorker worker = new ParentWorker();
+  private final HttpWorker http = worker.http();
+
+  @AfterEach
+  void stop() {
+    worker.close();
+  }
+
+  private List<String> warnings(int status, String request, String body) {
+    String[] parts = request.split(" ", 2);
+    return http.client().expect(status, parts[0], parts[1], body).headers().allValues("Warning");
+  }
+
+  private void assertWarns(String part, int status, String request, String body) {
+    List<String> warnings = warnings(status, request, body);
+    assertTrue(
+        warnings.size() == 1 && warnings.getFirst().contains(part), request + ": " + warnings);
+  }
+
+  private void assertQuiet(int status, String request, String body) {
+    assertEquals(List.of(), warnings(status, request, body), request);
+  }
+
+  @Test
+  void declaringACancelledJobNamesARemedyThatWorks() {
+    assertQuiet(201, "POST /jobs", CRON.replace("{", "{'id':'a',"));
+    assertQuiet(200, "PUT /jobs/a", CRON);
+    assertQuiet(200, "POST /jobs/a/cancel", "");
+    String warning = "job a is cancelled and won't run again; delete it, then create it again";
+    assertWarns(warning, 200, "PUT /jobs/a?dry_run", CRON);
+    assertWarns(warning, 200, "PUT /jobs/a", CRON);
+    assertWarns(warning, 200, "POST /jobs/batch", CRON.replace("{", "[{'id':'a',") + "]");
+    assertWarns(warning, 200, "PATCH /jobs/a", "{'handler':'other'}");
+
+    assertQuiet(204, "DELETE /jobs/a", "");
+    assertQuiet(201, "PUT /jobs/a", CRON);
+    assertEquals("'pending'", at(http.get("/jobs/a"), "/status"));
+  }
+
+  @Test
+  void aNewScheduleRevivesAJobButDoesNotResumeIt() {
+    String moved = CRON.replace("0 2", "0 3");
+    assertQuiet(201, "PUT /jobs/a", CRON);
+    assertQuiet(200, "POST /jobs/a/cancel", "");
+    assertQuiet(200, "PUT /jobs/a?dry_run", moved);
+    assertQuiet(200, "PUT /jobs/a", moved);
+    assertQuiet(200, "POST /jobs/a/pause", "");
+    assertWarns("stays paused; resume it", 200, "PUT /jobs/a?dry_run", moved);
+    assertWarns("stays paused; resume it", 200, "PUT /jobs/a", moved);
+    assertQuiet(200, "POST /jobs/a/resume", "");
+  }
+
+  @Test
+  void aFinishedJobCanBeTriggeredOrExtended() {
+    String once = "{'interval':'1s','max_occurrences':1,'queue':'q','handler':'h'}";
+    assertQuiet(201, "PUT /jobs/a", once);
+    http.advance(1);
+    worker.complete(worker.take());
+    assertWarns("finished as completed", 200, "PUT /jobs/a", once);
+    assertQuiet(202, "POST /jobs/a/trigger", "");
+    worker.complete(worker.take());
+    assertQuiet(200, "PATCH /jobs/a", "{'max_occurrences':5}");
+    worker.take();
+  }
+
+  @Test
+  void aJobWithoutATargetWarns() {
+    assertWarns("the job has no webhook_url or handler", 201, "POST /jobs", "{'delay':'1h'}");
+    assertWarns("job a has no webhook_url", 200, "PUT /jobs/a?dry_run", "{'delay':'1h'}");
+    assertQuiet(201, "POST /jobs", "{'delay':'1h','on_success':{'url':'http://a.test/'}}");
+  }
+
+  @Test
+  void anUnknownQueueIsReportedWithANearName() {
+    assertQuiet(201, "PUT /jobs/a", CRON);
+    assertQuiet(201, "PATCH /queues/mail2", "{'concurrency':1}");
+    String unknown = "is unknown: it has no jobs or settings; did you mean mail?";
+    assertTrue(at(http.get("/queues/mial?explain=true"), "/obstacles/0/text").contains(unknown));
+    assertEquals("[]", at(http.get("/queues/mail?explain=true"), "/obstacles"));
+    assertWarns(unknown, 200, "POST /queues/mial/empty", "");
+    assertWarns(unknown, 200, "POST /jobs/bulk?queue=mial", "{'action':'pause'}");
+    assertWarns(unknown, 200, "POST /executions/retry?queue=mial", "");
+    assertWarns(unknown, 202, "POST /executions/redeliver?queue=mial", "");
+    assertWarns(unknown, 200, "POST /queues/mial/pause", "");
+    assertWarns(unknown, 200, "POST /queues/Mail/resume", "");
+    assertWarns("is new; did you mean", 201, "PATCH /queues/mails", "{'concurrency':1}");
+
+    assertQuiet(200, "POST /queues/mail/pause", "");
+    assertQuiet(200, "POST /queues/mail/resume", "");
+    assertQuiet(200, "POST /queues/mail/empty", "");
+    assertQuiet(200, "POST /executions/retry?queue=mail&job=a", "");
+  }
+
+  @Test
+  void runningAJobNowMentionsThePausesThatHoldIt() {
+    JsonObject lease = worker.start("a", "");
+    worker.fail(lease);
+    worker.post("/queues/q/pause", "");
+    assertWarns("queue q is paused", 202, "POST " + HttpWorker.path(lease) + "/redeliver", "");
+    worker.post("/deliveries/pause", "");
+    assertWarns("deliveries are paused", 200, "POST /queues/q/resume", "");
+    assertQuiet(201, "PUT /jobs/b", CRON);
+    assertWarns("deliveries are paused", 202, "POST /jobs/b/trigger", "");
+  }
+
+  @Test
+  void aListStatesItsImpliedFilter() {
+    assertEquals(
+        "['failed','timeout']",
+        at(http.get("/executions"), "/default_status").replace('"', '\''));
+    assertEquals("'retrying'", at(http.get("/executions/errors"), "/default_status/2"));
+    assertEquals("-", at(http.get("/executions?status=all"), "/default_status"));
+  }
+
+  @Test
+  void theLabelOfChildrenDoesNotMakeAChild() {
+    JsonObject parent = worker.start("parent", "");
+    String id = parent.getString("webhook_id");
+    worker.children(parent, "," + TARGET, "real");
+    String impostor = "{'delay':'0s','labels':{'parent_execution':'%s'},%s}".formatted(id, TARGET);
+    assertWarns("doesn't make job a a child job", 201, "PUT /jobs/a", impostor);
+    http.advance(1);
+
+    assertEquals("'real' -", at(http.get("/jobs?parent=" + id), "/jobs/0/child_key", "/jobs/1"));
+    assertEquals(
+        1, http.get("/executions?status=all&parent=" + id).getJsonArray("executions").size());
+    assertEquals(
+        1, http.send(200, "POST", "/jobs/bulk?parent=" + id, "{'action':'cancel'}").getInt("done"));
+    assertEquals(2, http.get("/jobs?label=parent_execution:" + id).getJsonArray("jobs").size());
+  }
+
+  @Test
+  void warningsAreBoundedAndPlain() {
+    assertQuiet(201, "PUT /jobs/a", CRON);
+    assertWarns("with '?' retyr, which", 200, "PATCH /jobs/a", "{'`\\n` retyr':null}");
+    String patch =
+        IntStream.range(0, 100)
+            .mapToObj(i -> "'" + "x".repeat(200) + i + "':null")
+            .collect(Collectors.joining(",", "{", "}"));
+    List<String> warnings = warnings(200, "PATCH /jobs/a", patch);
+    assertTrue(String.join("", warnings).length() < 2_600, warnings::toString);
+    assertTrue(warnings.getLast().contains("further warnings were omitted"), warnings::toString);
+  }
+}
