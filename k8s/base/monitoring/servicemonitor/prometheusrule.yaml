@@ -422,6 +422,16 @@ spec:
             description: "{{ $value }} jobs will next run at the wrong local time. Run: scheduled-db cluster reschedule"
             runbook: docs/alerts.md#scheduleddbjobsneedrescheduling
 
+        - alert: ScheduledDbCalendarExpiring
+          expr: max by (namespace, job) (scheduled_db_calendars_expiring) > 0
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: Calendars of {{ $labels.job }} are running out of dates
+            description: "{{ $value }} calendars have no dates beyond the next 60 days, so jobs may run on holidays."
+            runbook: docs/alerts.md#scheduleddbcalendarexpiring
+
     - name: scheduled-db-raft
       rules:
         - alert: ScheduledDbNoLeader

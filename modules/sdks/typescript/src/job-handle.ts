@@ -128,7 +128,8 @@ export class JobHandle<Result = unknown> {
    *
    * @throws ConflictError if the job isn't due yet or has ended, or if the wait has timed out
    */
-  sendEvent(name: string, value?: unknown, options?: RequestOptions): Promise<EventReceipt> {
+  async sendEvent(name: string, value?: unknown, options?: RequestOptions): Promise<EventReceipt> {
+    await this.#requireOwnJob(options);
     return this.#jobs.sendEvent(this.id, name, value, options);
   }
 
@@ -136,9 +137,11 @@ export class JobHandle<Result = unknown> {
    * Cancels the job. A running handler gets its stop signal, but can still complete.
    *
    * @returns false if the job had already ended in another way, or is no longer stored
+   * @throws TypeError if this is a duplicate of a job with another queue or handler
    */
   async cancel(reason?: string, options?: RequestOptions): Promise<boolean> {
     try {
+      await this.#requireOwnJob(options);
       await this.#jobs.cancel(this.id, { reason }, options);
       return true;
     } catch (error) {
@@ -146,6 +149,23 @@ export class JobHandle<Result = unknown> {
         return false;
       }
       throw error;
+    }
+  }
+
+  async #requireOwnJob(options: RequestOptions = {}): Promise<void> {
+    if (!('duplicate' in this && this.duplicate)) {
+      return;
+    }
+    const { signal, timeoutMs } = options;
+    // An API key that can't read jobs can still cancel its duplicates.
+    const holder = await this.#jobs
+      .get(this.id, { signal, timeoutMs })
+      .catch((error) => (error instanceof ApiError && error.status === 403 ? undefined : Promise.reject(error)));
+    const { name, queue } = this.#task;
+    if (holder && (holder.handler !== name || holder.queue !== queue)) {
+      throw new TypeError(
+        `The job "${this.id}" holds the unique key, but has another queue or handler; expected a job of the task "${name}"`,
+      );
     }
   }
 }

@@ -271,6 +271,12 @@ export interface JobRequest {
   exclude_calendars?: string[];
   exclude?: Exclusions;
   /**
+   * What happens to a scheduled time that is excluded. `skip`: it is dropped. `next_day`: it moves to the same local
+   * time on the next day that allows it, at most 60 days later. The scheduled times must then be at least an hour
+   * apart. Default: `skip`
+   */
+  exclude_policy?: 'skip' | 'next_day';
+  /**
    * Which overdue executions are delivered after an outage: all, only the newest, or none. The default is `fire_last`
    * for a recurring job, and `fire_all` for a one-time job and with `after`
    */
@@ -322,6 +328,12 @@ export interface JobRequest {
    * retention of the history. Range: 1 s to 10 years
    */
   unique_for?: string;
+  /**
+   * When the job frees its `unique_key`. `finished`: once it has ended and `unique_for` has passed. `failed`: the same,
+   * but at once if it fails or is cancelled. `started`: when it starts; can't be combined with `unique_for`. Default:
+   * `finished`
+   */
+  unique_release?: 'finished' | 'started' | 'failed';
   /**
    * The http or https URL to call. It must not contain credentials or a fragment. If it is omitted, and the job has no
    * `handler`, each execution is `completed` when it is due. Required with the other `webhook_` fields. A job in a
@@ -434,6 +446,8 @@ export interface Job {
   max_occurrences?: number;
   exclude_calendars?: string[];
   exclude?: Exclusions;
+  /** Omitted if the default applies */
+  exclude_policy?: string;
   misfire_policy: string;
   misfire_max_age?: string;
   overlap_policy?: string;
@@ -445,6 +459,8 @@ export interface Job {
   hold_key?: boolean;
   unique_key?: string;
   unique_for?: string;
+  /** Omitted if the default applies */
+  unique_release?: string;
   /** Omitted, like the other `webhook_` fields, if the job makes no call */
   webhook_url?: string;
   webhook_method?: string;
@@ -874,6 +890,8 @@ export interface Calendar {
   /** Omitted in the default namespace */
   namespace?: string;
   description?: string;
+  /** The last day of the dates, periods and rules that end. Present only if it has passed or is within 60 days */
+  dates_end_on?: string;
   created_at: string;
   updated_at: string;
 }

@@ -1,5 +1,5 @@
 import type { Stored } from './resumable.js';
-import type { TaskDefaults } from './task-options.js';
+import type { TaskDefaults, UniqueOptions } from './task-options.js';
 import type { Schema } from './validation.js';
 
 export interface TaskDefinition<Payload, Result, ParsedPayload = Stored<Payload>, ParsedResult = Stored<Result>> {
@@ -10,5 +10,10 @@ export interface TaskDefinition<Payload, Result, ParsedPayload = Stored<Payload>
   readonly payload?: Schema<Payload, ParsedPayload> | undefined;
   /** Validates what the handler returns, and parses it for `result()`. */
   readonly result?: Schema<Result, ParsedResult> | undefined;
-  readonly defaults?: TaskDefaults | undefined;
+  /**
+   * Derives a key from the payload, so that the task has at most one unfinished job for each key. Other tasks can use
+   * the same keys. Children, recurring jobs and jobs with `after` get no key.
+   */
+  readonly uniqueKey?: ((payload: Payload) => string | number) | undefined;
+  readonly defaults?: (TaskDefaults & UniqueOptions) | undefined;
 }

@@ -23,9 +23,11 @@ export class TaskEnqueuer {
     checkTask(task);
     checkOptions(options);
     const { signal, timeoutMs, idempotencyKey, ...fields } = options;
-    const request = requestOf(task, undefined, fields);
+    const { uniqueKey } = task;
     const { copy, pending } = storable(task, 'payload', payload);
-    request.payload = copy;
+    // If the next line throws, nothing else awaits the validation.
+    pending?.catch(() => {});
+    const request = requestOf(task, copy, fields, uniqueKey && (() => uniqueKey(payload as never)));
     const send = () => this.#jobs.enqueue(request, { signal, timeoutMs, idempotencyKey });
     const key = keyOf(request);
     const turns = this.#turns();

@@ -33,9 +33,13 @@ export type TaskDefaults = Pick<
   | 'worker_absence'
 >;
 
+/** How long a job holds its unique key. As defaults of a task, they apply to the jobs that have a key. */
+export type UniqueOptions = Pick<TaskJobOptions, 'unique_for' | 'unique_release'>;
+
 /** The fields of a one-time job. Without `delay`, `timestamp` or `after`, it runs now. */
 export type OneTimeOptions = TaskDefaults &
-  Pick<TaskJobOptions, 'id' | 'delay' | 'timestamp' | 'after' | 'after_outcome' | 'unique_key' | 'unique_for'>;
+  Pick<TaskJobOptions, 'id' | 'delay' | 'timestamp' | 'after' | 'after_outcome' | 'unique_key'> &
+  UniqueOptions;
 
 /** A child for `job.children`, with a key that is unique in its group. */
 export type TaskChild<Payload> = TaskDefaults &
@@ -62,11 +66,16 @@ export function checkOptions(options: TaskJobOptions): void {
   }
 }
 
-/** Returns the request for one job of a task. */
+/**
+ * Returns the request for one job of a task.
+ *
+ * @param uniqueKey derives the job's key, if the task does so
+ */
 export function requestOf(
   task: { name: string; queue: string; defaults: TaskDefaults },
   payload: unknown,
   options: TaskJobOptions,
+  uniqueKey?: () => unknown,
 ): JobRequest {
   checkOptions(options);
   const { name: handler, queue, defaults } = task;
@@ -83,7 +92,23 @@ export function requestOf(
   if (!hasSchedule(job)) {
     job.delay = '0s';
   }
+  const isOneTime = (job.delay ?? job.timestamp) !== undefined && !job.after && !job.cron_expression;
+  if (uniqueKey && isOneTime && job.unique_key === undefined) {
+    job.unique_key = `${queue}/${handler}/${checkedKey(handler, uniqueKey())}`;
+  }
+  for (const field of ['unique_for', 'unique_release'] as const) {
+    if (field in defaults && !job.unique_key && options[field] === undefined) {
+      delete job[field];
+    }
+  }
   return withTextDelay(job);
+}
+
+function checkedKey(task: string, key: unknown): string | number {
+  if ((typeof key === 'string' && key !== '') || (typeof key === 'number' && Number.isFinite(key))) {
+    return key;
+  }
+  throw new TypeError(`The unique key of the task "${task}" is ${inspect(key)}; expected a string or a number`);
 }
 
 function merged<T extends object>(defaults: T, own: T): T {

@@ -23,7 +23,9 @@ export interface Task<Payload = void, Result = void, ParsedPayload = Stored<Payl
   readonly job: (...job: TaskArguments<Payload, TaskJobOptions>) => JobRequest;
 }
 
-export type UntypedTask = Pick<Task<unknown, unknown>, 'name' | 'queue' | 'defaults' | 'payload' | 'result'>;
+export type UntypedTask = Pick<Task<unknown, unknown>, 'name' | 'queue' | 'defaults' | 'payload' | 'result'> & {
+  readonly uniqueKey?: ((payload: never) => unknown) | undefined;
+};
 
 /** Defines a task. Its types come from the schemas, or from type arguments: `defineTask<Order, Invoice>(…)`. */
 export function defineTask<
@@ -34,13 +36,13 @@ export function defineTask<
 >(
   definition: TaskDefinition<Payload, Result, ParsedPayload, ParsedResult>,
 ): Task<Payload, Result, ParsedPayload, ParsedResult> {
-  const { name, queue, payload, result, defaults = {}, ...others } = definition;
+  const { name, queue, payload, result, uniqueKey, defaults = {}, ...others } = definition;
   checkedName('handler', name);
   checkedName('queue', queue);
   const [unknown] = Object.keys(others);
   if (unknown) {
     throw new TypeError(
-      `The task "${name}" has the field ${unknown}; expected name, queue, payload, result or defaults`,
+      `The task "${name}" has the field ${unknown}; expected name, queue, payload, result, uniqueKey or defaults`,
     );
   }
   for (const [part, schema] of Object.entries({ payload, result })) {
@@ -50,8 +52,13 @@ export function defineTask<
       );
     }
   }
+  if (uniqueKey !== undefined && typeof uniqueKey !== 'function') {
+    throw new TypeError(
+      `The uniqueKey of the task "${name}" is ${inspect(uniqueKey)}; expected a function of the payload`,
+    );
+  }
   checkOptions(defaults);
-  const task = { name, queue, payload, result, defaults };
+  const task = { name, queue, payload, result, uniqueKey, defaults };
   return {
     ...task,
     handler(run) {
@@ -63,7 +70,7 @@ export function defineTask<
     job(...[value, options = {}]) {
       const { copy, pending } = storable(task, 'payload', value);
       pending?.catch(() => {});
-      return requestOf(task, copy, options);
+      return requestOf(task, copy, options, uniqueKey && (() => uniqueKey(value as Payload)));
     },
   };
 }

@@ -36,6 +36,23 @@ describe('tasks', () => {
   const node = suiteNode();
   const db = () => node().client;
 
+  it("derive unique keys of their own, and don't cancel another task's job", async () => {
+    const payload = z.object({ user: z.number() });
+    const defaults = { unique_for: '1h', unique_release: 'failed' } as const;
+    const welcome = defineTask({ name: 'welcome', queue: 'u', payload, uniqueKey: ({ user }) => user, defaults });
+    const invoice = defineTask({ name: 'invoice', queue: 'u', payload, uniqueKey: ({ user }) => user });
+    const first = await db().enqueue(welcome, { user: 7 });
+    assert.equal((await db().enqueue(invoice, { user: 7 })).created, true);
+    const foreign = await db().enqueue(invoice, { user: 7 }, { unique_key: 'u/welcome/7' });
+    await assert.rejects(foreign.cancel(), /has another queue or handler/);
+    const duplicate = await db().enqueue(welcome, { user: 7 });
+    assert.equal(duplicate.id, first.id);
+    assert.equal(await duplicate.cancel(), true);
+    assert.equal((await db().enqueue(welcome, { user: 7 })).created, true);
+    await db().jobs.put('daily-welcome', welcome.job({ user: 7 }, { cron_expression: '@daily' }));
+    await db().jobs.delete('daily-welcome');
+  });
+
   it('return their result to the handle, and to one that is recreated from its ID', async () => {
     const stamp = defineTask({ name: 'stamp', queue: 'q', payload: z.void(), result: typed<{ at: Date }>() });
     await node().work([doubling, ping.handler(() => {}), stamp.handler((job) => ({ at: job.scheduledAt }))]);

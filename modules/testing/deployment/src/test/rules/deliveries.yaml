@@ -297,3 +297,15 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 65m
         exp_samples: []
+  - name: a calendar runs out of dates and is renewed
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_calendars_expiring{namespace="p",job="scheduled-db",node="n1"}', values: '1x64 0x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 62m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbCalendarExpiring"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 70m
+        exp_samples: []

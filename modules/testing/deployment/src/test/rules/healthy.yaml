@@ -19,6 +19,7 @@ tests:
       - {series: 'scheduled_db_healthy{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '1x39 stale _x3 1x196'}
       - {series: 'scheduled_db_time_zone_data_info{namespace="prod",job="prod-scheduled-db",node="n1",version="2026f"}', values: '1x39 stale _x3 1x196'}
       - {series: 'scheduled_db_time_zone_affected_jobs{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_calendars_expiring{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_raft_has_leader{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '1x39 stale _x3 1x196'}
       - {series: 'scheduled_db_raft_apply_lag_entries{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_follower_lag_entries{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
@@ -80,6 +81,7 @@ tests:
       - {series: 'scheduled_db_healthy{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '1x47 stale _x3 1x188'}
       - {series: 'scheduled_db_time_zone_data_info{namespace="prod",job="prod-scheduled-db",node="n2",version="2026f"}', values: '1x47 stale _x3 1x188'}
       - {series: 'scheduled_db_time_zone_affected_jobs{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_calendars_expiring{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_raft_has_leader{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '1x47 stale _x3 1x188'}
       - {series: 'scheduled_db_raft_apply_lag_entries{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_follower_lag_entries{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
@@ -141,6 +143,7 @@ tests:
       - {series: 'scheduled_db_healthy{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '1x55 stale _x3 1x180'}
       - {series: 'scheduled_db_time_zone_data_info{namespace="prod",job="prod-scheduled-db",node="n3",version="2026f"}', values: '1x55 stale _x3 1x180'}
       - {series: 'scheduled_db_time_zone_affected_jobs{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_calendars_expiring{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_raft_has_leader{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '1x55 stale _x3 1x180'}
       - {series: 'scheduled_db_raft_apply_lag_entries{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_follower_lag_entries{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}

@@ -3439,6 +3439,7 @@ components:
         max_occurrences: {type: integer, format: int64, minimum: 1, maximum: 9007199254740992, description: 'The number of executions after which the job ends. Missed executions don''t count'}
         exclude_calendars: {type: array, maxItems: 16, items: {type: string}, description: 'Calendars whose excluded times are removed from the schedule. Recurring jobs only'}
         exclude: {$ref: '#/components/schemas/Exclusions'}
+        exclude_policy: {type: string, enum: [skip, next_day], description: 'What happens to a scheduled time that is excluded. `skip`: it is dropped. `next_day`: it moves to the same local time on the next day that allows it, at most 60 days later. The scheduled times must then be at least an hour apart. Default: `skip`'}
         misfire_policy:
           type: string
           enum: [fire_all, fire_last, skip]
@@ -3482,6 +3483,7 @@ components:
         hold_key: {type: boolean, description: 'If `true`, an execution keeps its `concurrency_key` while it sleeps or waits, and lends it only to its own descendants. Otherwise, waits release the key. Requires `handler`'}
         unique_key: {type: string, minLength: 1, maxLength: 256, description: 'A namespace has at most one unfinished job with this key. Creating another returns the stored job with `duplicate: true`. Requires `timestamp` or `delay`, without `after`'}
         unique_for: {type: string, description: 'The job holds its `unique_key` for at least this long after its creation, even if it finishes earlier. At most the retention of the history. Range: 1 s to 10 years'}
+        unique_release: {type: string, enum: [finished, started, failed], description: 'When the job frees its `unique_key`. `finished`: once it has ended and `unique_for` has passed. `failed`: the same, but at once if it fails or is cancelled. `started`: when it starts; can''t be combined with `unique_for`. Default: `finished`'}
         webhook_url:
           type: string
           maxLength: 2048
@@ -3660,6 +3662,7 @@ components:
         name: {type: string}
         namespace: {type: string, description: Omitted in the default namespace}
         description: {type: string}
+        dates_end_on: {type: string, format: date, description: 'The last day of the dates, periods and rules that end. Present only if it has passed or is within 60 days'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
     CalendarPage:
@@ -3755,6 +3758,7 @@ components:
         max_occurrences: {type: integer, format: int64}
         exclude_calendars: {type: array, items: {type: string}}
         exclude: {$ref: '#/components/schemas/Exclusions'}
+        exclude_policy: {type: string, description: 'Omitted if the default applies'}
         misfire_policy: {type: string}
         misfire_max_age: {type: string, example: PT30S}
         overlap_policy: {type: string}
@@ -3766,6 +3770,7 @@ components:
         hold_key: {type: boolean}
         unique_key: {type: string}
         unique_for: {type: string, example: PT30S}
+        unique_release: {type: string, description: 'Omitted if the default applies'}
         webhook_url: {type: string, description: 'Omitted, like the other `webhook_` fields, if the job makes no call'}
         webhook_method: {type: string}
         webhook_headers: {type: object, additionalProperties: {type: string}}

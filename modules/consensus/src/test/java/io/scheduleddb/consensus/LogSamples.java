@@ -32,6 +32,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CredentialCommand;
@@ -226,6 +227,20 @@ public final class LogSamples {
                 Policies.WorkerAbsence.WAIT,
                 null,
                 false)));
+    all.put(
+        "create-job-unique-release",
+        create(
+            new Schedule.Once(TIME),
+            new Policies(
+                Policies.Misfire.FIRE_ALL,
+                Policies.Overlap.SKIP,
+                Policies.Guarantee.AT_LEAST_ONCE,
+                null,
+                0,
+                Policies.TriggeredRuns.WAIT,
+                Policies.WorkerAbsence.WAIT,
+                new Uniqueness("sync", null, Uniqueness.Release.STARTED),
+                null)));
     all.put("create-job-every", create(new Schedule.Every(Duration.ofSeconds(90), TIME)));
     all.put(
         "create-job-period",
@@ -434,6 +449,11 @@ public final class LogSamples {
             QueuePlacement.NONE,
             JobNotifications.NONE);
     Command create = new JobCommand.CreateJob(excluding, TIME, null, null);
+    JobExclusions moving =
+        new JobExclusions(List.of("holidays"), null, JobExclusions.Policy.NEXT_DAY);
+    all.put(
+        "create-job-exclude-policy",
+        new JobCommand.CreateJob(excluding.copy(it -> it.exclude = moving), TIME, null, null));
     all.put("reckoned", Envelope.calendarChecked(4_711, create));
   }
 

@@ -14,10 +14,10 @@ public final class DueSearch {
   /// A *span* is a continuous period that is excluded. If a search skips this many spans without
   /// finding a due time, the rest of the schedule counts as excluded. With one span per day, that
   /// is almost three years.
-  private static final int MAX_SPANS = 1_000;
+  static final int MAX_SPANS = 1_000;
 
   /// The search for a time that isn't excluded stops at this instant.
-  private static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
+  static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
 
   /// The fixed cost of finding one instant of a schedule, in steps of [WorkMeter].
   private static final int INSTANT_COST = 8;
@@ -25,6 +25,7 @@ public final class DueSearch {
   private final WorkMeter meter = WorkMeter.current();
   private final ScheduleTimes times;
   private final ExclusionCursor[] cursors;
+  private final @Nullable MovedTimes moved;
 
   /// @param excluded the job's exclusions, in the order in which they are checked
   public DueSearch(JobSpec job, List<ExcludedTimes> excluded) {
@@ -33,11 +34,18 @@ public final class DueSearch {
     for (int i = 0; i < cursors.length; i++) {
       cursors[i] = excluded.get(i).cursor();
     }
+    moved =
+        job.exclude().movesTimes() && cursors.length > 0
+            ? new MovedTimes(job, this::scheduled, this::endOfExclusion)
+            : null;
   }
 
   /// Returns the first scheduled time after `after` that isn't excluded, or null if there is none
   /// within 1,000 excluded spans.
   public @Nullable Instant next(Instant after) {
+    if (moved != null) {
+      return moved.next(after);
+    }
     Instant due = scheduled(after);
     if (cursors.length == 0) {
       return due;

@@ -4,6 +4,7 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.schedule.exclusion.ExclusionCursor;
 import io.scheduleddb.schedule.exclusion.ExclusionIndex;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,11 @@ public final class ExcludedTimes {
   private final ExclusionIndex index;
   private final ZoneId zone;
   private final boolean followsJob;
+  private final @Nullable LocalDate lastDate;
 
-  private ExcludedTimes(ExclusionIndex index, ZoneId zone, boolean followsJob) {
+  private ExcludedTimes(
+      ExclusionIndex index, ZoneId zone, boolean followsJob, @Nullable LocalDate lastDate) {
+    this.lastDate = lastDate;
     this.index = index;
     this.zone = zone;
     this.followsJob = followsJob;
@@ -27,20 +31,26 @@ public final class ExcludedTimes {
   public static ExcludedTimes of(Exclusions exclusions) {
     boolean followsJob = exclusions.isInJobZone();
     ZoneId zone = followsJob ? ZoneOffset.UTC : ZoneId.of(exclusions.zone());
-    return new ExcludedTimes(new ExclusionIndex(exclusions), zone, followsJob);
+    return new ExcludedTimes(
+        new ExclusionIndex(exclusions), zone, followsJob, exclusions.lastDate());
   }
 
   /// Returns the same exclusions for a job in `jobZone`. All zones share one copy of the data.
   ///
   /// @throws java.time.zone.ZoneRulesException when this machine doesn't know the zone
   public ExcludedTimes forJobIn(String jobZone) {
-    return followsJob ? new ExcludedTimes(index, ZoneId.of(jobZone), true) : this;
+    return followsJob ? new ExcludedTimes(index, ZoneId.of(jobZone), true, lastDate) : this;
   }
 
   /// Returns the end of a span that excludes `at`, or null if `at` isn't excluded. The returned
   /// instant may itself be excluded by another span. [Instant#MAX] means that the span never ends.
   public @Nullable Instant end(Instant at) {
     return cursor().end(at);
+  }
+
+  /// Returns [Exclusions#lastDate].
+  public @Nullable LocalDate lastDate() {
+    return lastDate;
   }
 
   /// Returns an estimate of the memory that the shared data takes.

@@ -9,6 +9,7 @@ import { dateTime, plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
 import { isAll, linkOf } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
+import { CalendarWarnings } from './calendar-warnings.js';
 
 /** @type {(name: string) => string} */
 const calendarPath = name => `/calendars/${encodeURIComponent(name)}`;
@@ -102,6 +103,7 @@ export function CalendarsPage({ route: { rest: [name] }, can }) {
   return html`
     <${Page} title="Calendars" actions=${actions}>
       <${ErrorNotice} error=${importError} />
+      <${CalendarWarnings} calendars=${source.data?.calendars ?? []} />
       ${content}
     <//>`;
 }

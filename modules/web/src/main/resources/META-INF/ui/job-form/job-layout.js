@@ -41,11 +41,11 @@ export const SECTION_FIELDS = [
   ['Request body', ['webhook_body', 'payload_base64']],
   ['Schedule details', [
     'start_date', 'last_date', 'anchor', 'max_occurrences', 'jitter', 'exclude_calendars', 'dst_gap', 'dst_overlap',
-    'exclude',
+    'exclude', 'exclude_policy',
   ]],
   ['Misfires and concurrency', [
     'misfire_policy', 'misfire_max_age', 'worker_absence', 'overlap_policy', 'triggered_runs', 'priority',
-    'concurrency_key', 'unique_key', 'unique_for',
+    'concurrency_key', 'unique_key', 'unique_for', 'unique_release',
   ]],
   ['Notifications', ['pause_after_failures', 'on_failure', 'on_success']],
 ];
@@ -65,6 +65,7 @@ const SCHEDULES_OF = {
   max_delay: ['delay'],
   unique_key: ['timestamp', 'delay'],
   unique_for: ['timestamp', 'delay'],
+  unique_release: ['timestamp', 'delay'],
   after_outcome: ['after'],
   triggered_runs: ['after'],
   cron_dialect: ['cron_expression'],
@@ -77,6 +78,7 @@ const SCHEDULES_OF = {
   max_occurrences: RECURRING,
   exclude_calendars: ZONED,
   exclude: ZONED,
+  exclude_policy: ZONED,
   pause_after_failures: [...RECURRING, 'after', 'manual'],
 };
 const WEBHOOK_ONLY = ['payload_base64', 'signing_secret', 'oidc_audience', 'oauth2', 'timeout', 'completion'];

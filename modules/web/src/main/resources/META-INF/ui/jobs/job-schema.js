@@ -25,6 +25,7 @@ const PRESENTATION = {
   max_occurrences: { label: 'Max executions' },
   exclude_calendars: { label: 'Exclusion calendars', placeholder: 'holidays maintenance' },
   exclude: { label: 'Inline exclusions', placeholder: '{"weekdays": ["saturday", "sunday"]}' },
+  exclude_policy: { label: 'Excluded times' },
   webhook_url: { label: 'URL to call', placeholder: 'https://example.com/hook' },
   webhook_method: { label: 'Method', choices: ['POST', 'GET', 'PUT', 'PATCH', 'DELETE', 'HEAD'] },
   webhook_headers: { label: 'Headers' },

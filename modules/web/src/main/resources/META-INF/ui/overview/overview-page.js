@@ -1,5 +1,6 @@
 // The Overview page: health, statistics, backlogs and failures.
 import { html } from '../standalone.module.js';
+import { LoadedCalendarWarnings } from '../calendars/calendar-warnings.js';
 import { namespaceColumn, relativeTime, table, Tile } from '../components/data.js';
 import { Empty, loaded, Page, Panel } from '../components/page.js';
 import { ExecutionTable } from '../executions/execution-table.js';
@@ -54,6 +55,7 @@ export function OverviewPage({ route, user, can }) {
       ${banner}
       <${UndeliveredWarning} jobs=${undelivered} />
       <${StuckQueues} queues=${queues} />
+      <${LoadedCalendarWarnings} />
       <div class="tiles">
         <${Tile} value=${counts.total} label=${limit ? `Stored jobs (limit ${count(limit)})` : 'Stored jobs'}
           bad=${counts.total >= limit} href="#/jobs" />

@@ -60,6 +60,51 @@ final class UniqueJobsTest {
     server.scheduler.advance(Duration.ofMinutes(minutes));
   }
 
+  private HttpResponse<String> enqueue(String queue, String handler, String more) {
+    String job =
+        "{'delay':'0s','unique_key':'k','queue':'%s','handler':'%s'%s}"
+            .formatted(queue, handler, more);
+    return server.send(
+        server
+            .request("/jobs")
+            .header("Content-Type", "application/json")
+            .header("Prefer", "return=minimal")
+            .POST(BodyPublishers.ofString(job.replace('\'', '"'))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 1000})
+  void onlyADuplicateOfAnotherQueueOrHandlerWarns(int payloadLength) {
+    expect(201, "", enqueue("mail", "welcome", ",'payload':'" + "x".repeat(payloadLength) + "'"));
+    assertEquals(List.of(), enqueue("mail", "welcome", "").headers().allValues("Warning"));
+    for (var other : List.of(enqueue("mail", "invoice", ""), enqueue("billing", "welcome", ""))) {
+      assertTrue(other.headers().allValues("Warning").toString().contains("different kind"));
+    }
+  }
+
+  @Test
+  void aKeyCanBeFreedWhenItsCallStarts() {
+    server.scheduler.receiver.respondWith(503, null);
+    String started = ",'unique_release':'started','retry':{'initial_backoff':'1h','jitter':'none'}";
+    expect(201, "'unique_release':'started'", create("a", started));
+    expect(200, "'duplicate':true", create("b", started));
+    passMinutes(2);
+    expect(200, "'retrying':true", server.get("/jobs/a"));
+    expect(201, "", create("b", started));
+    expect(200, "'id':'b'", create("c", started));
+    expect(400, "unique_for", create("d", started + ",'unique_for':'1h'"));
+  }
+
+  @Test
+  void aKeyCanBeFreedByACancellationButNotByACompletion() {
+    String failed = ",'unique_release':'failed','unique_for':'1h'";
+    expect(201, "", create("a", failed));
+    expect(200, "", server.post("/jobs/a/cancel", "{}"));
+    expect(201, "", create("b", failed));
+    passMinutes(2);
+    expect(200, "'id':'b'.*'status':'completed'", create("c", failed));
+  }
+
   @Test
   void aDuplicateAndItsRetryReturnTheFirstJob() {
     expect(201, "", create("a", ",'payload':1"));

@@ -14,8 +14,10 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.job.Target.Body;
 import io.scheduleddb.api.job.Target.Completion;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule.Dialect;
 import java.util.List;
 
@@ -44,6 +46,12 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
       new ProtoEnums<>(List.of(Policies.TriggeredRuns.WAIT, Policies.TriggeredRuns.SKIP));
   public static final ProtoEnums<Policies.WorkerAbsence> WORKER_ABSENCE =
       new ProtoEnums<>(List.of(Policies.WorkerAbsence.WAIT, Policies.WorkerAbsence.MISFIRE));
+  public static final ProtoEnums<Uniqueness.Release> UNIQUE_RELEASE =
+      new ProtoEnums<>(
+          List.of(
+              Uniqueness.Release.FINISHED, Uniqueness.Release.STARTED, Uniqueness.Release.FAILED));
+  public static final ProtoEnums<JobExclusions.Policy> EXCLUDE_POLICY =
+      new ProtoEnums<>(List.of(JobExclusions.Policy.SKIP, JobExclusions.Policy.NEXT_DAY));
   public static final ProtoEnums<IdOrigin> ID_ORIGIN =
       new ProtoEnums<>(List.of(IdOrigin.CALLER, IdOrigin.SERVER, IdOrigin.LIBRARY));
   public static final ProtoEnums<AuditMode> AUDIT_MODE =

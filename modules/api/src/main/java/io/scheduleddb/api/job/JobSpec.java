@@ -91,6 +91,14 @@ public record JobSpec(
     return start.isBefore(LAST_START) ? start : LAST_START;
   }
 
+  /// Returns the time zone of the job's days. An exact interval has no zone, but the job's
+  /// `exclude` may specify one.
+  public String zone() {
+    String zone = schedule.zone();
+    Exclusions own = exclude.own();
+    return zone != null ? zone : own != null ? own.zone() : "UTC";
+  }
+
   /// Returns whether this spec and `other` have the same scheduled times.
   public boolean isDueAs(JobSpec other) {
     return schedule.equals(other.schedule)
@@ -135,7 +143,7 @@ public record JobSpec(
     return copy(it -> {
       it.target = new Target.None(null, Duration.ofSeconds(1), Target.Proof.NONE);
       it.metadata = JobMetadata.NONE;
-      it.exclude = new JobExclusions(exclude.calendars(), null);
+      it.exclude = new JobExclusions(exclude.calendars(), null, exclude.policy());
       it.notifications = JobNotifications.NONE;
     });
   }

@@ -72,6 +72,13 @@ public record Policies(
     return unique == null ? null : unique.window();
   }
 
+  /// Returns what frees the unique key, or null for the default.
+  public Uniqueness.@Nullable Release uniqueRelease() {
+    return unique == null || unique.release() == Uniqueness.Release.FINISHED
+        ? null
+        : unique.release();
+  }
+
   /// Returns whether the triggered runs of a dependent job wait, although others are skipped.
   public boolean queuesTriggeredRuns() {
     return overlap == Overlap.SKIP && triggeredRuns == TriggeredRuns.WAIT;

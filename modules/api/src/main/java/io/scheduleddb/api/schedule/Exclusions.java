@@ -8,11 +8,17 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.MonthDay;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The times that are excluded from a schedule: the union of all components, in the local time of
@@ -37,6 +43,8 @@ public record Exclusions(
 
   /// The approximate length of a date, time range or period as text.
   private static final int ITEM_LENGTH = 40;
+
+  private static final Pattern UNTIL = Pattern.compile("UNTIL=(\\d{8})");
 
   /// A daily time range.
   public record Hours(LocalTime from, LocalTime to) {}
@@ -69,6 +77,17 @@ public record Exclusions(
     public Rule {
       except = sorted(except);
       Invariant.check(length.isPositive(), "length not positive", length);
+    }
+
+    /// Returns the day on which the last range can start, or null if the rule is endless.
+    @Nullable LocalDate lastDate() {
+      if (end != null) {
+        return end.toLocalDate();
+      }
+      Matcher until = UNTIL.matcher(rrule);
+      return until.find()
+          ? LocalDate.parse(until.group(1), DateTimeFormatter.BASIC_ISO_DATE)
+          : null;
     }
 
     /// Returns a copy in another time zone, or in that of the exclusions if `zone` is null.
@@ -106,6 +125,25 @@ public record Exclusions(
     return isInJobZone()
         ? new Exclusions(jobZone, dates, yearly, weekdays, hours, periods, rules)
         : this;
+  }
+
+  /// Returns the last day of the dates, periods and rules that end, or null if there are none.
+  /// Absolute times count in UTC.
+  public @Nullable LocalDate lastDate() {
+    return Stream.of(
+            dates.reversed().stream().limit(1),
+            periods.stream().map(Exclusions::lastDateOf),
+            rules.stream().flatMap(rule -> Stream.ofNullable(rule.lastDate())))
+        .flatMap(each -> each)
+        .max(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  private static LocalDate lastDateOf(Period period) {
+    return switch (period) {
+      case Period.Exact exact -> LocalDate.ofInstant(exact.to().minusNanos(1), ZoneOffset.UTC);
+      case Period.Local local -> local.to().minusNanos(1).toLocalDate();
+    };
   }
 
   /// Returns the number of times and rules.

@@ -7,12 +7,30 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param calendars the names of [Calendar]s, sorted and distinct
 /// @param own the job's inline exclusions, or null
-public record JobExclusions(List<String> calendars, @Nullable Exclusions own) {
+/// @param policy what happens to a scheduled time that is excluded
+public record JobExclusions(List<String> calendars, @Nullable Exclusions own, Policy policy) {
+  /// What happens to a scheduled time that is excluded.
+  public enum Policy {
+    /// It is dropped.
+    SKIP,
+    /// It moves to the first later day on which its time of day isn't excluded.
+    NEXT_DAY
+  }
+
   /// No exclusions.
   public static final JobExclusions NOTHING = new JobExclusions(List.of(), null);
 
   public JobExclusions {
     calendars = calendars.stream().sorted().distinct().toList();
+  }
+
+  /// Creates exclusions whose times are skipped.
+  public JobExclusions(List<String> calendars, @Nullable Exclusions own) {
+    this(calendars, own, Policy.SKIP);
+  }
+
+  public boolean movesTimes() {
+    return policy == Policy.NEXT_DAY;
   }
 
   public boolean isNothing() {

@@ -20,9 +20,11 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import java.time.Duration;
 import java.time.Instant;
@@ -312,6 +314,19 @@ public final class JobSchema {
           defaults to the job's\
           """);
 
+  public static final JobField<JobExclusions.Policy> EXCLUDE_POLICY =
+      add(
+          row("exclude_policy", new FieldType.Choice<>(ProtoEnums.EXCLUDE_POLICY))
+              .from(spec -> spec.exclude().movesTimes() ? spec.exclude().policy() : null)
+              .optional(SPEC, 23, 20)
+              .standard("skip")
+              .reply("Omitted if the default applies"),
+          """
+          What happens to a scheduled time that is excluded. `skip`: it is dropped. `next_day`: it \
+          moves to the same local time on the next day that allows it, at most 60 days later. The \
+          scheduled times must then be at least an hour apart\
+          """);
+
   public static final JobField<Misfire> MISFIRE_POLICY =
       add(
           row("misfire_policy", new FieldType.Choice<>(ProtoEnums.MISFIRE))
@@ -428,6 +443,19 @@ public final class JobSchema {
           """
           The job holds its `unique_key` for at least this long after its creation, even if it \
           finishes earlier. At most the retention of the history\
+          """);
+
+  public static final JobField<Uniqueness.Release> UNIQUE_RELEASE =
+      add(
+          row("unique_release", new FieldType.Choice<>(ProtoEnums.UNIQUE_RELEASE))
+              .from(spec -> spec.policies().uniqueRelease())
+              .optional(POLICIES, 11, 20)
+              .standard("finished")
+              .reply("Omitted if the default applies"),
+          """
+          When the job frees its `unique_key`. `finished`: once it has ended and `unique_for` has \
+          passed. `failed`: the same, but at once if it fails or is cancelled. `started`: when it \
+          starts; can't be combined with `unique_for`\
           """);
 
   public static final JobField<String> WEBHOOK_URL =

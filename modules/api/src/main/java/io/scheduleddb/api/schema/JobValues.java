@@ -127,14 +127,20 @@ public final class JobValues {
   public JobExclusions exclude() {
     List<String> calendars = get(JobSchema.EXCLUDE_CALENDARS, List.of());
     Exclusions own = get(JobSchema.EXCLUDE);
-    return calendars.isEmpty() && own == null
+    JobExclusions.Policy policy = get(JobSchema.EXCLUDE_POLICY, JobExclusions.Policy.SKIP);
+    return calendars.isEmpty() && own == null && policy == JobExclusions.Policy.SKIP
         ? JobExclusions.NOTHING
-        : new JobExclusions(calendars, own);
+        : new JobExclusions(calendars, own, policy);
   }
 
   private @Nullable Uniqueness unique() {
     String key = get(JobSchema.UNIQUE_KEY);
-    return key == null ? null : new Uniqueness(key, get(JobSchema.UNIQUE_FOR));
+    return key == null
+        ? null
+        : new Uniqueness(
+            key,
+            get(JobSchema.UNIQUE_FOR),
+            get(JobSchema.UNIQUE_RELEASE, Uniqueness.Release.FINISHED));
   }
 
   private Target target() {

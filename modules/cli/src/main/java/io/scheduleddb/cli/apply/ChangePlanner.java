@@ -84,7 +84,7 @@ final class ChangePlanner {
     if (stored == null) {
       newCalendars.add(calendar.name());
     }
-    List<String> times = List.of("created_at", "updated_at");
+    List<String> times = List.of("created_at", "updated_at", "dates_end_on");
     JsonObject after = JsonDocuments.without(preview(calendar, calendar.body()), times);
     return new Change(
         calendar,

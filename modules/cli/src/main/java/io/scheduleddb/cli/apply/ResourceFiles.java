@@ -38,6 +38,7 @@ final class ResourceFiles {
           "workers",
           "in_flight",
           "created_at",
+          "dates_end_on",
           "updated_at");
 
   private static final List<String> LISTS = List.of("jobs", "queues", "calendars");

@@ -85,7 +85,9 @@ final class JobDescription {
     leases(job);
     Set<String> suspended = waits(job);
     line("Schedule", JobListing.schedule(job));
-    line("Except on", JsonFields.list(job, "exclude_calendars"));
+    String moved = job.containsKey("exclude_policy") ? " (moved to the next allowed day)" : "";
+    String calendars = JsonFields.list(job, "exclude_calendars");
+    line("Except on", calendars.isEmpty() ? "" : calendars + moved);
     line(
         "Calls",
         JsonFields.text(job, "webhook_method") + " " + JsonFields.text(job, "webhook_url"));

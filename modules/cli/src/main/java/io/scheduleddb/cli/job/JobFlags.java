@@ -37,6 +37,7 @@ final class JobFlags {
     FIELDS.put("--queue", "queue");
     FIELDS.put("--unique-key", "unique_key");
     FIELDS.put("--unique-for", "unique_for");
+    FIELDS.put("--unique-release", "unique_release");
     FIELDS.put("--timeout", "timeout");
     FIELDS.put("--handler", "handler");
     FIELDS.put("--completion", "completion");
@@ -86,6 +87,7 @@ final class JobFlags {
         .option("--queue", "NAME", "queue whose limits apply to the job")
         .option("--unique-key", "KEY", "create no job while an unfinished one has this key")
         .option("--unique-for", "DURATION", "keep --unique-key for at least this long")
+        .option("--unique-release", "EVENT", "free --unique-key when finished, started or failed")
         .option("--timeout", "DURATION", "timeout for each attempt")
         .option("--handler", "NAME", "handler that a worker of --queue runs, instead of --url")
         .option(

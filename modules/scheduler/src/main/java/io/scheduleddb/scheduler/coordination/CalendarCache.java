@@ -9,6 +9,7 @@ import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.schedule.ExcludedTimes;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.zone.ZoneRulesException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -112,6 +113,16 @@ public final class CalendarCache {
       return find(name) != null;
     } catch (ZoneRulesException e) {
       return true;
+    }
+  }
+
+  /// Returns [Exclusions#lastDate] of a calendar, or null if it has none or can't be used here.
+  public @Nullable LocalDate lastDate(String name) {
+    try {
+      ExcludedTimes times = find(name);
+      return times == null ? null : times.lastDate();
+    } catch (ZoneRulesException e) {
+      return null;
     }
   }
 

@@ -101,11 +101,12 @@ public final class Explainer {
       return;
     }
     Instant end = unique.windowEnd(job);
+    String event = unique.release() == Uniqueness.Release.STARTED ? "started" : "finished";
     boolean isOwn = holder.number() == job.number();
     String text =
         isOwn
             ? "new jobs with its unique_key are duplicates until "
-                + (end.isAfter(now) ? "at least " + end : "it has finished")
+                + (end.isAfter(now) ? "at least " + end : "it has " + event)
             : "it can't run again while another job holds its unique_key";
     reasons.add(
         Reason.of(Code.UNIQUE_KEY, text)

@@ -16,6 +16,7 @@ import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.search.DirectSearches;
 import io.scheduleddb.scheduler.search.DueSource;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -65,9 +66,22 @@ public final class DueTimes {
     return matchesSchedule(spec, at) && exclusion(spec, at) == null;
   }
 
-  /// Returns whether the schedule matches this instant, ignoring exclusions.
+  /// Returns whether the schedule matches this instant, even if it is excluded, or an excluded time
+  /// moves to it.
   public boolean matchesSchedule(JobSpec spec, Instant at) {
-    return at.equals(ScheduleCalculator.next(spec, at.minusMillis(1)));
+    return at.equals(ScheduleCalculator.next(spec, at.minusMillis(1))) || isMovedTime(spec, at);
+  }
+
+  private boolean isMovedTime(JobSpec spec, Instant at) {
+    Instant before = at.minusMillis(1);
+    return spec.exclude().movesTimes()
+        && !at.equals(ScheduleCalculator.next(spec, before))
+        && at.equals(next(spec, before));
+  }
+
+  /// Returns [io.scheduleddb.api.schedule.Exclusions#lastDate] of a calendar, or null.
+  public @Nullable LocalDate lastDate(String calendar) {
+    return calendars.lastDate(calendar);
   }
 
   /// Returns whether `at` is a user-specified first run at a time that the schedule doesn't match.
@@ -152,6 +166,8 @@ public final class DueTimes {
     String exclusion = exclusion(spec, at);
     if (exclusion != null) {
       reasons.add(Reason.of(Code.EXCLUDED, exclusion + " excludes it").with("by", exclusion));
+    } else if (isMovedTime(spec, at)) {
+      reasons.add(Reason.of(Code.EXCLUDED, "exclude_policy moves an earlier, excluded time here"));
     }
     return reasons;
   }

@@ -20,7 +20,7 @@ public record DirectSearches(CalendarCache calendars) implements DueSource {
       @Override
       public @Nullable Instant next(Instant after) {
         if (search == null) {
-          search = new DueSearch(spec, calendars.times(spec.exclude(), zone(spec)));
+          search = new DueSearch(spec, calendars.times(spec.exclude(), spec.zone()));
         }
         return search.next(after);
       }
@@ -30,19 +30,11 @@ public record DirectSearches(CalendarCache calendars) implements DueSource {
   @Override
   public @Nullable String exclusion(JobSpec spec, Instant at) {
     for (String name : spec.exclude().calendars()) {
-      if (calendars.excludes(name, zone(spec), at)) {
+      if (calendars.excludes(name, spec.zone(), at)) {
         return "calendar \"" + name + "\"";
       }
     }
     Exclusions own = spec.exclude().own();
     return own != null && ExcludedTimes.of(own).end(at) != null ? "the job's own exclude" : null;
-  }
-
-  /// Returns the time zone of a job. An exact interval has no zone, but the job's `exclude` may
-  /// specify one.
-  private static String zone(JobSpec spec) {
-    String zone = spec.schedule().zone();
-    Exclusions own = spec.exclude().own();
-    return zone != null ? zone : own != null ? own.zone() : "UTC";
   }
 }

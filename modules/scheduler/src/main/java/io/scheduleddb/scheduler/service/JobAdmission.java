@@ -9,9 +9,12 @@ import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
@@ -23,7 +26,9 @@ import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -103,14 +108,26 @@ public final class JobAdmission {
     completeExclusions(schedule, all);
     defaults.complete(schedule.recurring() && !(schedule instanceof Schedule.After), all);
     JobSpec spec = all.spec(schedule);
+    checkMoves(spec, now);
     checkJitter(spec, now);
     checkRetry(draft, spec);
     checkReceiver(spec);
     return spec;
   }
 
-  /// Returns the warnings about a draft, or none if it is invalid.
+  /// Returns the warnings about a draft.
   List<String> warnings(JobDraft draft, Instant now) {
+    List<String> warnings = new ArrayList<>(retryWarnings(draft, now));
+    for (String name : draft.get(JobSchema.EXCLUDE_CALENDARS, List.of())) {
+      LocalDate last = dueTimes.lastDate(name);
+      if (last != null && Calendar.runsOut(last, now)) {
+        warnings.add(Calendar.warning(name, last, now));
+      }
+    }
+    return warnings;
+  }
+
+  private List<String> retryWarnings(JobDraft draft, Instant now) {
     if (!RetryWarnings.concerns(draft)) {
       return List.of();
     }
@@ -130,6 +147,13 @@ public final class JobAdmission {
     }
     if (window != null && !hasKey) {
       throw bad("/unique_for", "requires unique_key");
+    }
+    Uniqueness.Release release = draft.get(JobSchema.UNIQUE_RELEASE, Uniqueness.Release.FINISHED);
+    if (release != Uniqueness.Release.FINISHED && !hasKey) {
+      throw bad("/unique_release", "requires unique_key");
+    }
+    if (release == Uniqueness.Release.STARTED && window != null) {
+      throw bad("/unique_release", "can't be started with unique_for, which would keep the key");
     }
     if (window != null && window.compareTo(retention) > 0) {
       throw bad(
@@ -202,6 +226,29 @@ public final class JobAdmission {
             "/start_date", "can't be combined with timestamp, which also sets the first execution");
       }
       all.set(JobSchema.START_DATE, run.truncatedTo(ChronoUnit.MILLIS));
+    }
+  }
+
+  /// Rejects moving excluded times for a schedule that has none, or so many that a move would only
+  /// make every search expensive.
+  private void checkMoves(JobSpec spec, Instant now) {
+    if (!spec.exclude().movesTimes()) {
+      return;
+    }
+    Schedule schedule = spec.schedule();
+    if (!schedule.recurring()
+        || !schedule.hasInstants()
+        || schedule instanceof Schedule.FixedDelay) {
+      throw bad("/exclude_policy", "next_day requires cron_expression, interval or rrule");
+    }
+    List<Instant> next =
+        dueTimes.next(spec.copy(it -> it.exclude = JobExclusions.NOTHING), now, GAPS + 1);
+    for (int i = 1; i < next.size(); i++) {
+      Duration gap = Duration.between(next.get(i - 1), next.get(i));
+      if (gap.toHours() == 0) {
+        throw bad(
+            "/exclude_policy", "next_day requires at least PT1H between executions, not " + gap);
+      }
     }
   }
 

@@ -33,6 +33,7 @@ final class SimulatedPredecessor {
           JobSchema.LAST_DATE,
           JobSchema.EXCLUDE_CALENDARS,
           JobSchema.EXCLUDE,
+          JobSchema.EXCLUDE_POLICY,
           JobSchema.MISFIRE_POLICY);
 
   private SimulatedPredecessor() {}

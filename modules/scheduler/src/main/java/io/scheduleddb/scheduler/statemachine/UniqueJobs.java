@@ -2,17 +2,24 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Ensures that at most one job holds a `unique_key`.
@@ -22,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// job or makes a finished one run again takes the key.
 public final class UniqueJobs {
   private static final int MAX_HOLDER_BYTES_PER_BATCH = 64 << 20;
+
+  /// A one-time job has several open executions only if it is triggered or replaced.
+  private static final int MAX_EXAMINED_EXECUTIONS = 8;
 
   private UniqueJobs() {}
 
@@ -48,12 +58,31 @@ public final class UniqueJobs {
   public static @Nullable Job holder(
       NamespaceName namespace, String key, JobStore.Reader reader, Instant now) {
     Long number = reader.uniqueKeys().lastHolder(namespace, key);
-    return number == null ? null : ifHolding(reader.job(number), reader, now);
+    Job job = number == null ? null : reader.job(number);
+    return job == null
+        ? null
+        : ifHolding(job, reader, entry -> seemsUnstarted(job, entry, reader, now), now);
+  }
+
+  /// Forecasts [ExecutionPhase#isUnstarted] for dry runs and explanations, which apply no command.
+  private static boolean seemsUnstarted(
+      Job job, SlotEntry entry, JobStore.Reader reader, Instant now) {
+    return entry.isFirst()
+        && entry.state() != ExecutionState.Untimed.LEASED
+        && (job.spec().target() instanceof Target.Worker || entry.at().isAfter(now))
+        && !StepRecords.stateOf(reader.notes(), entry).hasProgress();
   }
 
   /// Returns the job that holds the key of `spec`, or null.
   static @Nullable Job holder(JobSpec spec, ApplyContext context) {
-    return ifHolding(lastHolder(spec, context), context.writer(), context.now());
+    Job job = lastHolder(spec, context);
+    return job == null
+        ? null
+        : ifHolding(
+            job,
+            context.writer(),
+            entry -> ExecutionPhase.of(job, entry, null, context).isUnstarted(),
+            context.now());
   }
 
   private static @Nullable Job lastHolder(JobSpec spec, ApplyContext context) {
@@ -65,11 +94,12 @@ public final class UniqueJobs {
   }
 
   private static @Nullable Job ifHolding(
-      @Nullable Job job, OpenExecutions.Source store, Instant now) {
-    Uniqueness unique = job == null ? null : job.spec().policies().unique();
-    return job != null
-            && unique != null
-            && unique.isHeldBy(job, () -> !OpenExecutions.of(store, job.number()).isEmpty(), now)
+      Job job, OpenExecutions.Source store, Predicate<SlotEntry> isUnstarted, Instant now) {
+    Uniqueness unique = job.spec().policies().unique();
+    OpenExecutions open = OpenExecutions.of(store, job.number());
+    BooleanSupplier hasStarted =
+        () -> open.stream().limit(MAX_EXAMINED_EXECUTIONS).noneMatch(isUnstarted);
+    return unique != null && unique.isHeldBy(job, () -> !open.isEmpty(), hasStarted, now)
         ? job
         : null;
   }

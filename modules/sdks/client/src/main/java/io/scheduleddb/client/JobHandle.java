@@ -58,6 +58,8 @@ public interface JobHandle<R extends @Nullable Object> {
   /**
    * Cancels the job, and stops its handler if it is running. Has no effect on a finished or deleted
    * job. It returns nothing, because an outbox applies it later.
+   *
+   * @throws IllegalStateException if this is a duplicate of a job with another queue or handler
    */
   void cancel();
 }

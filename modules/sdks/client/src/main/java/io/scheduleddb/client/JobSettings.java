@@ -278,6 +278,11 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return set("unique_for", window.toString());
   }
 
+  /** Sets when the job frees its {@link #uniqueKey}. */
+  public T uniqueRelease(UniqueRelease release) {
+    return set("unique_release", EnumNames.of(release));
+  }
+
   /** Adds a label, which filters can match. */
   public T label(String key, String value) {
     return put("labels", key, value);
@@ -301,6 +306,11 @@ public abstract class JobSettings<T extends JobSettings<T>> {
   /** Excludes the dates and periods of these calendars from the schedule. */
   public T excludeCalendars(String... names) {
     return set("exclude_calendars", List.of(names));
+  }
+
+  /** Moves an excluded time to the next day that allows it, instead of skipping it. */
+  public T moveExcludedToNextDay() {
+    return set("exclude_policy", "next_day");
   }
 
   /** Sets how scheduled times that passed during an outage are handled. */

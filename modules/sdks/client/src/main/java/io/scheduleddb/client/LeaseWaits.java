@@ -227,6 +227,7 @@ final class LeaseWaits {
       Map<String, @Nullable Object> fields =
           new LinkedHashMap<>(job.fields(origin.namespaced().codec()));
       fields.put("key", key);
+      Task.removeDerivedKey(fields);
       if (fields.containsKey("handler")) {
         origin.limits().of(String.valueOf(fields.get("handler"))).addDefaults(fields);
         fields.putIfAbsent("queue", origin.queue());

@@ -105,13 +105,14 @@ public final class ScheduledDbClient {
           task + " has no queue; define it with withQueue, or in Spring use ScheduledDbJobs");
     }
     EnqueuedJob stored = jobs.enqueue(job, options);
+    String duplicateQueue = stored.isDuplicate() ? String.valueOf(job.fields().get("queue")) : null;
     return new StoredJobHandle<>(
-        requests, jobs, task, stored.id(), stored.isDuplicate(), stored.scheduledAt());
+        requests, jobs, task, stored.id(), duplicateQueue, stored.scheduledAt());
   }
 
   /** Returns the handle of an existing job of a task. This sends no request. */
   public <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
-    return new StoredJobHandle<>(requests, jobs, task, id, /* isDuplicate= */ false, null);
+    return new StoredJobHandle<>(requests, jobs, task, id, /* duplicateQueue= */ null, null);
   }
 
   /** Returns the operations on jobs. */

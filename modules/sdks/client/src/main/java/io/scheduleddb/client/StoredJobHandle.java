@@ -37,7 +37,9 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   private final Jobs jobs;
   private final Task<?, R> task;
   private final String id;
-  private final boolean isDuplicate;
+
+  /** The queue that was requested if this is a duplicate, and otherwise null. */
+  private final @Nullable String duplicateQueue;
 
   /** The scheduled time of a new job, until the first wait has tried it. */
   private volatile @Nullable Instant expectedAt;
@@ -50,14 +52,14 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
       Jobs jobs,
       Task<?, R> task,
       String id,
-      boolean isDuplicate,
+      @Nullable String duplicateQueue,
       @Nullable Instant expectedAt) {
     this.expectedAt = expectedAt;
     this.requests = requests;
     this.jobs = jobs;
     this.task = task;
     this.id = id;
-    this.isDuplicate = isDuplicate;
+    this.duplicateQueue = duplicateQueue;
   }
 
   @Override
@@ -67,7 +69,7 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
 
   @Override
   public boolean isDuplicate() {
-    return isDuplicate;
+    return duplicateQueue != null;
   }
 
   @Override
@@ -274,17 +276,40 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
 
   @Override
   public boolean sendEvent(String name, @Nullable Object value) {
+    requireOwnJob();
     return jobs.sendEvent(id, name, value);
   }
 
   @Override
   public void cancel() {
     try {
+      requireOwnJob();
       jobs.cancel(id);
     } catch (ApiException e) {
       if (!e.type().endsWith("conflict") && !isMissing(e)) {
         throw e;
       }
+    }
+  }
+
+  private void requireOwnJob() {
+    if (duplicateQueue == null) {
+      return;
+    }
+    Job holder;
+    try {
+      holder = jobs.get(id);
+    } catch (ApiException e) {
+      if (e.status() == 403) {
+        return; // An API key that can't read jobs can still cancel its duplicates.
+      }
+      throw e;
+    }
+    if (!holder.handler().orElse("").equals(task.name())
+        || !holder.queue().orElse("").equals(duplicateQueue)) {
+      throw new IllegalStateException(
+          "the job \"%s\" holds the unique key, but has another queue or handler; expected a job of %s"
+              .formatted(id, task));
     }
   }
 

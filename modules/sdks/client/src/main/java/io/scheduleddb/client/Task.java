@@ -3,9 +3,13 @@ package io.scheduleddb.client;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +26,26 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the type of the result, or {@link Void} for none
  */
 public final class Task<P extends @Nullable Object, R extends @Nullable Object> {
+  private static final List<String> UNIQUE_FIELDS =
+      List.of("unique_key", "unique_for", "unique_release");
+
   private final String name;
   private final Type payloadType;
   private final Type resultType;
   private final JsonObject defaults;
+  private final @Nullable Function<? super P, String> uniqueKey;
 
   private Task(String name, Type payloadType, Type resultType, JsonObject defaults) {
+    this(name, payloadType, resultType, defaults, null);
+  }
+
+  private Task(
+      String name,
+      Type payloadType,
+      Type resultType,
+      JsonObject defaults,
+      @Nullable Function<? super P, String> uniqueKey) {
+    this.uniqueKey = uniqueKey;
     this.name = Names.handler(name);
     this.payloadType = payloadType;
     this.resultType = resultType;
@@ -64,6 +82,17 @@ public final class Task<P extends @Nullable Object, R extends @Nullable Object> 
     return withDefaults(job -> job.retry(policy));
   }
 
+  /**
+   * Returns a copy that has at most one unfinished job for each key. A job's {@code unique_key} is
+   * {@code queue/name/key}, so other tasks can use the same keys. Children, recurring jobs and jobs
+   * with predecessors get no key.
+   *
+   * @param key derives the key from a payload, such as {@code order -> order.id()}
+   */
+  public Task<P, R> withUniqueKey(Function<? super P, String> key) {
+    return new Task<>(name, payloadType, resultType, defaults, Objects.requireNonNull(key));
+  }
+
   /** Returns a copy whose attempts may take this long. */
   public Task<P, R> withWorkTimeout(Duration timeout) {
     return withDefaults(job -> job.workTimeout(timeout));
@@ -82,7 +111,7 @@ public final class Task<P extends @Nullable Object, R extends @Nullable Object> 
       throw new IllegalArgumentException(
           "the defaults of " + this + " have a schedule; give it to each job instead");
     }
-    return new Task<>(name, payloadType, resultType, job.toJson(PayloadCodec.plain()));
+    return new Task<>(name, payloadType, resultType, job.toJson(PayloadCodec.plain()), uniqueKey);
   }
 
   /** Returns the name, which is the {@code handler} of the task's jobs. */
@@ -131,7 +160,36 @@ public final class Task<P extends @Nullable Object, R extends @Nullable Object> 
             job.set(field, value);
           }
         });
+    if (uniqueKey != null && !settings.fields().containsKey("unique_key")) {
+      addDerivedKey(job, uniqueKey, payload);
+    }
     return payload == null ? job : job.payload(payload, payloadType);
+  }
+
+  private void addDerivedKey(NewJob job, Function<? super P, String> derive, P payload) {
+    Map<String, @Nullable Object> fields = job.fields();
+    boolean isOneTime =
+        Stream.of("delay", "timestamp").anyMatch(field -> fields.get(field) != null)
+            && Stream.of("after", "cron_expression").allMatch(field -> fields.get(field) == null);
+    if (!isOneTime) {
+      UNIQUE_FIELDS.stream().filter(fields::containsKey).forEach(field -> job.set(field, null));
+      return;
+    }
+    String key = derive.apply(payload);
+    if (key == null || key.isEmpty()) {
+      throw new IllegalArgumentException(
+          "the unique key of " + this + " is null or empty; expected a key for every payload");
+    }
+    // Spring supplies a missing queue later, and then adds it to the key.
+    job.uniqueKey(Objects.toString(fields.get("queue"), "") + "/" + name + "/" + key);
+  }
+
+  /** Removes a derived key from the fields of a child, which its own key identifies. */
+  static void removeDerivedKey(Map<String, @Nullable Object> child) {
+    if (child.get("unique_key") instanceof String key
+        && key.startsWith("/" + child.get("handler") + "/", key.indexOf('/'))) {
+      UNIQUE_FIELDS.forEach(child::remove);
+    }
   }
 
   private void forbid(NewJob job, String source, String... fields) {

@@ -39,7 +39,12 @@ final class Deliveries {
     }
   }
 
-  record Receipt(String jobId, boolean isDuplicate) {}
+  /**
+   * What became of a row.
+   *
+   * @param isOtherKind whether a job with another queue or handler holds its unique key
+   */
+  record Receipt(String jobId, boolean isDuplicate, boolean isOtherKind) {}
 
   /** Registers a row that this process has written. */
   synchronized Delivery expect(String key, JsonObject job) {
@@ -53,7 +58,11 @@ final class Deliveries {
     boolean isOtherJob = !stored.id().equals(row.jobId());
     Delivery own = ownByKey.remove(row.key());
     if (own != null) {
-      own.receipt = new Receipt(stored.id(), isOtherJob || stored.isDuplicate());
+      boolean isDuplicate = isOtherJob || stored.isDuplicate();
+      boolean isSameKind =
+          stored.queue().equals(row.job().string("queue"))
+              && stored.handler().equals(row.job().string("handler"));
+      own.receipt = new Receipt(stored.id(), isDuplicate, isDuplicate && !isSameKind);
     } else if (isOtherJob) {
       foreignSinceNanos.putIfAbsent(row.key(), System.nanoTime());
       trim(foreignSinceNanos);

@@ -124,7 +124,7 @@ final class JobValidator {
 
   private void checkUnique() {
     if (!has("unique_key")) {
-      forbid(List.of("unique_for"), "requires unique_key");
+      forbid(List.of("unique_for", "unique_release"), "requires unique_key");
     }
     if (!has("timestamp") || has("cron_expression")) {
       forbid(List.of("unique_key"), "is allowed only for one-time jobs without after");

@@ -233,7 +233,7 @@ public final class Outbox implements AutoCloseable {
    * possible before a job with a unique key has been sent.
    */
   public void cancelHandle(Connection connection, JobHandle<?> handle) throws SQLException {
-    cancel(connection, handle instanceof OutboxJobHandle<?> own ? own.knownId() : handle.id());
+    cancel(connection, handle instanceof OutboxJobHandle<?> own ? own.ownId() : handle.id());
   }
 
   /** Has the thread look for new rows now. Call this after a commit to avoid the poll interval. */

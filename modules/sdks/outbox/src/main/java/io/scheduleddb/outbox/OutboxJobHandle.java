@@ -57,7 +57,7 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
 
   private Deliveries.Receipt receipt() {
     if (delivery == null || !delivery.hasUniqueKey) {
-      return new Deliveries.Receipt(rowJobId, false);
+      return new Deliveries.Receipt(rowJobId, false, false);
     }
     if (delivery.receipt == null) {
       awaitRelay(RELAY_TIMEOUT);
@@ -65,7 +65,8 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
     if (delivery.receipt == null) {
       // Another process has sent the row, and it leaves duplicates to this one.
       try {
-        delivery.receipt = new Deliveries.Receipt(parts.client().jobs().get(rowJobId).id(), false);
+        delivery.receipt =
+            new Deliveries.Receipt(parts.client().jobs().get(rowJobId).id(), false, false);
       } catch (ApiException e) {
         throw explained(e);
       }
@@ -76,6 +77,17 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   /** Returns the ID as far as it is known, without waiting. */
   String knownId() {
     Deliveries.Receipt receipt = delivery == null ? null : delivery.receipt;
+    return receipt == null ? rowJobId : receipt.jobId();
+  }
+
+  /** Returns {@link #knownId} for a request that changes the job. */
+  String ownId() {
+    Deliveries.Receipt receipt = delivery == null ? null : delivery.receipt;
+    if (receipt != null && receipt.isOtherKind()) {
+      throw new IllegalStateException(
+          "the job \"%s\" holds the unique key, but has another queue or handler; expected a job of %s"
+              .formatted(receipt.jobId(), task));
+    }
     return receipt == null ? rowJobId : receipt.jobId();
   }
 
@@ -126,7 +138,7 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   public boolean sendEvent(String name, @Nullable Object value) {
     awaitRelay(RELAY_TIMEOUT);
     try {
-      return sent.sendEvent(name, value);
+      return parts.client().job(task, ownId()).sendEvent(name, value);
     } catch (ApiException e) {
       throw explained(e);
     }
@@ -139,7 +151,7 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
       return;
     }
     try {
-      parts.client().jobs().cancel(knownId());
+      parts.client().jobs().cancel(ownId());
     } catch (ApiException e) {
       Refusal refusal = Refusal.of(e);
       if (refusal != Refusal.FINISHED && !(refusal == Refusal.NO_SUCH_JOB && hasSeenOutcome)) {
@@ -155,7 +167,7 @@ final class OutboxJobHandle<R extends @Nullable Object> implements JobHandle<R> 
           .run(connection -> {
             boolean isPending = parts.table().hasPending(connection, rowJobId);
             if (isPending) {
-              parts.table().insertCancellation(connection, knownId(), parts.clock().instant());
+              parts.table().insertCancellation(connection, ownId(), parts.clock().instant());
             }
             return isPending;
           });

@@ -43,10 +43,12 @@ final class OutboxJobs {
           "max_occurrences",
           "exclude",
           "exclude_calendars",
+          "exclude_policy",
           "overlap_policy",
           "pause_after_failures",
           "unique_key",
-          "unique_for");
+          "unique_for",
+          "unique_release");
 
   private static final Duration PLACEHOLDER_DELAY = Duration.ofDays(3650);
 

@@ -174,6 +174,11 @@ public final class ScheduledDbJobs {
       }
       if (!hasQueue) {
         HandlerOptions.none().withQueue(queue.name()).applyTo(copy);
+        if (fields.value("unique_key") instanceof String key
+            && key.startsWith("/" + handler + "/")) {
+          // A task's derived key begins with its queue.
+          copy.uniqueKey(copy.toJson(client.payloadCodec()).value("queue") + key);
+        }
       }
     }
     return copy;

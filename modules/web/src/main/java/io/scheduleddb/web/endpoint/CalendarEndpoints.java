@@ -25,8 +25,10 @@ import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.resource.ExclusionFields;
 import io.scheduleddb.web.resource.ExclusionWriter;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +66,11 @@ public final class CalendarEndpoints {
     }
     Status status = stored.created() ? Status.CREATED_201 : Status.OK_200;
     JsonBuffer out = new JsonBuffer();
-    write(stored.calendar(), out);
-    return ApiResponse.json(status, out).with(exchange.location("/calendars/" + exchange.rawId()));
+    write(stored.calendar(), now, out);
+    LocalDate last = stored.calendar().datesEndOn(now);
+    return ApiResponse.json(status, out)
+        .warning(last == null ? List.of() : List.of(Calendar.warning(name, last, now)))
+        .with(exchange.location("/calendars/" + exchange.rawId()));
   }
 
   private static String json(ApiRequest exchange) {
@@ -94,7 +99,10 @@ public final class CalendarEndpoints {
   public static ApiResponse get(ApiRequest exchange) {
     JsonBuffer out = new JsonBuffer();
     CalendarService calendars = exchange.parts().services().calendars();
-    write(calendars.calendar(exchange.name("calendar"), exchange.awaitConsistency()), out);
+    write(
+        calendars.calendar(exchange.name("calendar"), exchange.awaitConsistency()),
+        exchange.parts().clock().instant(),
+        out);
     return ApiResponse.ok(out);
   }
 
@@ -121,8 +129,9 @@ public final class CalendarEndpoints {
     int limit = query.count("limit", DEFAULT_LIMIT, MAX_LIMIT);
     CalendarService calendars = exchange.parts().services().calendars();
     var consistency = exchange.awaitConsistency();
+    Instant now = exchange.parts().clock().instant();
     return new ListResponse<Calendar, String>(
-            out -> out.name("calendars"), CalendarEndpoints::write, Cursor::of)
+            out -> out.name("calendars"), (calendar, out) -> write(calendar, now, out), Cursor::of)
         .respond(
             exchange,
             NamespacePages.streamed(
@@ -133,10 +142,12 @@ public final class CalendarEndpoints {
                 Calendar::name));
   }
 
-  private static void write(Calendar calendar, JsonBuffer out) {
+  private static void write(Calendar calendar, Instant now, JsonBuffer out) {
     LocalNames.write("name", calendar.name(), out.open('{'));
     out.maybeText("description", calendar.description());
     ExclusionWriter.write(calendar.exclusions(), out);
+    LocalDate last = calendar.datesEndOn(now);
+    out.maybeText("dates_end_on", last == null ? null : last.toString());
     out.name("created_at").instant(calendar.createdAt());
     out.name("updated_at").instant(calendar.updatedAt());
     out.close('}');
@@ -145,7 +156,7 @@ public final class CalendarEndpoints {
   /// The parsed fields of a `PUT /calendars/{name}` body.
   private static final class CalendarForm {
     private static final ObjectReader<CalendarForm> READER =
-        new ObjectReader<>(table(), Set.of("namespace", "created_at", "updated_at"))
+        new ObjectReader<>(table(), Set.of("namespace", "dates_end_on", "created_at", "updated_at"))
             .ignoringReadOnly();
 
     private final ExclusionFields fields = new ExclusionFields();

@@ -58,7 +58,8 @@ public final class LocalNames {
       it.exclude =
           new JobExclusions(
               spec.exclude().calendars().stream().map(NamespaceName::local).toList(),
-              spec.exclude().own());
+              spec.exclude().own(),
+              spec.exclude().policy());
       it.placement =
           new QueuePlacement(
               name.isEmpty() ? null : name, spec.placement().priority(), spec.placement().key());

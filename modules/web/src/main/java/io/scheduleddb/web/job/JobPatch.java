@@ -31,6 +31,7 @@ public final class JobPatch {
     removeReplacedPayload(job, changes);
     if (JSON_NULL.equals(changes.get("unique_key"))) {
       job.remove("unique_for");
+      job.remove("unique_release");
     }
     PolicyPatch.removeDefaults(job, changes, spec);
     return MergePatch.apply(job, changes);

@@ -17,6 +17,7 @@ public final class Gauges {
   private final QueueGauges queues;
   private final WorkerGauges workers;
   private final NamespaceGauges namespaces;
+  private final CalendarGauge calendars;
   private volatile @Nullable NodeReading latest;
 
   public Gauges(
@@ -31,6 +32,7 @@ public final class Gauges {
     this.queues = new QueueGauges(meterFactory);
     this.workers = new WorkerGauges(meterFactory, workers);
     this.namespaces = new NamespaceGauges(meterFactory);
+    this.calendars = new CalendarGauge(meterFactory);
     meterFactory.gauge(
         "scheduled_db_build_info",
         "Always 1; the label holds the version",
@@ -58,6 +60,7 @@ public final class Gauges {
       queues.show(reading);
       workers.show(reading, parts.services().leases());
       namespaces.show(parts.services().namespaces());
+      calendars.show(parts.services().calendars(), parts.clock().instant());
     }
   }
 

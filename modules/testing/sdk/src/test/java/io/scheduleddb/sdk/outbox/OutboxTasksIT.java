@@ -76,9 +76,10 @@ class OutboxTasksIT extends OutboxTestBase {
     String holder = NODE.client().enqueue(LENGTH, "Ada", NewJob.in(DAY).uniqueKey("k")).id();
     var duplicate = outbox.enqueue(connection, LENGTH, "Grace", NewJob.now().uniqueKey("k"));
     var first = outbox.enqueue(connection, LENGTH, "Grace", NewJob.in(DAY).uniqueKey("other"));
+    var foreign = outbox.enqueue(connection, LENGTH, "Eve", NewJob.now().queue("b").uniqueKey("k"));
     connection.commit();
     try (Outbox _ = builder(NODE.client()).build().start()) {
-      Await.LONG.untilEquals("the pending rows", 1L, () -> outbox.status().pending());
+      Await.LONG.untilEquals("the pending rows", 2L, () -> outbox.status().pending());
     }
     NODE.client().jobs().cancel(holder);
 
@@ -86,6 +87,7 @@ class OutboxTasksIT extends OutboxTestBase {
 
     assertEquals(holder, duplicate.id());
     assertTrue(duplicate.isDuplicate());
+    assertThrows(IllegalStateException.class, foreign::cancel);
     assertFalse(first.isDuplicate());
     assertEquals(Set.of(holder, first.id()), Set.copyOf(jobs().stream().map(Job::id).toList()));
   }

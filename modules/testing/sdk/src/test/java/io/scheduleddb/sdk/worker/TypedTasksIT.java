@@ -1,6 +1,7 @@
 package io.scheduleddb.sdk.worker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -68,6 +69,36 @@ class TypedTasksIT {
 
   private static JobOutcomeException failure(JobHandle<?> handle) {
     return assertThrows(JobOutcomeException.class, () -> handle.result(Duration.ofSeconds(15)));
+  }
+
+  @Test
+  void aDerivedKeyIsScopedToItsTask() {
+    Task<Line, Integer> unique = COUNT.withUniqueKey(Line::item);
+    var first = client.enqueue(unique, LINE, DAY);
+    var duplicate = client.enqueue(unique, new Line("tea", 9));
+    assertEquals(first.id(), duplicate.id());
+    assertEquals(Optional.of("q/count/tea"), client.jobs().get(first.id()).uniqueKey());
+    assertFalse(client.enqueue(unique.withQueue("other"), LINE).isDuplicate());
+    client.jobs().create(unique.job(LINE, NewJob.every(DAY)));
+
+    var foreign = client.enqueue(COUNT, LINE, NewJob.now().queue("b").uniqueKey("q/count/tea"));
+    assertThrows(IllegalStateException.class, foreign::cancel);
+    assertTrue(client.enqueue(unique, LINE).isDuplicate());
+    duplicate.cancel();
+    assertEquals(Outcome.CANCELLED, failure(first).outcome());
+  }
+
+  @Test
+  void aChildGetsNoDerivedKey() {
+    Task<Line, Integer> unique =
+        COUNT.withUniqueKey(Line::item).withDefaults(job -> job.uniqueFor(DAY));
+    Task<Line, Integer> parent = Task.of("parent", Line.class, Integer.class).withQueue("q");
+    NODE.startWorker(
+        client
+            .worker("q")
+            .handle(unique, (line, _) -> line.count())
+            .handle(parent, (line, job) -> job.call("child", unique, line)));
+    assertEquals(3, client.enqueue(parent, LINE).result(Duration.ofSeconds(15)));
   }
 
   @Test

@@ -32,6 +32,8 @@ public enum HistoryKind {
   GROUP_REPAIRS(160, 18, setup -> new GroupRepairsHistory(setup).play()),
   EARLY_EVENTS(80, 38, setup -> new EarlyEventsHistory(setup).play()),
   STUCK_GROUPS(400, 58, setup -> new StuckGroupsHistory(setup).play()),
+  UNIQUE_RELEASE(80, 46, setup -> new UniqueReleaseHistory(setup).play()),
+  MOVED_TIMES(160, 78, setup -> new MovedTimesHistory(setup).play()),
   STEADY_STATE(40, 5, setup -> new SteadyStateHistory(setup).play()),
 
   /// The order of early purging, and outbox rows that are resent after it.

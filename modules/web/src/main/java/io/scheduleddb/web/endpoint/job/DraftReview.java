@@ -33,6 +33,7 @@ public final class DraftReview {
   private final SecretWarnings secrets;
   private final QueueService queues;
   private final JobService scheduling;
+  private final DuplicateWarnings duplicates = new DuplicateWarnings();
   private int reviewed;
   private final List<String> warnings = new ArrayList<>();
 
@@ -50,6 +51,7 @@ public final class DraftReview {
   public void check(JobDraft draft) {
     identity.require(draft);
     secrets.check(draft);
+    duplicates.requested(draft);
     if (reviewed++ < MAX_REVIEWED_JOBS) {
       warnings.addAll(scheduling.warnings(draft));
     }
@@ -78,6 +80,10 @@ public final class DraftReview {
 
   /// Warns if a create has the ID of a job that won't run, and returns `stored`.
   Reply.Stored created(Reply.Stored stored) {
+    String duplicate = duplicates.about(stored, scheduling);
+    if (duplicate != null) {
+      warn(duplicate);
+    }
     if (stored.match() == Reply.Match.ID) {
       JobWarnings.ofStatus(stored.job()).forEach(this::warn);
     }
