@@ -124,8 +124,7 @@ final class RequestWarningsTest {
   @Test
   void aListStatesItsImpliedFilter() {
     assertEquals(
-        "['failed','timeout']",
-        at(http.get("/executions"), "/default_status").replace('"', '\''));
+        "['failed','timeout']", at(http.get("/executions"), "/default_status").replace('"', '\''));
     assertEquals("'retrying'", at(http.get("/executions/errors"), "/default_status/2"));
     assertEquals("-", at(http.get("/executions?status=all"), "/default_status"));
   }
