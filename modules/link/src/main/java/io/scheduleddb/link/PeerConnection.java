@@ -63,7 +63,7 @@ final class PeerConnection implements AutoCloseable {
     }
     try {
       socket.setTcpNoDelay(true);
-      socket.connect(target, Math.toIntExact(options.limits().connect().toMillis()));
+      socket.connect(target, connectMillis());
     } catch (SocketTimeoutException e) {
       throw new HttpConnectTimeoutException(String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -72,14 +72,26 @@ final class PeerConnection implements AutoCloseable {
     return options.tls() == null ? socket : secure(options.tls(), socket, node);
   }
 
-  private static Socket secure(SSLContext tls, Socket plain, URI node) throws IOException {
+  private int connectMillis() {
+    return Math.toIntExact(options.limits().connect().toMillis());
+  }
+
+  /// The handshake has the connect timeout, because a frozen node's kernel still accepts
+  /// connections.
+  private Socket secure(SSLContext tls, Socket plain, URI node) throws IOException {
     String host = node.getHost().replace("[", "").replace("]", "");
     SSLSocket socket =
         (SSLSocket) tls.getSocketFactory().createSocket(plain, host, node.getPort(), true);
     SSLParameters parameters = socket.getSSLParameters();
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
     socket.setSSLParameters(parameters);
-    socket.startHandshake();
+    socket.setSoTimeout(connectMillis());
+    try {
+      socket.startHandshake();
+    } catch (SocketTimeoutException e) {
+      throw new HttpConnectTimeoutException("the TLS handshake timed out");
+    }
+    socket.setSoTimeout(0);
     return socket;
   }
 

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,17 @@ final class HttpPeerLinkTest {
   private void expect(Throwable thrown, boolean sent) {
     PeerLinkException failure = assertInstanceOf(PeerLinkException.class, thrown);
     assertEquals(sent, failure.sent(), failure.getMessage());
+  }
+
+  @Test
+  void aRequestWhoseTlsHandshakeIsNotAnsweredWasNotSent() throws Exception {
+    LinkOptions.Limits limits = new LinkOptions.Limits(SHORT, LONG, LONG, LONG, 1024, 1024);
+    LinkOptions options = new LinkOptions(null, limits, SSLContext.getDefault());
+    try (ServerSocket frozen = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        HttpPeerLink secure = new HttpPeerLink(options, Telemetry.Link.NONE)) {
+      String address = "127.0.0.1:" + frozen.getLocalPort();
+      expect(failure(secure.send(address, Topic.PROPOSE, new byte[10], LONG)), false);
+    }
   }
 
   @Test
