@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -49,7 +48,7 @@ final class LeasePoller {
 
   private long rejectedAt;
   private boolean isAnswered;
-  private @Nullable CompletableFuture<?> waiting;
+  private CompletableFuture<Boolean> cutShort = new CompletableFuture<>();
   private CompletableFuture<Boolean> requested = CompletableFuture.completedFuture(true);
   private CompletableFuture<?> repeat = CompletableFuture.completedFuture(null);
 
@@ -127,18 +126,14 @@ final class LeasePoller {
   private List<JsonObject> ask(Poll poll) {
     isResumable = isResumable || System.nanoTime() - rejectedAt > UPGRADE_CHECK_NANOS;
     while (true) {
-      CompletableFuture<Boolean> confirmation;
-      CompletableFuture<List<JsonObject>> response;
-      synchronized (this) {
-        confirmation = requested;
-        // A poll that doesn't wait finds out sooner whether the connection works.
-        Duration wait = isAnswered && confirmation.isDone() ? slots.maxWait(WAIT) : Duration.ZERO;
-        response = send(poll, wait);
-        waiting = wait.isZero() ? null : response;
-      }
+      CompletableFuture<Boolean> confirmation = requested();
+      // A poll that doesn't wait finds out sooner whether the connection works.
+      Duration wait = isAnswered && confirmation.isDone() ? slots.maxWait(WAIT) : Duration.ZERO;
+      CompletableFuture<List<JsonObject>> response = send(poll, wait);
       isAnswered = false;
       try {
-        List<JsonObject> leases = Requests.await(response);
+        List<JsonObject> leases =
+            wait.isZero() ? Requests.await(response) : awaitOrRepeat(poll, response);
         isAnswered = true;
         lane.status().succeeded();
         confirmation.complete(true);
@@ -150,10 +145,50 @@ final class LeasePoller {
         }
         isResumable = false;
         rejectedAt = System.nanoTime();
-      } catch (CancellationException cutShort) {
-        // The repeat returns any leases that the cancelled request was given.
       }
     }
+  }
+
+  /**
+   * Awaits a waiting poll, and repeats it for each {@link #pollNow}. The original response is read
+   * in any case, because a repeat on another node can miss leases that aren't committed yet.
+   */
+  private List<JsonObject> awaitOrRepeat(Poll poll, CompletableFuture<List<JsonObject>> original) {
+    try {
+      while (true) {
+        Requests.await(CompletableFuture.anyOf(original, nextCut()));
+        if (original.isDone()) {
+          break;
+        }
+        CompletableFuture<Boolean> confirmation = requested();
+        List<JsonObject> leases = Requests.await(send(poll, Duration.ZERO));
+        confirmation.complete(true);
+        if (!leases.isEmpty()) {
+          CompletableFuture<?> unused = original.thenAccept(late -> releaseExcept(leases, late));
+          return leases;
+        }
+      }
+    } catch (RuntimeException e) {
+      BackgroundLog.log(Level.DEBUG, "A poll or its repeat failed", e);
+    }
+    return Requests.await(original);
+  }
+
+  private void releaseExcept(List<JsonObject> kept, List<JsonObject> leases) {
+    Set<Optional<String>> tokens =
+        kept.stream().map(lease -> lease.string("token")).collect(Collectors.toSet());
+    leases.stream().filter(lease -> !tokens.contains(lease.string("token"))).forEach(pool::release);
+  }
+
+  private synchronized CompletableFuture<Boolean> requested() {
+    return requested;
+  }
+
+  /** Returns a future that completes once a call of {@link #pollNow} awaits an answer. */
+  private synchronized CompletableFuture<Boolean> nextCut() {
+    cutShort =
+        requested.isDone() ? new CompletableFuture<>() : CompletableFuture.completedFuture(true);
+    return cutShort;
   }
 
   /** Cuts a waiting poll short, and returns a future that the next answered poll completes. */
@@ -164,9 +199,7 @@ final class LeasePoller {
     if (requested.isDone()) {
       requested = new CompletableFuture<>();
     }
-    if (waiting != null) {
-      waiting.cancel(true);
-    }
+    cutShort.complete(true);
     return requested;
   }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,6 +38,7 @@ class JavaWorkerFaultsTest {
   private final BlockingQueue<JsonObject> polls = new LinkedBlockingQueue<>();
   private final BlockingQueue<JsonObject> reports = new LinkedBlockingQueue<>();
   private final AtomicBoolean losesNextReport = new AtomicBoolean();
+  private final AtomicReference<CompletableFuture<String>> heldResponse = new AtomicReference<>();
   private volatile Function<JsonObject, String> result = _ -> OK;
   private volatile boolean isClosing;
   private ScriptedNode node;
@@ -70,7 +72,12 @@ class JavaWorkerFaultsTest {
     JsonObject body = JsonObject.parse(request.body());
     if (request.line().startsWith("POST /namespaces/team/queues/q/leases ")) {
       boolean answersAtOnce = isClosing && pollResponses.isEmpty();
+      CompletableFuture<String> held =
+          "PT0S".equals(body.value("wait")) ? null : heldResponse.getAndSet(null);
       polls.add(body);
+      if (held != null) {
+        return held.join();
+      }
       try {
         return answersAtOnce ? leases() : pollResponses.take();
       } catch (InterruptedException e) {
@@ -104,6 +111,39 @@ class JavaWorkerFaultsTest {
   private JsonObject next(String action) throws InterruptedException {
     JsonObject report = reports.take();
     return action.equals(report.value("action")) ? report : next(action);
+  }
+
+  @Test
+  void pollNowRunsALeaseThatOnlyTheOriginalPollReturns() throws Exception {
+    BlockingQueue<String> started = new LinkedBlockingQueue<>();
+    CompletableFuture<String> original = holdWaitingPoll(started);
+    pollResponses.add(leases());
+    assertTrue(worker.pollNow(Duration.ofSeconds(20)));
+    original.complete(leases("a"));
+    assertEquals("a", started.take());
+  }
+
+  @Test
+  void pollNowReleasesOnlyTheLeasesThatItsRepeatDidNotReturn() throws Exception {
+    BlockingQueue<String> started = new LinkedBlockingQueue<>();
+    CompletableFuture<String> original = holdWaitingPoll(started);
+    pollResponses.add(leases("a"));
+    assertTrue(worker.pollNow(Duration.ofSeconds(20)));
+    assertEquals("a", started.take());
+    original.complete(leases("a", "b"));
+    assertEquals("sdbl_b", next("release").value("token"));
+  }
+
+  /** Starts a worker, and returns the future response to its first poll that waits. */
+  private CompletableFuture<String> holdWaitingPoll(BlockingQueue<String> started)
+      throws Exception {
+    CompletableFuture<String> response = new CompletableFuture<>();
+    heldResponse.set(response);
+    pollResponses.add(leases());
+    worker = builder().concurrency(1).handle("h", job -> started.add(job.jobId())).start();
+    polls.take();
+    polls.take();
+    return response;
   }
 
   @Test
