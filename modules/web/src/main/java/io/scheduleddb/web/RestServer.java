@@ -68,6 +68,7 @@ public final class RestServer implements AutoCloseable {
   private final Telemetry telemetry;
   private final StallWatch stalls;
   private final RequestSlots slots;
+  private final RequestMemory memory = RequestMemory.ofHeap();
   private final WaitingWorkers waitingWorkers = new WaitingWorkers();
   private final RecentWorkers recentWorkers = new RecentWorkers();
   private final WorkerDirectory workers = new WorkerDirectory(recentWorkers);
@@ -124,11 +125,15 @@ public final class RestServer implements AutoCloseable {
             new RequestTraces(tracing),
             slots,
             bodies,
-            RequestMemory.ofHeap(),
+            memory,
             new RequestWork(),
             options.folder(),
             new PublicLinks(options.publicUrl()));
     server = WebServerFactory.server(options, handler, stalls, drain);
+  }
+
+  RequestMemory memory() {
+    return memory;
   }
 
   private AccessControl control(WebOptions options, MeterFactory meterFactory) {

@@ -4,13 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.lease.StandbyPoll;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.web.body.MemoryPool;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +97,86 @@ final class LongPollTest {
     server.create(JOB.replace("\"timestamp\":1", "\"delay\":\"0s\""));
     assertTrue(body(socket).contains("\"fence\":" + entry + ","));
     assertEquals(0, other.getInputStream().available());
+    try (MemoryPool.Part all = server.rest.memory().working().part()) {
+      Await.within(Duration.ofSeconds(20))
+          .untilValue(
+              "all memory is free",
+              () -> all.tryReserve(Runtime.getRuntime().maxMemory()),
+              it -> it);
+    }
+  }
+
+  @Test
+  void aWaitingPollIsNotLeasedBeforeItHasMemory() throws Exception {
+    server.create(JOB);
+    assertTrue(server.post(POLL, BODY).body().contains("\"token\""));
+    Socket socket = waiting(POLL, BODY);
+    try (MemoryPool.Part all = server.rest.memory().working().part()) {
+      all.reserve(Runtime.getRuntime().maxMemory());
+      server.create(JOB.replace("\"timestamp\":1", "\"delay\":\"0s\""));
+      assertEquals(1, server.scheduler.services().leases().leasesOf("q").leased());
+    }
+    assertTrue(body(socket).contains("\"attempt\":1"));
+  }
+
+  @Test
+  void aRepeatGetsTheLeasesOfAChosenPollThatWereNotCommittedYet() throws Exception {
+    CompletableFuture<Boolean> awaited = new CompletableFuture<>();
+    CompletableFuture<Boolean> committed = new CompletableFuture<>();
+    choosePolls(() -> {
+      awaited.complete(true);
+      committed.join();
+    });
+    String poll = BODY.replace("}", ",\"request_id\":\"r\"}");
+    Socket original = waiting(POLL, poll);
+    Socket repeat = RawHttp.connect(server.rest.port());
+    sockets.add(repeat);
+    RawHttp.send(repeat, request(POLL, poll.replace("50s", "0s")));
+    awaited.join();
+    server.create(JOB);
+    committed.complete(true);
+    String leases = body(original);
+    assertTrue(leases.contains("\"token\""), leases);
+    assertEquals(leases, body(repeat));
+  }
+
+  @Test
+  void aChosenPollReturnsItsLeasesAlthoughItsWaitFails() throws Exception {
+    server.create(JOB);
+    choosePolls(() -> {});
+    server.spy.fail("hasWork", new ProblemException(Problem.Kind.UNAVAILABLE, "no leader"));
+    assertTrue(server.post(POLL, BODY).body().contains("\"attempt\":1"));
+  }
+
+  /// Treats every waiting poll as chosen, with an entry that is applied after `commit` has run.
+  private void choosePolls(Runnable commit) {
+    server.spy.intercept(
+        "standBy",
+        call ->
+            new StandbyPoll() {
+              @Override
+              public CompletableFuture<?> signal() {
+                return new CompletableFuture<>();
+              }
+
+              @Override
+              public boolean withdraw() {
+                return false;
+              }
+
+              @Override
+              public List<GrantedLease> leases() {
+                commit.run();
+                return server
+                    .scheduler
+                    .services()
+                    .leases()
+                    .lease(call.argument(LeaseRequest.class));
+              }
+
+              @Override
+              public void close() {}
+            });
   }
 
   @Test

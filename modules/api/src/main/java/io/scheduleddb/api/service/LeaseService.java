@@ -23,7 +23,8 @@ public interface LeaseService {
 
   /// Registers a poll that is about to wait. The caller must close it.
   ///
-  /// @param isOpen returns whether the worker can still get a response. It must be quick
+  /// @param isOpen returns whether the worker can still get a response. It must be quick. If it
+  ///   returns true, the poll is chosen
   StandbyPoll standBy(LeaseRequest request, BooleanSupplier isOpen);
 
   /// Leases up to `request.max()` executions, or fewer if their payloads are large. Writes nothing

@@ -62,7 +62,7 @@ public final class StandbyPolls {
 
   /// Registers a poll.
   ///
-  /// @param isOpen whether the poll may be chosen
+  /// @param isOpen whether the poll may be chosen; if it returns true, the poll is chosen
   /// @param grant reads the leases of its reply, on the thread that asks for them
   public synchronized StandbyPoll add(
       LeaseRequest request,

@@ -115,6 +115,21 @@ public final class MemoryPool {
       }
     }
 
+    /// Returns an empty reservation for the same tenant, which another thread may fill.
+    public Part sibling() {
+      Part sibling = new Part();
+      sibling.tenant = tenant;
+      return sibling;
+    }
+
+    /// Replaces this reservation with that of a [#sibling], which becomes empty. It can't fail.
+    public void takeOver(Part sibling) {
+      close();
+      taken = sibling.taken;
+      sibling.taken = 0;
+      CarrierTurns.await();
+    }
+
     /// Shrinks the reservation to at most `bytes`.
     public void keep(long bytes) {
       reserve(Math.min(bytes, (long) taken * UNIT));

@@ -1,5 +1,7 @@
 package io.scheduleddb.web.lease;
 
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.lease.LeaseRequest;
 import java.time.Duration;
 import java.util.HashMap;
@@ -7,8 +9,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The polls that wait on this node for work. Thread-safe.
@@ -24,7 +29,9 @@ public final class WaitingWorkers {
   /// The polls by queue and handlers, longest waiting first.
   private final Map<String, Map<List<String>, Set<Poll>>> polls = new HashMap<>();
 
-  private final Map<Identity, Poll> byIdentity = new HashMap<>();
+  /// The open polls that have a request ID, in order of arrival.
+  private final Map<Identity, SequencedSet<Poll>> byIdentity = new HashMap<>();
+
   private boolean rechecking;
 
   /// What makes a poll the repetition of another.
@@ -37,10 +44,14 @@ public final class WaitingWorkers {
         .computeIfAbsent(request.queue(), _ -> new HashMap<>())
         .computeIfAbsent(request.handlers(), _ -> new LinkedHashSet<>())
         .add(poll);
-    Poll repeated = request.requestId() == null ? null : byIdentity.put(poll.identity, poll);
-    if (repeated != null) {
-      repeated.superseded = true;
-      repeated.signal.complete(null);
+    if (request.requestId() != null) {
+      SequencedSet<Poll> same =
+          byIdentity.computeIfAbsent(poll.identity, _ -> new LinkedHashSet<>());
+      if (!same.isEmpty()) {
+        same.getLast().superseded = true;
+        same.getLast().signal.complete(null);
+      }
+      same.add(poll);
     }
     if (!rechecking) {
       rechecking = true;
@@ -86,9 +97,17 @@ public final class WaitingWorkers {
     return rechecking;
   }
 
+  private synchronized Poll earliestLike(Poll poll) {
+    SequencedSet<Poll> same = byIdentity.get(poll.identity);
+    return same == null ? poll : same.getFirst();
+  }
+
   private synchronized void remove(Poll poll) {
     LeaseRequest request = poll.request;
-    byIdentity.remove(poll.identity, poll);
+    SequencedSet<Poll> same = byIdentity.get(poll.identity);
+    if (same != null && same.remove(poll) && same.isEmpty()) {
+      byIdentity.remove(poll.identity);
+    }
     Map<List<String>, Set<Poll>> groups = Objects.requireNonNull(polls.get(request.queue()));
     Set<Poll> group = Objects.requireNonNull(groups.get(request.handlers()));
     group.remove(poll);
@@ -110,6 +129,7 @@ public final class WaitingWorkers {
   public final class Poll implements AutoCloseable {
     private final LeaseRequest request;
     private final Identity identity;
+    private final CountDownLatch closed = new CountDownLatch(1);
     private CompletableFuture<@Nullable Void> signal = new CompletableFuture<>();
     private boolean idle;
     private volatile boolean superseded;
@@ -118,6 +138,30 @@ public final class WaitingWorkers {
     private Poll(LeaseRequest request) {
       this.request = request;
       this.identity = new Identity(request.queue(), request.worker(), request.requestId());
+    }
+
+    /// Waits until the polls that this one repeats have ended. Until then, their leases may not be
+    /// committed yet, and this poll would miss them.
+    ///
+    /// @throws ProblemException if `timeout` passes first
+    public void awaitEarlier(Duration timeout) {
+      long deadline = System.nanoTime() + timeout.toNanos();
+      for (Poll first = earliestLike(this); !first.equals(this); first = earliestLike(this)) {
+        if (!first.awaitClose(deadline - System.nanoTime())) {
+          throw new ProblemException(
+              Problem.Kind.UNAVAILABLE,
+              "an earlier poll with the same request_id is still in progress");
+        }
+      }
+    }
+
+    private boolean awaitClose(long nanos) {
+      try {
+        return closed.await(nanos, TimeUnit.NANOSECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return false;
+      }
     }
 
     /// Records that the poll found no work, and returns the signal to wait for.
@@ -153,6 +197,7 @@ public final class WaitingWorkers {
     @Override
     public void close() {
       remove(this);
+      closed.countDown();
     }
   }
 }

@@ -2,9 +2,12 @@ package io.scheduleddb.web.lease;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.lease.LeaseRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +73,20 @@ final class WaitingWorkersTest {
     assertEquals(1, awake(idle));
     workers.signal("q");
     assertTrue(looking.idle().isDone());
+  }
+
+  @Test
+  void everyRepeatWaitsUntilTheOriginalHasEnded() {
+    WaitingWorkers.Poll original = add("q", "h", "r");
+    original.awaitEarlier(Duration.ZERO);
+    for (int i = 0; i < 2; i++) {
+      try (WaitingWorkers.Poll repeat = add("q", "h", "r")) {
+        assertThrows(ProblemException.class, () -> repeat.awaitEarlier(Duration.ZERO));
+      }
+    }
+    WaitingWorkers.Poll last = add("q", "h", "r");
+    original.close();
+    last.awaitEarlier(Duration.ZERO);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.scheduleddb.web.endpoint.execution;
 
-import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -8,6 +7,7 @@ import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.StandbyPoll;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.LeaseService;
+import io.scheduleddb.web.body.MemoryPool;
 import io.scheduleddb.web.connection.ClientConnection;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.RequestMemory;
@@ -22,14 +22,24 @@ import org.jspecify.annotations.Nullable;
 /// While the poll waits, it reads only this node's store, because the log signals new work. Only an
 /// empty response needs the leader's confirmation. The caller's API key is checked again after
 /// that, or after the entry with its leases, when this node knows of every earlier revocation.
+///
+/// A lease that isn't delivered expires and costs an attempt. A poll therefore has the memory for
+/// its response before it takes leases or is chosen, and a chosen poll always awaits its leases.
 final class LongPoll {
   /// The memory for a lease with the largest payload and results of predecessors.
   private static final long LEASE_BYTES = 1_280 << 10;
+
+  /// How long a repetition waits for the poll that it repeats, which may be waiting for the log.
+  private static final Duration EARLIER_POLL_TIMEOUT = Duration.ofSeconds(5);
 
   private final ApiRequest exchange;
   private final LeaseService service;
   private final LeaseRequest request;
   private final WaitingWorkers.Poll poll;
+
+  /// Filled by the thread that chooses the poll, and untouched by this one until the standby ends.
+  private final MemoryPool.Part memoryIfChosen;
+
   private volatile boolean isDisconnected;
 
   LongPoll(ApiRequest exchange, LeaseRequest request, WaitingWorkers.Poll poll) {
@@ -37,11 +47,13 @@ final class LongPoll {
     this.service = exchange.parts().services().leases();
     this.request = request;
     this.poll = poll;
+    this.memoryIfChosen = exchange.memory().sibling();
   }
 
   /// Returns the leases, or none if there is no work within `wait`.
   List<GrantedLease> run(Duration wait) {
     long deadline = System.nanoTime() + wait.toNanos();
+    poll.awaitEarlier(EARLIER_POLL_TIMEOUT);
     if (wait.isPositive()) {
       ClientConnection.onDisconnect(() -> isDisconnected = true);
       if (ClientConnection.isDisconnected()) {
@@ -49,8 +61,8 @@ final class LongPoll {
       }
     }
     while (deadline - System.nanoTime() > 0) {
-      try (StandbyPoll standby =
-          service.standBy(request, () -> !isDisconnected && !poll.isSuperseded())) {
+      try (memoryIfChosen;
+          StandbyPoll standby = service.standBy(request, this::acceptChoice)) {
         List<GrantedLease> leases = look(standby, deadline);
         if (leases == null || !leases.isEmpty()) {
           return leases == null ? endEarly() : leases;
@@ -63,6 +75,11 @@ final class LongPoll {
     }
     exchange.confirmKey();
     return List.of();
+  }
+
+  /// Returns whether the poll can be chosen, and reserves its memory if so. It never blocks.
+  private boolean acceptChoice() {
+    return !isDisconnected && !poll.isSuperseded() && memoryIfChosen.tryReserve(responseBytes());
   }
 
   /// The worker or the node is stopping, and must not wait for deferred reports.
@@ -79,11 +96,15 @@ final class LongPoll {
       hasWork = service.hasWork(request, consistency());
       goesOn = hasWork || await(standby, deadline);
     } catch (RuntimeException e) {
-      throw standby.withdraw() ? e : abandon(standby, e);
+      List<GrantedLease> leases = standby.withdraw() ? List.of() : leasesOf(standby);
+      if (leases.isEmpty()) {
+        throw e;
+      }
+      return leases;
     }
     List<GrantedLease> leases =
         !standby.withdraw() ? leasesOf(standby) : hasWork ? lease() : List.of();
-    return leases.isEmpty() && (!goesOn || isDisconnected) ? null : leases;
+    return leases.isEmpty() && (!goesOn || isDisconnected || poll.isSuperseded()) ? null : leases;
   }
 
   /// A node without a leader must fail its polls, so that their workers move to another node.
@@ -102,30 +123,14 @@ final class LongPoll {
   }
 
   private List<GrantedLease> lease() {
-    reserveMemory();
+    exchange.memory().reserve(responseBytes());
     isDisconnected = ClientConnection.isDisconnected();
     return isDisconnected ? List.of() : deliver(service.lease(request));
   }
 
   private List<GrantedLease> leasesOf(StandbyPoll chosen) {
-    try {
-      reserveMemory();
-    } catch (RuntimeException e) {
-      throw abandon(chosen, e);
-    }
+    exchange.memory().takeOver(memoryIfChosen);
     return deliver(chosen.leases());
-  }
-
-  /// Releases the leases of a chosen poll that fails, unless its repetition will get them.
-  private RuntimeException abandon(StandbyPoll chosen, RuntimeException failure) {
-    boolean isRepeated =
-        request.requestId() != null
-            && failure instanceof ProblemException refusal
-            && refusal.problem().kind() == Problem.Kind.UNAVAILABLE;
-    if (!isRepeated) {
-      release(chosen.leases());
-    }
-    return failure;
   }
 
   /// Returns the leases, or releases them if the caller has gone or its key was revoked.
@@ -150,12 +155,9 @@ final class LongPoll {
     service.report(leases.stream().map(each -> new LeaseReport(each.token(), release)).toList());
   }
 
-  private void reserveMemory() {
-    exchange
-        .memory()
-        .reserve(
-            request.isResumable()
-                ? RequestMemory.READING
-                : Math.min(request.max() * LEASE_BYTES, RequestMemory.READING));
+  private long responseBytes() {
+    return request.isResumable()
+        ? RequestMemory.READING
+        : Math.min(request.max() * LEASE_BYTES, RequestMemory.READING);
   }
 }
