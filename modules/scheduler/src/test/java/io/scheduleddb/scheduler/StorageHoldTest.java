@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StorageHoldTest {
   private static final Headroom AMPLE = headroom(150);
   private static final Headroom LOW = headroom(100);
-  private static final Headroom HELD = headroom(70);
+  static final Headroom HELD = headroom(70);
   static final Headroom FULL = headroom(40);
   private static final Headroom SPENT = headroom(20);
   private static final String RESULT = '"' + "r".repeat(5_000) + '"';

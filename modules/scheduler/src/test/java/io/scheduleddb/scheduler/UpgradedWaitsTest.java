@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.step.StepList;
+import io.scheduleddb.api.store.Front;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,6 +52,29 @@ class UpgradedWaitsTest {
           List.of("charge 1", "trial 4", "paid 3"),
           list.steps().stream().map(step -> step.name() + " " + step.order()).toList());
       assertEquals(4, list.lastOrder());
+    }
+  }
+
+  @Test
+  void theWaitsOfRelease12StoreNoDeadlineOfTheirOwn() {
+    try (Simulation simulation = new Simulation(directory, 1)) {
+      simulation.format = LogFormat.VERSION_1_2;
+      LeaseFixture workers = new LeaseFixture(simulation);
+      workers.enqueue("a");
+      Duration delay = Duration.ofSeconds(2);
+      for (LeaseReport.Action wait :
+          List.<LeaseReport.Action>of(
+              new LeaseReport.Sleep("s", delay, null),
+              new LeaseReport.Sleep("over", Duration.ZERO, null),
+              new LeaseReport.AwaitChildren("none", delay),
+              new LeaseReport.Snooze(delay, null))) {
+        workers.report(workers.poll(POLL).getFirst(), wait);
+        for (int second = 0; second <= 3; second++) {
+          assertEquals(List.of(), simulation.store().reader().leases().waitDeadlines(Front.of(1)));
+          workers.advance(1);
+        }
+      }
+      assertEquals(1, workers.poll(POLL).size());
     }
   }
 

@@ -14,6 +14,7 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.SlotCommand;
+import io.scheduleddb.api.log.WriteBudget;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,6 +98,19 @@ class WorkerTakeoverTest {
     assertEquals(List.of(), workers.polledIds());
     simulation.headroom = Headroom.UNUSED;
     workers.advance(2);
+    assertEquals(List.of("a"), workers.polledIds());
+  }
+
+  @Test
+  void aJobGetsTheOccasionalStartOfAStorageHold() {
+    workers.create(JobSamples.once("a", in(3).plusMillis(500)));
+    simulation.advance(Duration.ofSeconds(2));
+    // The first budget of a hold has one start, which the next leader inherits.
+    simulation.headroom = StorageHoldTest.HELD;
+    failOverAt(in(3));
+    WriteBudget budget = simulation.store().reader().writeBudget();
+    assertTrue(budget.isHeld() && budget.allowsStart(false), budget.toString());
+    simulation.advance(Duration.ofMillis(500));
     assertEquals(List.of("a"), workers.polledIds());
   }
 

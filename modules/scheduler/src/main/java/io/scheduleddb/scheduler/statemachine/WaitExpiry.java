@@ -13,6 +13,10 @@ import io.scheduleddb.scheduler.step.StepRecords;
 
 /// Applies one `ExpireWaiting` command to the executions whose deadlines have passed. The timer
 /// repeats the command until none is left.
+///
+/// This needs no gate. Before `LogFeature.CONCURRENT_WAITS`, an execution has at most one open
+/// wait, and only while it is suspended. No [WaitDeadline] is stored then, and [#MAX_WAITS] isn't
+/// reached.
 final class WaitExpiry {
   /// The command takes no further execution from either kind of deadline once it has read this many
   /// open waits for it.
