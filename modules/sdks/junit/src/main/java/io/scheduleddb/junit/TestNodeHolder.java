@@ -5,6 +5,7 @@ import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.client.ScheduledDbClient;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestNodeHolder {
   private static final int MAX_PARKED = 3;
+
+  /** A slow reset must not be repeated, because the second would hit the test that has begun. */
+  private static final Duration RESET_TIME_LIMIT = Duration.ofMinutes(3);
 
   /** The parked nodes of all extensions, oldest first. */
   private static final Deque<TestNodeHolder> PARKED = new ArrayDeque<>();
@@ -48,6 +52,9 @@ final class TestNodeHolder {
       CallReceiver receiver) {
     void reset() {
       ApiRequest request = ApiRequest.post("/test/reset").repeatable();
+      if (process != null) {
+        request.timeLimit(RESET_TIME_LIMIT);
+      }
       try {
         client.send(start == null ? request : request.field("now", start.toString()));
       } catch (ApiException e) {

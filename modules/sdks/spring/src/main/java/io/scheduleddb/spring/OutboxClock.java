@@ -4,7 +4,6 @@ import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.NoAnswerException;
 import io.scheduleddb.client.ScheduledDbClient;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -18,9 +17,6 @@ import org.springframework.util.ClassUtils;
  */
 final class OutboxClock {
   private static final String EXTENSION = "io.scheduleddb.junit.ScheduledDbExtension";
-
-  /** A test can run without any node. */
-  private static final Duration TIME_LIMIT = Duration.ofSeconds(3);
 
   private final ScheduledDbClient client;
   private final Supplier<InstantSource> application;
@@ -49,7 +45,7 @@ final class OutboxClock {
 
   private Optional<Instant> testTime() {
     try {
-      return client.send(ApiRequest.get("/test/clock").timeLimit(TIME_LIMIT)).json().instant("now");
+      return client.send(ApiRequest.get("/test/clock")).json().instant("now");
     } catch (ApiException | NoAnswerException otherNodeOrNone) {
       return Optional.empty();
     }
