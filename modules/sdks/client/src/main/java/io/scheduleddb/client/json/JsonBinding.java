@@ -111,7 +111,7 @@ public final class JsonBinding {
     } else if (json instanceof Map<?, ?> fields && raw == Map.class) {
       Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
       fields.forEach((key, value) ->
-          map.put(convert(key, target.argument(0)), convert(value, target.argument(1))));
+          map.put(key(key, target.argument(0)), convert(value, target.argument(1))));
       return map;
     } else if (json instanceof List<?> items
         && (raw == Set.class || raw.isAssignableFrom(List.class))) {
@@ -121,6 +121,15 @@ public final class JsonBinding {
       return all;
     }
     return scalar(json, MethodType.methodType(raw).wrap().returnType());
+  }
+
+  /** Converts the name of a field, which is a string even if the map's keys are numbers. */
+  private static @Nullable Object key(@Nullable Object name, Target target) {
+    if (target.type instanceof TypeVariable<?> && target.variables.containsKey(target.type)) {
+      return key(name, target.variables.get(target.type));
+    }
+    boolean isNumber = target.type.equals(Integer.class) || target.type.equals(Long.class);
+    return convert(isNumber && name instanceof String text ? Long.valueOf(text) : name, target);
   }
 
   private static Object scalar(Object json, Class<?> wanted) {

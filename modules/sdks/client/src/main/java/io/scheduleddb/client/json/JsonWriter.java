@@ -2,7 +2,9 @@ package io.scheduleddb.client.json;
 
 import java.math.BigDecimal;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,17 +69,39 @@ public final class JsonWriter {
 
   private void object(Map<?, ?> fields) {
     char before = '{';
+    Set<Object> converted = null;
     for (Map.Entry<?, ?> field : fields.entrySet()) {
-      if (!(field.getKey() instanceof CharSequence name)) {
-        throw new IllegalArgumentException("names are strings in JSON, not " + field.getKey());
+      String name = name(field.getKey());
+      if (!(field.getKey() instanceof String)) {
+        if (converted == null) {
+          converted =
+              new HashSet<>(fields.keySet().stream().filter(String.class::isInstance).toList());
+        }
+        if (!converted.add(name)) {
+          throw new IllegalArgumentException(
+              "two keys of a map have the name \"" + name + "\" in JSON");
+        }
       }
       text.append(before);
-      string(name.toString());
+      string(name);
       text.append(':');
       value(field.getValue());
       before = ',';
     }
     text.append(before == '{' ? "{}" : "}");
+  }
+
+  private static String name(@Nullable Object key) {
+    if (key instanceof CharSequence || key instanceof Integer || key instanceof Long) {
+      return key.toString();
+    }
+    if (key != null && JsonBinding.isText(key)) {
+      return JsonBinding.text(key);
+    }
+    throw new IllegalArgumentException(
+        "a map has the key "
+            + key
+            + "; expected a string, an enum, an Integer, a Long, a UUID or a time");
   }
 
   private void array(Iterable<?> items) {

@@ -167,7 +167,8 @@ class JsonTextTest {
   @Test
   void reportsUnsupportedValues() {
     assertThrows(IllegalArgumentException.class, () -> JsonWriter.write(new Object()));
-    assertThrows(IllegalArgumentException.class, () -> JsonWriter.write(Map.of(1, 2)));
+    assertThrows(IllegalArgumentException.class, () -> JsonWriter.write(Map.of(true, 2)));
+    assertThrows(IllegalArgumentException.class, () -> JsonWriter.write(Map.of(1, 2, "1", 3)));
     List<Object> itself = new ArrayList<>(Arrays.asList(1, null));
     itself.add(itself);
     assertThrows(IllegalArgumentException.class, () -> JsonWriter.write(itself));
