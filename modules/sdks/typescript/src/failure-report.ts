@@ -3,6 +3,7 @@ import { messageOf } from './errors.js';
 import { encode } from './json.js';
 import type { Report } from './lease-reporter.js';
 import { JobFailure } from './leased-job.js';
+import { retryDelay } from './retry-after.js';
 import type { Wait } from './schemas.js';
 
 const MAX_MESSAGE_CHARACTERS = 1024;
@@ -13,17 +14,24 @@ const DEFAULT_RATE_LIMIT_DELAY = '30s';
 export function failureFields(error: unknown, isShuttingDown: boolean, hasShutdownReturns: boolean): Partial<Report> {
   const options = error instanceof JobFailure ? error.options : {};
   const { final, rateLimited, wholeQueue } = options;
-  const retryAfter = options.retryAfter ?? (rateLimited ? DEFAULT_RATE_LIMIT_DELAY : undefined);
+  const requested = retryDelay(options.retryAfter);
+  const retryAfter = requested ?? (rateLimited ? DEFAULT_RATE_LIMIT_DELAY : undefined);
   const isShutdown = isShuttingDown && !final && retryAfter === undefined;
   const prefix = isShutdown ? 'the worker shut down: ' : '';
+  const note = options.retryAfter != null && requested === undefined ? ignored(options.retryAfter) : '';
   return {
-    error: shortenedMessage(error instanceof JobFailure ? messageOf(error) : prefix + summaryOf(error)),
+    error: shortenedMessage(error instanceof JobFailure ? messageOf(error) + note : prefix + summaryOf(error)),
     shutdown: (isShutdown && hasShutdownReturns) || undefined,
     final,
     retry_after: retryAfter,
     rate_limited: rateLimited === true || undefined,
     whole_queue: (rateLimited === true && wholeQueue === true) || undefined,
   };
+}
+
+function ignored(retryAfter: unknown): string {
+  const shown = typeof retryAfter === 'string' || typeof retryAfter === 'number' ? retryAfter : typeof retryAfter;
+  return ` (retryAfter "${shown}" was ignored; expected a duration, milliseconds or a Retry-After header)`;
 }
 
 /** Reduces a rejected report to one that the server may accept, or returns undefined if nothing is left to drop. */

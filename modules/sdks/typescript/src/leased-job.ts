@@ -112,7 +112,10 @@ export type Middleware = (job: LeasedJob, next: () => Promise<unknown>) => unkno
 export interface FailureOptions {
   /** Ends the execution, even if attempts remain. */
   final?: boolean | undefined;
-  /** The delay before the next attempt, such as `10m`. */
+  /**
+   * The delay before the next attempt, up to 30 days: a duration such as `10m`, or the text of a `Retry-After` header.
+   * A number from JavaScript counts milliseconds. Anything else is ignored, with a note in the error.
+   */
   retryAfter?: string | undefined;
   /**
    * Reports that another service has rate limited the work. The failure uses up no attempt, and holds the job's queue

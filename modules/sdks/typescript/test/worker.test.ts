@@ -162,6 +162,41 @@ describe('workers and callbacks', () => {
     assert.equal((await finished('a')).outcome, 'completed');
   });
 
+  it('a rate limit is kept whatever its retryAfter is', async () => {
+    const past = 'Wed, 21 Oct 2015 07:28:00 GMT';
+    const soon = new Date(Date.now() + 90_000).toUTCString();
+    const cases: [string | number, number, number][] = [
+      ['2', 2, 2],
+      [2000, 2, 2],
+      ['1m30s', 90, 90],
+      ['PT1M0.5S', 60.5, 60.5],
+      [Number.NaN, 30, 30],
+      ['soon', 30, 30],
+      [soon, 60, 90],
+      [past, 0, 0],
+    ];
+    const delays: number[] = [];
+    for (const [index, [retryAfter]] of cases.entries()) {
+      const queue = `limited-${index}`;
+      const run: Handler = (job) => {
+        if (job.attempt === 1) {
+          throw new JobFailure('slow down', { rateLimited: true, retryAfter: retryAfter as string });
+        }
+      };
+      await node().work(queue, { run });
+      await create(queue, { queue, retry: { max_attempts: 1 } });
+      await node().advance('0s');
+      const { held_until } = await node().client.queues.get(queue);
+      delays.push(held_until ? (Date.parse(held_until) - (await node().now()).getTime()) / 1000 : 0);
+    }
+    await node().advance('11m');
+    for (const [index, [retryAfter, least, most]] of cases.entries()) {
+      const delay = delays[index] ?? Number.NaN;
+      assert.ok(delay >= least && delay <= most, `${retryAfter}: ${delay}`);
+      assert.equal((await finished(`limited-${index}`)).outcome, 'completed');
+    }
+  });
+
   for (const concurrency of [1, 3]) {
     it(`with ${concurrency} slots, nothing starts after a rate limit, and the job keeps its place`, async () => {
       const started: string[] = [];

@@ -166,7 +166,7 @@ final class HandlerPool {
       suspension = job.run(interceptors, handler);
     } catch (Throwable e) {
       // An Error is reported too. Otherwise the job would wait until its lease expires.
-      failure = e;
+      failure = JobFailedException.unwrap(e);
     }
     whenDone.run();
     LeaseReport report = state.end(failure, suspension);

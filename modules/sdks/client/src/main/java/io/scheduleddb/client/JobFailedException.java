@@ -2,9 +2,14 @@ package io.scheduleddb.client;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown by a handler to fail an attempt with an exact message, and to control its retry. */
+/**
+ * Thrown by a handler to fail an attempt with an exact message, and to control its retry. It also
+ * applies as the cause of a {@link CompletionException} or an {@link ExecutionException}.
+ */
 public final class JobFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -74,6 +79,16 @@ public final class JobFailedException extends RuntimeException {
       throw new IllegalStateException("wholeQueue() applies only to a failure from rateLimited()");
     }
     return new JobFailedException(String.valueOf(getMessage()), false, retryAfter, true, true);
+  }
+
+  /** Returns the failure that futures have wrapped, or else {@code thrown}. */
+  static Throwable unwrap(Throwable thrown) {
+    return ErrorText.chain(thrown).stream()
+        .dropWhile(
+            each -> each instanceof CompletionException || each instanceof ExecutionException)
+        .findFirst()
+        .filter(JobFailedException.class::isInstance)
+        .orElse(thrown);
   }
 
   boolean holdsWholeQueue() {

@@ -2,6 +2,7 @@ package io.scheduleddb.client;
 
 import io.scheduleddb.client.json.JsonWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +64,18 @@ final class LeaseReport {
           .with("final", failure.isPermanent() ? true : null)
           .with("rate_limited", failure.isRateLimited() ? true : null)
           .with("whole_queue", failure.holdsWholeQueue() ? true : null)
-          .with("retry_after", failure.retryDelay().map(Object::toString).orElse(null));
+          .with("retry_after", failure.retryDelay().map(LeaseReport::retryAfter).orElse(null));
     }
     return report.with("error", ErrorText.summary(error));
+  }
+
+  /** Returns the nearest delay that the server accepts, because a rejection would drop it. */
+  private static String retryAfter(Duration delay) {
+    Duration longest = Duration.ofDays(30);
+    return (delay.compareTo(longest) < 0
+            ? Duration.ofMillis(delay.plusNanos(999_999).toMillis())
+            : longest)
+        .toString();
   }
 
   static ApiRequest request(List<LeaseReport> reports) {

@@ -272,7 +272,9 @@ final class LeaseSteps {
   @Nullable Throwable settle(@Nullable Throwable thrown, boolean isHandler) {
     Throwable error = pass.settle(thrown);
     if (error != null && state.stopReason() == null) {
-      boolean isFinal = error instanceof JobFailedException failed && failed.isPermanent();
+      boolean isFinal =
+          JobFailedException.unwrap(error) instanceof JobFailedException failed
+              && failed.isPermanent();
       Revocation revocation = pass.revokeFor(error, isHandler, isFinal);
       try {
         revoke(revocation, isFinal ? null : "throws");

@@ -1,0 +1,34 @@
+const DAY_MS = 86_400_000;
+const MAX_MS = 30 * DAY_MS;
+const UNIT_MS: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: DAY_MS, w: 7 * DAY_MS };
+const MAX_CHARACTERS = 64;
+const SECONDS = /^-?\d+(\.\d+)?$/;
+const UNITS = /^(-?\d+(\.\d+)? ?(ms|[smhdw]) ?)+$/i;
+/** Before the T, an M would mean months. */
+const ISO_DURATION = /^P(?=.*\d)(\d+W)?(\d+D)?(T(\d+H)?(\d+M)?(\d+(\.\d+)?S)?)?$/i;
+const PART = /(-?\d+(?:\.\d+)?) ?(ms|[smhdw])/gi;
+const DATE = /^[A-Z][a-z]+, .* GMT$|^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/;
+
+/**
+ * Converts the `retryAfter` of a failure to a duration that the server accepts, or returns undefined if it is unusable.
+ * The value often comes from another service, and must not get the report rejected.
+ */
+export function retryDelay(value: unknown): string | undefined {
+  const ms = milliseconds(value);
+  return Number.isNaN(ms) ? undefined : `PT${Math.ceil(Math.min(Math.max(ms, 0), MAX_MS)) / 1000}S`;
+}
+
+function milliseconds(value: unknown): number {
+  if (typeof value === 'number') {
+    return value;
+  }
+  const text = typeof value === 'string' && value.length <= MAX_CHARACTERS ? value.trim() : '';
+  if (SECONDS.test(text)) {
+    return Number(text) * 1000;
+  }
+  if (UNITS.test(text) || ISO_DURATION.test(text)) {
+    const parts = [...text.matchAll(PART)];
+    return parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (UNIT_MS[unit.toLowerCase()] ?? NaN), 0);
+  }
+  return DATE.test(text) ? Date.parse(text) - Date.now() : NaN;
+}
