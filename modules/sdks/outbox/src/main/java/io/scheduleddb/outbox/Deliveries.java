@@ -5,6 +5,7 @@ import io.scheduleddb.client.JsonObject;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +23,12 @@ final class Deliveries {
 
   private final Map<String, Delivery> ownByKey = new LinkedHashMap<>();
   private final Map<String, Long> foreignSinceNanos = new LinkedHashMap<>();
+  private final Map<String, Delivery> provisionalByJobId = new LinkedHashMap<>();
+  private final Map<Thread, Delivery> lastByWriter = new WeakHashMap<>();
 
-  /** A row that creates a job. */
+  /** A row that this process has written. */
   static final class Delivery {
+    final String jobId;
     final String key;
     final boolean hasGeneratedId;
     final boolean hasUniqueKey;
@@ -32,10 +36,11 @@ final class Deliveries {
     /** Null until this process has sent the row. */
     volatile @Nullable Receipt receipt;
 
-    private Delivery(String key, JsonObject job) {
+    private Delivery(String jobId, String key, @Nullable JsonObject job) {
+      this.jobId = jobId;
       this.key = key;
-      hasGeneratedId = job.value("id") == null;
-      hasUniqueKey = job.value("unique_key") != null;
+      hasGeneratedId = job != null && job.value("id") == null;
+      hasUniqueKey = job != null && job.value("unique_key") != null;
     }
   }
 
@@ -46,12 +51,32 @@ final class Deliveries {
    */
   record Receipt(String jobId, boolean isDuplicate, boolean isOtherKind) {}
 
-  /** Registers a row that this process has written. */
-  synchronized Delivery expect(String key, JsonObject job) {
-    Delivery delivery = new Delivery(key, job);
-    ownByKey.put(key, delivery);
-    trim(ownByKey);
+  /** Registers a row that this thread writes. {@code job} is null for a cancellation. */
+  synchronized Delivery expect(String jobId, String key, @Nullable JsonObject job) {
+    Delivery delivery = new Delivery(jobId, key, job);
+    lastByWriter.put(Thread.currentThread(), delivery);
+    if (job != null) {
+      ownByKey.put(key, delivery);
+      trim(ownByKey);
+    }
+    if (delivery.hasUniqueKey && delivery.hasGeneratedId) {
+      provisionalByJobId.put(jobId, delivery);
+      trim(provisionalByJobId);
+    }
     return delivery;
+  }
+
+  synchronized @Nullable Delivery lastOfThisThread() {
+    return lastByWriter.get(Thread.currentThread());
+  }
+
+  /**
+   * Returns the holder of the unique key if this ID is known to be a duplicate's, or else the ID.
+   */
+  synchronized String resolve(String jobId) {
+    Delivery delivery = provisionalByJobId.get(jobId);
+    Receipt receipt = delivery == null ? null : delivery.receipt;
+    return receipt == null ? jobId : receipt.jobId();
   }
 
   synchronized void record(OutboxRow row, Job stored) {

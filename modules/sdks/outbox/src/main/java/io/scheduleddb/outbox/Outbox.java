@@ -126,7 +126,7 @@ public final class Outbox implements AutoCloseable {
    * {@link IllegalStateException} if there is no such job. Its cancellation is committed at once.
    */
   public <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
-    return new OutboxJobHandle<>(parts, thread, task, id, null);
+    return new OutboxJobHandle<>(parts, thread, task, parts.deliveries().resolve(id), null);
   }
 
   /**
@@ -153,7 +153,8 @@ public final class Outbox implements AutoCloseable {
    * <p>Repeating a call has no effect, even if its job has finished. If a different job has the ID,
    * the operation is {@linkplain #rejected rejected} after the commit.
    *
-   * @return the job's ID, which is generated if the job has none
+   * @return the job's ID, which is generated if the job has none. If another job turns out to hold
+   *     its unique key, no job has this ID; see {@link #awaitSent}
    * @throws IllegalArgumentException if the job is invalid. Checks that need the cluster take place
    *     after the commit
    */
@@ -210,7 +211,7 @@ public final class Outbox implements AutoCloseable {
     }
     String key = job.value("id") == null ? confirmations.newKey(now) : UUID.randomUUID().toString();
     // With auto-commit, the row can be sent before the insert returns.
-    Deliveries.Delivery delivery = parts.deliveries().expect(key, job);
+    Deliveries.Delivery delivery = parts.deliveries().expect(id, key, job);
     boolean isDebounced = OutboxJobs.isDebounced(operation, job);
     table.insert(
         connection, operation, id, isDebounced ? OutboxJobs.withId(job, id) : fixed, key, now);
@@ -225,7 +226,10 @@ public final class Outbox implements AutoCloseable {
    */
   public void cancel(Connection connection, String jobId) throws SQLException {
     FieldRules.check("id", Objects.requireNonNullElse(jobId, ""));
-    table.insertCancellation(connection, jobId, clock.instant());
+    String id = parts.deliveries().resolve(jobId);
+    String key = UUID.randomUUID().toString();
+    parts.deliveries().expect(id, key, null);
+    table.insert(connection, Operation.CANCEL, id, null, key, clock.instant());
   }
 
   /**
@@ -239,6 +243,39 @@ public final class Outbox implements AutoCloseable {
   /** Has the thread look for new rows now. Call this after a commit to avoid the poll interval. */
   public void wake() {
     thread.wake();
+  }
+
+  /**
+   * Waits until the operation that this thread wrote last has been sent. Call it after the commit.
+   *
+   * @return the ID of its job, or of the job that holds its unique key. It is empty if the cluster
+   *     has rejected the operation, which is then discarded
+   * @throws io.scheduleddb.client.ResultTimeoutException if the operation is still in the table
+   *     after the timeout, or while {@linkplain #failure sending fails}. It will be sent later
+   * @throws IllegalStateException if this thread has written nothing, is interrupted, or can't read
+   *     the table
+   */
+  public Optional<String> awaitSent(Duration timeout) throws SQLException {
+    Deliveries.Delivery own = parts.deliveries().lastOfThisThread();
+    if (own == null) {
+      throw new IllegalStateException("this thread has written no operation");
+    }
+    if (new RelayWait(parts, thread, own.jobId, own, timeout).awaitOwnRow().isPresent()) {
+      transactions.run(connection -> table.discardByKey(connection, own.jobId, own.key));
+      return Optional.empty();
+    }
+    Deliveries.Receipt receipt = own.receipt;
+    return Optional.of(receipt == null ? own.jobId : receipt.jobId());
+  }
+
+  /**
+   * Waits until the thread has sent the rows for which it was {@linkplain #wake woken}, so that a
+   * direct request doesn't overtake them. Unlike {@link #flush}, this takes no connection.
+   *
+   * @return false if the timeout has passed first
+   */
+  public boolean awaitWoken(Duration timeout) throws InterruptedException {
+    return thread.awaitPass(timeout);
   }
 
   /**

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites jobs so that they mean the same however late and however often they are sent. */
@@ -57,6 +58,9 @@ final class OutboxJobs {
 
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
+  private static final Pattern PROVISIONAL_ID =
+      Pattern.compile("\\p{XDigit}{8}-\\p{XDigit}{4}-8[-\\p{XDigit}]{21}");
+
   private OutboxJobs() {}
 
   /** Returns the job with an ID, and with its delay converted to a timestamp. */
@@ -64,7 +68,7 @@ final class OutboxJobs {
     checkMaxDelay(job);
     NewJob copy = NewJob.fromJson(job);
     FieldRules.check("id", job.value("id"));
-    copy.id(job.string("id").orElseGet(() -> UUID.randomUUID().toString()));
+    copy.id(job.string("id").orElseGet(() -> newId(job)));
     // The delay of a dependent job counts from the end of its predecessors.
     if (job.value("delay") != null
         && job.value("after") == null
@@ -74,6 +78,17 @@ final class OutboxJobs {
       copy.set("delay", null).set("timestamp", timestamp(due, delay));
     }
     return copy.toJson(PayloadCodec.plain());
+  }
+
+  /** A job with a unique key gets a UUID of version 8, so that any relay can recognize its ID. */
+  private static String newId(JsonObject job) {
+    String id = UUID.randomUUID().toString();
+    return job.value("unique_key") == null ? id : id.substring(0, 14) + "8" + id.substring(15);
+  }
+
+  /** Returns whether an ID was generated for a job that may have turned out to be a duplicate. */
+  static boolean isProvisional(String id) {
+    return PROVISIONAL_ID.matcher(id).matches();
   }
 
   private static void checkMaxDelay(JsonObject job) {

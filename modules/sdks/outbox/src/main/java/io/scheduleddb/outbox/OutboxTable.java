@@ -120,6 +120,18 @@ final class OutboxTable {
     return !lines(connection, List.of(jobId)).isEmpty();
   }
 
+  boolean isPending(Connection connection, String jobId, String rowKey) throws SQLException {
+    String sql = "SELECT id FROM {table} WHERE job_id = ? AND row_key = ? AND " + IS_PENDING;
+    return !query(connection, row -> true, sql, jobId, rowKey).isEmpty();
+  }
+
+  /** Deletes the row with this key if it was rejected, and returns whether it was. */
+  boolean discardByKey(Connection connection, String jobId, String rowKey) throws SQLException {
+    String sql = "SELECT id FROM {table} WHERE job_id = ? AND row_key = ?";
+    List<Long> ids = query(connection, row -> row.getLong(1), sql, jobId, rowKey);
+    return !ids.isEmpty() && discard(connection, ids.get(0));
+  }
+
   /** Returns the ID of a job's last pending row, or 0. */
   long lastPendingOf(Connection connection, String jobId) throws SQLException {
     String sql = "SELECT MAX(id) FROM {table} WHERE job_id = ? AND " + IS_PENDING;

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Empties the outbox in the background: whenever it is woken, and at a fixed interval. */
@@ -17,6 +18,11 @@ final class OutboxThread {
   private final Duration interval;
   private final Semaphore wakeUps = new Semaphore(0);
   private final Thread thread = new OutboxTransactions.OwnThread(this::run);
+  private final AtomicLong wakeCount = new AtomicLong();
+
+  /** The value of {@link #wakeCount} at the start of the latest pass that succeeded. */
+  private long servedCount;
+
   private volatile boolean isClosed;
   private volatile @Nullable Exception failure;
 
@@ -36,7 +42,27 @@ final class OutboxThread {
     }
   }
 
+  boolean isAlive() {
+    return thread.isAlive();
+  }
+
+  /** Waits for a pass that follows the latest wake-up, and returns whether one has succeeded. */
+  synchronized boolean awaitPass(Duration timeout) throws InterruptedException {
+    long wanted = wakeCount.get();
+    long end = System.nanoTime() + timeout.toNanos();
+    while (servedCount < wanted && end - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+    }
+    return servedCount >= wanted;
+  }
+
+  private synchronized void served(long count) {
+    servedCount = count;
+    notifyAll();
+  }
+
   void wake() {
+    wakeCount.incrementAndGet();
     // After a failure, only the interval causes retries, so that commits don't multiply them.
     if (failure == null && wakeUps.availablePermits() == 0) {
       wakeUps.release();
@@ -60,7 +86,9 @@ final class OutboxThread {
 
   private void flushOnce() {
     try {
+      long count = wakeCount.get();
       flush.run();
+      served(count);
       if (failure != null) {
         OutboxRelay.LOG.log(Level.INFO, "Sending the outbox works again");
       }

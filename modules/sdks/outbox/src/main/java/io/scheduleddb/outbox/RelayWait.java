@@ -35,6 +35,7 @@ final class RelayWait {
   private final Duration timeout;
   private final long start = System.nanoTime();
   private @Nullable String sendFailure;
+  private boolean isForOwnRow;
 
   /** The rows of the job. */
   private record Rows(boolean hasPending, Optional<String> rejection) {}
@@ -57,6 +58,12 @@ final class RelayWait {
     return timeout.minusNanos(System.nanoTime() - start);
   }
 
+  /** Like {@link #await}, but ignores the job's later rows, and gives up while the relay fails. */
+  Optional<String> awaitOwnRow() {
+    isForOwnRow = true;
+    return await();
+  }
+
   /** Waits, and returns the problem of the handle's row, or else of the job's last rejected one. */
   Optional<String> await() {
     thread.wake();
@@ -66,11 +73,9 @@ final class RelayWait {
         if (!rows.hasPending()) {
           return rows.rejection();
         }
-        if (parts.transactions().hasLentConnection()
-            && parts.transactions().isStarved()
-            && send()) {
+        if (mustSend() && send()) {
           pauseMs = 1;
-        } else if (left().isNegative()) {
+        } else if (left().isNegative() || (isForOwnRow && thread.failure().isPresent())) {
           String problem = thread.failure().map(Exception::getMessage).orElse(sendFailure);
           throw new ResultTimeoutException(
               jobId, timeout, "still in the outbox" + (problem == null ? "" : ": " + problem));
@@ -87,6 +92,11 @@ final class RelayWait {
     }
   }
 
+  private boolean mustSend() {
+    return (parts.transactions().hasLentConnection() && parts.transactions().isStarved())
+        || (isForOwnRow && !thread.isAlive());
+  }
+
   private Rows read() throws ExecutionException, InterruptedException {
     if (delivery != null && delivery.hasGeneratedId && delivery.receipt != null) {
       return new Rows(false, Optional.empty());
@@ -96,7 +106,9 @@ final class RelayWait {
         parts
             .transactions()
             .start(connection ->
-                parts.table().hasPending(connection, jobId)
+                (isForOwnRow && key != null
+                        ? parts.table().isPending(connection, jobId, key)
+                        : parts.table().hasPending(connection, jobId))
                     ? new Rows(true, Optional.empty())
                     : new Rows(false, parts.table().rejection(connection, jobId, key)));
     while (true) {

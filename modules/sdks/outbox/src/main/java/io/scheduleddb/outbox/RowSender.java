@@ -43,9 +43,15 @@ final class RowSender {
   /** Starts the row's requests. The future succeeds if the row can be deleted. */
   CompletableFuture<?> send(OutboxRow row) {
     if (row.operation() == Operation.CANCEL) {
-      return tolerating(tracked(jobs.cancel(row.jobId())), Refusal.NO_SUCH_JOB, Refusal.FINISHED);
+      return cancel(deliveries.resolve(row.jobId()));
     }
     if (row.isCancelledLater()) {
+      if (row.job().value("unique_key") != null && OutboxJobs.isProvisional(row.jobId())) {
+        OutboxRelay.LOG.log(
+            Level.WARNING,
+            "The job \"%s\" was cancelled before it was sent. If another job holds its unique key, that one is not cancelled"
+                .formatted(row.jobId()));
+      }
       NewJob placeholder = OutboxJobs.placeholder(row.job());
       return ifRefused(
           row.operation() == Operation.REPLACE
@@ -61,6 +67,23 @@ final class RowSender {
     return ifRefused(
         tracked(jobs.replace(row.jobId(), NewJob.fromJson(replacement.get()), key(row))),
         problem -> problem.status() == 422 ? done() : store(row));
+  }
+
+  private CompletableFuture<?> cancel(String id) {
+    return tolerating(
+        tracked(jobs.cancel(id))
+            .whenComplete((cancelled, thrown) -> {
+              if (cause(thrown) instanceof ApiException problem
+                  && Refusal.of(problem) == Refusal.NO_SUCH_JOB
+                  && OutboxJobs.isProvisional(id)) {
+                OutboxRelay.LOG.log(
+                    Level.WARNING,
+                    "Cancelling the job \"%s\" had no effect: it was deleted, or never existed because another job held its unique key. To get that job's ID, use enqueue, and call id() after the commit"
+                        .formatted(id));
+              }
+            }),
+        Refusal.NO_SUCH_JOB,
+        Refusal.FINISHED);
   }
 
   /** Stops all requests, so that none is retried after its row has been unlocked. */
@@ -182,7 +205,7 @@ final class RowSender {
                 : CompletableFuture.failedFuture(thrown));
   }
 
-  private static @Nullable Throwable cause(Throwable thrown) {
+  private static @Nullable Throwable cause(@Nullable Throwable thrown) {
     return thrown instanceof CompletionException ? thrown.getCause() : thrown;
   }
 

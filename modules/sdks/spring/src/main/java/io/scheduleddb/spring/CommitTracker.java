@@ -113,6 +113,13 @@ final class CommitTracker
     }
   }
 
+  /** Returns whether any thread has a transaction. */
+  boolean isAnyOpen() {
+    synchronized (markers) {
+      return markers.values().stream().anyMatch(Marker::isCurrent);
+    }
+  }
+
   boolean hasEnded(DataSource dataSource) {
     Marker marker = marker(TransactionSynchronizationManager.getResource(dataSource));
     return marker != null

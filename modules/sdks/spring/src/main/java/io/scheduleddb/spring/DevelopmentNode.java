@@ -70,7 +70,12 @@ final class DevelopmentNode implements AutoCloseable {
           "Started a development node with its data in %s. Its dashboard is at %s/ui"
               .formatted(data, started));
       return started;
-    } catch (IOException | TimeoutException e) {
+    } catch (TimeoutException e) {
+      throw new IllegalStateException(
+          "the development node didn't start within %d seconds; the machine may be overloaded. To see the node's output, set logging.level.io.scheduleddb.spring=debug"
+              .formatted(START_SECONDS),
+          e);
+    } catch (IOException e) {
       throw new IllegalStateException("the development node didn't start: " + e, e);
     } catch (ExecutionException e) {
       throw new IllegalStateException(

@@ -38,6 +38,16 @@ final class IdleConnections {
     return held == null || held.isClosed() || held.isReadOnly() ? null : held;
   }
 
+  /** Returns whether the thread may hold a connection that {@link #find} can't return. */
+  boolean mayHoldUnusable() throws SQLException {
+    // A scope such as NOT_SUPPORTED hides the transaction that it has suspended.
+    boolean isScope =
+        TransactionSynchronizationManager.isSynchronizationActive()
+            && !TransactionSynchronizationManager.isActualTransactionActive();
+    return find() == null
+        && (isScope || TransactionSynchronizationManager.hasResource(dataSource) || held() != null);
+  }
+
   private @Nullable Connection held() throws SQLException {
     if (TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder
         && holder.getConnectionHandle() != null) {

@@ -15,12 +15,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, replaces and cancels jobs. With {@code scheduled-db.outbox.enabled=true}, these
- * operations join the current transaction. Otherwise they are sent to the cluster at once. For all
- * other operations, inject {@link ScheduledDbClient}.
+ * operations join the current read-write transaction. Otherwise they are sent to the cluster at
+ * once. For all other operations, inject {@link ScheduledDbClient}.
  */
 public final class ScheduledDbJobs {
   private static final System.Logger LOG = System.getLogger(ScheduledDbJobs.class.getName());
@@ -75,9 +76,20 @@ public final class ScheduledDbJobs {
             completed.set(field, value);
           }
         });
+    Supplier<JobHandle<R>> direct = () -> client.enqueue(task, payload, completed);
     return outbox == null
-        ? client.enqueue(task, payload, completed)
-        : outbox.enqueue(task, payload, completed, fields.value("unique_key") != null);
+        ? direct.get()
+        : inOrder(outbox, completed)
+            .enqueue(task, payload, completed, fields.value("unique_key") != null, direct);
+  }
+
+  /** Lets earlier operations go first if a job refers to others. */
+  private TransactionalOutbox inOrder(TransactionalOutbox used, NewJob job) {
+    JsonObject fields = job.toJson(client.payloadCodec());
+    if (Stream.of("id", "after", "unique_key").anyMatch(name -> fields.value(name) != null)) {
+      used.awaitOrder();
+    }
+    return used;
   }
 
   /** Returns the handle of an existing job of a task. */
@@ -90,13 +102,19 @@ public final class ScheduledDbJobs {
    * application's. Repeating a call has no effect, even if its job has finished; see {@link
    * #replace}.
    *
-   * @return the job's ID, which is generated if the job has none
+   * @return the job's ID, which is generated if the job has none. In a transaction of the outbox,
+   *     it isn't known yet whether another job holds the unique key. To store the ID of such a job,
+   *     use {@link #enqueue}, and ask its handle after the commit
    */
   public String create(NewJob job) {
-    if (outbox != null) {
-      return outbox.create(inQueue(job));
-    }
-    Job stored = client.jobs().create(inQueue(job));
+    NewJob copy = inQueue(job);
+    return outbox == null
+        ? createNow(copy)
+        : inOrder(outbox, copy).create(copy, () -> createNow(copy));
+  }
+
+  private String createNow(NewJob job) {
+    Job stored = client.jobs().create(job);
     if (FINISHED.contains(stored.status())) {
       LOG.log(
           System.Logger.Level.WARNING,
@@ -115,9 +133,12 @@ public final class ScheduledDbJobs {
    */
   public String createIfAbsent(NewJob job) {
     NewJob copy = inQueue(job);
-    if (outbox != null) {
-      return outbox.createIfAbsent(copy);
-    }
+    return outbox == null
+        ? createIfAbsentNow(copy)
+        : inOrder(outbox, copy).createIfAbsent(copy, () -> createIfAbsentNow(copy));
+  }
+
+  private String createIfAbsentNow(NewJob copy) {
     String id = requiredId(copy);
     try {
       client.jobs().create(copy);
@@ -138,9 +159,12 @@ public final class ScheduledDbJobs {
    */
   public String replace(NewJob job) {
     NewJob copy = inQueue(job);
-    if (outbox != null) {
-      return outbox.replace(copy);
-    }
+    return outbox == null
+        ? replaceNow(copy)
+        : inOrder(outbox, copy).replace(copy, () -> replaceNow(copy));
+  }
+
+  private String replaceNow(NewJob copy) {
     String id = requiredId(copy);
     // The server keeps a job cancelled if its schedule is the same.
     if (client.jobs().replace(id, copy).status() == JobStatus.CANCELLED) {
@@ -199,16 +223,23 @@ public final class ScheduledDbJobs {
 
   /** Cancels a job. It is not an error if the job has finished or does not exist. */
   public void cancel(String id) {
-    if (outbox != null) {
-      outbox.cancel(id);
-      return;
+    if (outbox == null) {
+      cancelNow(id);
+    } else {
+      outbox.cancel(id, () -> cancelNow(id));
     }
+  }
+
+  /** Returns whether the job exists. */
+  private boolean cancelNow(String id) {
     try {
       client.jobs().cancel(id);
+      return true;
     } catch (ApiException e) {
       if (e.code() != ProblemCode.JOB_NOT_FOUND && !isConflict(e)) {
         throw e;
       }
+      return isConflict(e);
     }
   }
 

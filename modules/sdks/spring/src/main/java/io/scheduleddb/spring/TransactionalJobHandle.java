@@ -58,7 +58,9 @@ final class TransactionalJobHandle<R extends @Nullable Object> implements JobHan
 
   @Override
   public String id() {
-    return hasUniqueKey ? afterCommit("id() for a job with a unique key", handle::id) : handle.id();
+    return hasUniqueKey
+        ? afterCommit("id() or NewJob.after() for a job with a unique key", handle::id)
+        : handle.id();
   }
 
   @Override

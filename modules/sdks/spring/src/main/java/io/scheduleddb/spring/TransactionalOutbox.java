@@ -2,18 +2,24 @@ package io.scheduleddb.spring;
 
 import io.scheduleddb.client.JobHandle;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.ResultTimeoutException;
 import io.scheduleddb.client.Task;
 import io.scheduleddb.outbox.Outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -26,9 +32,24 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Writes to the outbox in Spring's current transaction, and wakes it after the commit. */
+/**
+ * Writes to the outbox in Spring's current transaction, and wakes it after the commit.
+ *
+ * <p>Outside a writing transaction, a call has the outcome that it would have without the outbox.
+ * It still commits a row, which keeps it in order and survives an outage, and waits until that is
+ * sent. If the row would need a second connection, the call goes directly to the cluster.
+ */
 final class TransactionalOutbox {
   private static final Log LOG = LogFactory.getLog(TransactionalOutbox.class);
+
+  private static final Duration SEND_WAIT = Duration.ofSeconds(5);
+  private static final Duration ORDER_WAIT = Duration.ofSeconds(2);
+
+  /** How long calls don't wait after one has waited in vain, so that an outage stalls few. */
+  private static final Duration OUTAGE_PAUSE = Duration.ofSeconds(30);
+
+  private final AtomicBoolean hasWarnedOfThread = new AtomicBoolean();
+  private volatile long waitsResumeAtNanos = System.nanoTime();
 
   private final Supplier<Outbox> outbox;
   private final DataSource dataSource;
@@ -83,10 +104,19 @@ final class TransactionalOutbox {
     created.start();
   }
 
+  // Each operation takes "direct", which performs it without the outbox.
+
   <P extends @Nullable Object, R extends @Nullable Object> JobHandle<R> enqueue(
-      Task<P, R> task, P payload, NewJob settings, boolean hasUniqueKey) {
+      Task<P, R> task,
+      P payload,
+      NewJob settings,
+      boolean hasUniqueKey,
+      Supplier<JobHandle<R>> direct) {
     JobHandle<R> written =
-        write(connection -> outbox.get().enqueue(connection, task, payload, settings));
+        write(
+            connection -> outbox.get().enqueue(connection, task, payload, settings),
+            direct,
+            (own, sentId) -> own);
     var handle = new TransactionalJobHandle<>(this, written, hasUniqueKey);
     if (TransactionSynchronizationManager.isSynchronizationActive() && joins()) {
       handle.awaitTransaction();
@@ -94,30 +124,48 @@ final class TransactionalOutbox {
     return handle;
   }
 
-  String create(NewJob job) {
-    return write(connection -> outbox.get().create(connection, job));
+  String create(NewJob job, Supplier<String> direct) {
+    return write(connection -> outbox.get().create(connection, job), direct);
   }
 
-  String createIfAbsent(NewJob job) {
-    return write(connection -> outbox.get().createIfAbsent(connection, job));
+  String createIfAbsent(NewJob job, Supplier<String> direct) {
+    return write(
+        connection -> outbox.get().createIfAbsent(connection, job), direct, (own, sentId) -> own);
   }
 
-  String replace(NewJob job) {
-    return write(connection -> outbox.get().replace(connection, job));
+  String replace(NewJob job, Supplier<String> direct) {
+    return write(connection -> outbox.get().replace(connection, job), direct);
   }
 
-  void cancel(String id) {
-    write(connection -> {
-      outbox.get().cancel(connection, id);
-      return id;
-    });
+  /** {@code direct} returns whether it has found the job. */
+  void cancel(String id, BooleanSupplier direct) {
+    boolean isInOrder = awaitOrder();
+    write(
+        connection -> {
+          outbox.get().cancel(connection, id);
+          return id;
+        },
+        () -> {
+          if (!direct.getAsBoolean() && !isInOrder) {
+            throw new IllegalStateException(
+                "the job \"%s\" was not cancelled, because it may still be in the outbox; cancel it in a read-write transaction"
+                    .formatted(id));
+          }
+          return id;
+        });
   }
 
   void cancel(JobHandle<?> handle) {
-    write(connection -> {
-      outbox.get().cancelHandle(connection, handle);
-      return handle;
-    });
+    awaitOrder();
+    write(
+        connection -> {
+          outbox.get().cancelHandle(connection, handle);
+          return "";
+        },
+        () -> {
+          handle.cancel();
+          return "";
+        });
   }
 
   <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
@@ -159,25 +207,76 @@ final class TransactionalOutbox {
     // A manager whose synchronization is turned off doesn't report its transaction as active.
     return (TransactionSynchronizationManager.isActualTransactionActive() || isManaged())
         && !commits.hasEnded(target)
-        && !isReadOnly();
+        && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
   }
 
-  /** Returns whether the transaction would refuse the row. It has no writes to be atomic with. */
-  private boolean isReadOnly() {
+  /** Returns whether the thread can't write a row without taking a second connection. */
+  private boolean isBypassed() {
     return TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-        && Boolean.TRUE.equals(jdbc.execute((Connection connection) -> connection.isReadOnly()));
+        || (!joins() && translating(idle::mayHoldUnusable));
   }
 
-  private <T> T write(ConnectionCallback<T> insert) {
+  /**
+   * Keeps a direct request from overtaking the rows that this instance has committed. It returns
+   * false after a short wait, because the relay may need this thread's connection.
+   */
+  boolean awaitOrder() {
+    try {
+      return !isBypassed() || outbox.get().awaitWoken(ORDER_WAIT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private String write(ConnectionCallback<String> insert, Supplier<String> direct) {
+    return write(insert, direct, (own, sentId) -> sentId);
+  }
+
+  /** {@code sent} combines the result of {@code insert} with the ID that the cluster reports. */
+  private <T> T write(
+      ConnectionCallback<T> insert, Supplier<T> direct, BiFunction<T, String, T> sent) {
     // During the startup, this creates the table, which must precede taking a connection.
     Objects.requireNonNull(outbox.get());
+    if (isBypassed()) {
+      return direct.get();
+    }
     if (joins()) {
       return Objects.requireNonNull(
           jdbc.execute((Connection connection) -> joined(connection, insert)));
     }
+    warnOfOtherThread();
     T written = translating(() -> committed(insert));
     send();
-    return written;
+    long start = System.nanoTime();
+    if (start - waitsResumeAtNanos < 0) {
+      return written;
+    }
+    Optional<String> id;
+    try {
+      id = withIdleConnection(() -> translating(() -> outbox.get().awaitSent(SEND_WAIT)));
+    } catch (ResultTimeoutException | IllegalStateException | DataAccessException e) {
+      // The row is committed, so the call has succeeded.
+      LOG.debug("The operation will be sent later", e);
+      if (System.nanoTime() - start >= SEND_WAIT.toNanos()) {
+        waitsResumeAtNanos = System.nanoTime() + OUTAGE_PAUSE.toNanos();
+      }
+      return written;
+    }
+    // Repeating a rejected operation throws the client's own exception.
+    return id.isPresent() ? sent.apply(written, id.get()) : direct.get();
+  }
+
+  private void warnOfOtherThread() {
+    if (ForkJoinTask.inForkJoinPool()
+        && !hasWarnedOfThread.get()
+        && !TransactionSynchronizationManager.isActualTransactionActive()
+        && commits.isAnyOpen()
+        && !hasWarnedOfThread.getAndSet(true)) {
+      LOG.warn(
+          "ScheduledDbJobs was called on the thread %s, as in a parallel stream. It doesn't join the transaction of another thread, so a rollback won't undo the call"
+              .formatted(Thread.currentThread().getName()));
+    }
   }
 
   private interface SqlAction<T> {

@@ -20,6 +20,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -45,14 +46,14 @@ class TransactionalOutboxTest {
                       Thread.currentThread().equals(application) && events.add(method.getName())
                           ? 1
                           : 0;
-                  case "getAutoCommit", "isClosed" -> false;
+                  case "getAutoCommit", "isClosed", "isReadOnly" -> false;
                   case "equals" -> System.identityHashCode(arguments[0]) == proxy.hashCode();
                   case "hashCode" -> System.identityHashCode(proxy);
                   default -> null;
                 }));
   }
 
-  private static void cancel(DataSource dataSource, boolean hasGlobalTransactions) {
+  private void cancel(DataSource dataSource, boolean hasGlobalTransactions) {
     Outbox outbox = Outbox.builder(ScheduledDbClient.of("http://127.0.0.1:1"), dataSource).build();
     CommitTracker commits = new CommitTracker();
     if (hasGlobalTransactions) {
@@ -63,7 +64,8 @@ class TransactionalOutboxTest {
                   new Class<?>[] {PlatformTransactionManager.class},
                   (_, _, _) -> null));
     }
-    new TransactionalOutbox(() -> outbox, dataSource, "outbox", commits, () -> false).cancel("job");
+    new TransactionalOutbox(() -> outbox, dataSource, "outbox", commits, () -> false)
+        .cancel("job", () -> events.add("direct"));
   }
 
   private static void inTransactionOf(DataSource dataSource, Runnable work) {
@@ -76,6 +78,17 @@ class TransactionalOutboxTest {
     inTransactionOf(pool, () -> cancel(pool, false));
     inTransactionOf(pool, () -> cancel(new TransactionAwareDataSourceProxy(pool), false));
     assertEquals(List.of("executeUpdate", "commit", "executeUpdate", "commit"), events);
+  }
+
+  @Test
+  void takesNoSecondConnectionInAReadOnlyOrSuspendedTransaction() {
+    var readOnly = new TransactionTemplate(new DataSourceTransactionManager(pool));
+    readOnly.setReadOnly(true);
+    readOnly.executeWithoutResult(_ -> cancel(pool, false));
+    var suspending = new TransactionTemplate(new DataSourceTransactionManager(pool));
+    suspending.setPropagationBehavior(TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
+    inTransactionOf(pool, () -> suspending.executeWithoutResult(_ -> cancel(pool, false)));
+    assertEquals(List.of("direct", "commit", "direct", "commit"), events);
   }
 
   @Test

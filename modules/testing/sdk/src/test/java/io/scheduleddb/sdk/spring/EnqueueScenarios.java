@@ -2,8 +2,12 @@ package io.scheduleddb.sdk.spring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.client.ApiException;
+import io.scheduleddb.client.JobFailedException;
+import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Task;
 import io.scheduleddb.junit.ScheduledDbExtension;
@@ -11,6 +15,7 @@ import io.scheduleddb.sdk.TestDatabase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +46,32 @@ abstract class EnqueueScenarios extends StepScenarios {
     assertEquals("first", second.id());
     second.result(Duration.ZERO);
     assertEquals(List.of("a"), entries());
+  }
+
+  @Test
+  void theIdOfADuplicateCancelsTheHolderOfTheKey() {
+    NewJob job = PLAIN.job("a", NewJob.in(Duration.ofHours(1)).uniqueKey("k"));
+    String holder = jobs.create(job);
+    assertEquals(holder, jobs.create(job));
+
+    jobs.cancel(inRequest(() -> jobs.create(job)));
+
+    assertEquals(JobStatus.CANCELLED, node.client().jobs().get(holder).status());
+  }
+
+  @Test
+  void aRefusalOutsideATransactionIsThrown() {
+    jobs.create(PLAIN.job("a", NewJob.in(Duration.ofHours(1)).id("taken")));
+    NewJob other = PLAIN.job("b", NewJob.in(Duration.ofHours(1)).id("taken"));
+    assertEquals(409, assertThrows(ApiException.class, () -> jobs.create(other)).status());
+  }
+
+  @Test
+  void aRateLimitInsideAFutureHoldsTheQueue() {
+    var limit = JobFailedException.rateLimited(Duration.ofNanos(300_000_000_001L), "slow down");
+    submit("limited", job("plain"), _ -> CompletableFuture.failedFuture(limit).join());
+    node.advance(Duration.ofSeconds(1));
+    assertTrue(node.client().queues().get(jobs.queue()).heldUntil().isPresent());
   }
 
   @Test

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Phaser;
@@ -56,6 +57,7 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.event.TransactionalEventListener;
@@ -255,23 +257,33 @@ class JpaOutboxIT {
     assertEquals(List.of("b"), sentJobs());
   }
 
-  /// The context can't see the JUnit extension, so the rows are relayed as in production. With an
+  /// The outbox takes the node for a regular one, so the rows are relayed as in production. With an
   /// hourly poll, only commits and waits cause that.
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void requestsThatHoldEveryConnectionGetTheirResults(boolean autoCommit) throws Exception {
-    context.setClassLoader(new FilteredClassLoader(ScheduledDbExtension.class));
     TestPropertyValues.of("scheduled-db.outbox.poll-interval=1h").applyTo(context);
     context.registerBean(Clock.class, NODE::clock);
     context.register(Doubler.class);
     HikariDataSource pool = pool(TestDatabase.url());
     pool.setAutoCommit(autoCommit);
     TransactionTemplate transactions = startWithJpa(pool);
+    ReflectionTestUtils.setField(
+        context.getBean("scheduledDbOutboxClock"),
+        "isTestNode",
+        CompletableFuture.completedFuture(false));
+    TransactionTemplate readOnly = new TransactionTemplate(transactions.getTransactionManager());
+    readOnly.setReadOnly(true);
 
     List<IntFunction<JobHandle<Integer>>> ways =
         List.of(
             n -> transactions.execute(_ -> jobs.enqueue(DOUBLE, n)),
-            n -> jobs.enqueue(DOUBLE, n),
+            n -> {
+              JobHandle<Integer> handle = jobs.enqueue(DOUBLE, n);
+              assertTrue(NODE.client().jobs().find(handle.id()).isPresent());
+              return handle;
+            },
+            n -> readOnly.execute(_ -> jobs.enqueue(DOUBLE, n)),
             n -> jobs.job(DOUBLE, jobs.replace(DOUBLE.job(n, NewJob.now().id("job-" + n)))),
             n ->
                 jobs.job(
@@ -320,6 +332,15 @@ class JpaOutboxIT {
     transactions.execute(_ -> jobs.create(job("woken")));
     Await.LONG.until(
         "the commit has woken the relay", () -> NODE.client().jobs().find("woken").isPresent());
+  }
+
+  @Test
+  void usesTheClockOfATestNodeWithoutTheExtension() throws Exception {
+    context.setClassLoader(new FilteredClassLoader(ScheduledDbExtension.class));
+    startWithJpa(pool(TestDatabase.url())).execute(_ -> jobs.create(job("a")));
+    assertEquals(
+        NODE.now().plus(Duration.ofHours(1)),
+        NODE.client().jobs().get("a").nextDue().orElseThrow());
   }
 
   @Test

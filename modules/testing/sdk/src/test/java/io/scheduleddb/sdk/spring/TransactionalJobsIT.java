@@ -109,12 +109,12 @@ class TransactionalJobsIT extends ShopTestBase {
   @Test
   void healthAndMetricsShowARejectedJob(
       @Autowired ApplicationContext context, @Autowired MeterRegistry meters) throws Exception {
+    assertThrows(ApiException.class, () -> jobs.create(NewJob.after("missing")));
     if (!StarterSuite.HAS_OUTBOX) {
-      assertThrows(ApiException.class, () -> jobs.create(NewJob.after("missing")));
       return;
     }
     Outbox outbox = context.getBean(Outbox.class);
-    jobs.create(NewJob.after("missing").id("broken"));
+    orders.place(new Reminder(4, PLACED), () -> jobs.create(NewJob.after("missing").id("broken")));
     Await.LONG.untilValue(
         "health shows the job",
         () -> HealthProbe.of(context),
