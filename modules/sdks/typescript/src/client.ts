@@ -3,7 +3,7 @@ import type { ClientOptions } from './client-options.js';
 import { Executions } from './executions.js';
 import { byName, type HandlerMethods, type TaskHandler } from './handlers.js';
 import { JobHandle } from './job-handle.js';
-import { scheduledTimes } from './job-outcome.js';
+import { holders, scheduledTimes } from './job-outcome.js';
 import { type EnqueuedJob, Jobs } from './jobs.js';
 import { LeaseReporter } from './lease-reporter.js';
 import type { Handler } from './leased-job.js';
@@ -58,6 +58,10 @@ export class ScheduledDb {
     const handle = Object.assign(this.job(task, stored.id), stored);
     // A duplicate can be another kind of job.
     scheduledTimes.set(handle, stored.created ? scheduledTimes.get(stored) : undefined);
+    const holder = holders.get(stored);
+    if (holder) {
+      holders.set(handle, holder);
+    }
     return handle;
   }
 

@@ -1,5 +1,5 @@
 import { ApiError, ConflictError, messageOf, NotFoundError, UnavailableError } from './errors.js';
-import { awaitJob, scheduledTimes } from './job-outcome.js';
+import { awaitJob, holders, scheduledTimes } from './job-outcome.js';
 import type { Jobs } from './jobs.js';
 import { outcomeError, WaitTimeoutError } from './outcome-errors.js';
 import { inRange, type RequestOptions } from './request.js';
@@ -153,16 +153,18 @@ export class JobHandle<Result = unknown> {
   }
 
   async #requireOwnJob(options: RequestOptions = {}): Promise<void> {
-    if (!('duplicate' in this && this.duplicate)) {
+    const { name, queue } = this.#task;
+    const isOwn = (job?: { queue?: string; handler?: string }) => job?.handler === name && job.queue === queue;
+    const receipt = holders.get(this);
+    if (!receipt || isOwn(receipt)) {
       return;
     }
     const { signal, timeoutMs } = options;
-    // An API key that can't read jobs can still cancel its duplicates.
+    // The receipts of release 1.2 have no queue or handler.
     const holder = await this.#jobs
       .get(this.id, { signal, timeoutMs })
       .catch((error) => (error instanceof ApiError && error.status === 403 ? undefined : Promise.reject(error)));
-    const { name, queue } = this.#task;
-    if (holder && (holder.handler !== name || holder.queue !== queue)) {
+    if (!isOwn(holder)) {
       throw new TypeError(
         `The job "${this.id}" holds the unique key, but has another queue or handler; expected a job of the task "${name}"`,
       );

@@ -88,3 +88,6 @@ export async function awaitJob(
     }
   }
 }
+
+/** The receipts of duplicates, by their result or handle. */
+export const holders = new WeakMap<object, { queue?: string; handler?: string }>();

@@ -2,7 +2,7 @@ import { NotFoundError } from './errors.js';
 import type { ExecutionId } from './executions.js';
 import { encodeJob, JobCreator } from './job-creator.js';
 import { type JobInput, withTextDelay } from './job-input.js';
-import { scheduledTimes } from './job-outcome.js';
+import { holders, scheduledTimes } from './job-outcome.js';
 import { type IdempotentOptions, once, path, type RequestOptions, type RevisionOptions } from './request.js';
 import { Listing, Resource } from './resource.js';
 import type * as Api from './schemas.js';
@@ -58,6 +58,9 @@ export class Jobs extends Resource {
     const { body, status } = await this.#creator().enqueue(job, options);
     const stored = { id: body.id, created: status === 201, duplicate: body.duplicate === true };
     scheduledTimes.set(stored, body.next_due);
+    if (stored.duplicate) {
+      holders.set(stored, body);
+    }
     return stored;
   }
 

@@ -14,6 +14,10 @@ export interface JobReceipt {
   revision: number;
   /** Present and true if a create returns this job because it holds the `unique_key` */
   duplicate?: boolean;
+  /** Only for a duplicate */
+  queue?: string;
+  /** Only for a duplicate */
+  handler?: string;
 }
 
 /** The default body of a call */
@@ -512,7 +516,7 @@ export interface Job {
   attempts_limit?: number;
   /** Present and true if a create returns this job because it holds the `unique_key` */
   duplicate?: boolean;
-  /** Only in lists: the key of a child in its group */
+  /** The key of a child in its group. Only in responses to `GET` */
   child_key?: string;
   /** The number of consecutive failed executions. Omitted if the latest one didn't fail */
   consecutive_failures?: number;
@@ -1369,6 +1373,10 @@ export interface JobResult {
   revision?: number;
   /** Present and true if a create returns this job because it holds the `unique_key` */
   duplicate?: boolean;
+  /** Only for a duplicate, in a minimal response with `separate` */
+  queue?: string;
+  /** Only for a duplicate, in a minimal response with `separate` */
+  handler?: string;
   job?: Job;
   problem?: Problem;
 }

@@ -53,6 +53,17 @@ describe('tasks', () => {
     await db().jobs.delete('daily-welcome');
   });
 
+  it('recognize their own duplicates without reading jobs', async (test) => {
+    const { url } = await proxy(test, node().url, ({ method }) =>
+      method === 'GET' ? { status: 403, detail: 'forbidden' } : undefined,
+    );
+    const writer = new ScheduledDb({ url });
+    const options = { unique_key: 'unread', delay: '1h' };
+    await writer.enqueue(double, 1, options);
+    await assert.rejects((await writer.enqueue(ping, undefined, options)).cancel(), /has another queue or handler/);
+    assert.equal(await (await writer.enqueue(double, 2, options)).cancel(), true);
+  });
+
   it('return their result to the handle, and to one that is recreated from its ID', async () => {
     const stamp = defineTask({ name: 'stamp', queue: 'q', payload: z.void(), result: typed<{ at: Date }>() });
     await node().work([doubling, ping.handler(() => {}), stamp.handler((job) => ({ at: job.scheduledAt }))]);

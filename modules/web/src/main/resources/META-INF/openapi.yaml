@@ -2398,6 +2398,7 @@ paths:
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '429': {$ref: '#/components/responses/Limited'}
@@ -3809,7 +3810,7 @@ components:
         attempts_made: {type: integer, format: int32, description: 'While `retrying`: the failed attempts of that execution'}
         attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
         duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
-        child_key: {type: string, description: 'Only in lists: the key of a child in its group'}
+        child_key: {type: string, description: 'The key of a child in its group. Only in responses to `GET`'}
         consecutive_failures: {type: integer, format: int32, description: The number of consecutive failed executions. Omitted if the latest one didn't fail}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
@@ -3853,6 +3854,8 @@ components:
         next_due: {type: string, format: date-time}
         revision: {type: integer, format: int64}
         duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
+        queue: {type: string, description: 'Only for a duplicate'}
+        handler: {type: string, description: 'Only for a duplicate'}
     JobResult:
       type: object
       additionalProperties: true
@@ -3864,6 +3867,8 @@ components:
         next_due: {type: string, format: date-time}
         revision: {type: integer, format: int64}
         duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
+        queue: {type: string, description: 'Only for a duplicate, in a minimal response with `separate`'}
+        handler: {type: string, description: 'Only for a duplicate, in a minimal response with `separate`'}
         job: {$ref: '#/components/schemas/Job'}
         problem: {$ref: '#/components/schemas/Problem'}
     BatchResult:

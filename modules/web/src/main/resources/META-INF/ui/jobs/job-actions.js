@@ -78,7 +78,7 @@ async function triggerRisk(job) {
 export function JobActions({ job, hasOpen, failure, can, onChange }) {
   const name = job.name || job.id;
   const path = jobPath(job.id);
-  const isChild = Boolean(job.labels?.parent_execution);
+  const isChild = job.child_key !== undefined;
   const active = hasOpen || !FINAL_STATUSES.includes(job.status);
   /** @type {(action: string, result: string, body?: string) => Promise<void>} */
   const send = async (action, result, body) => {

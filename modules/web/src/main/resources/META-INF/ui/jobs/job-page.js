@@ -69,7 +69,7 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
         ${job.reason && html`<bdi class="muted">${job.reason}</bdi>`}
         ${job.paused_until && muted(`until ${dateTime(job.paused_until, zone)}`)}
       </div>
-      ${job.labels?.parent_execution && html`<${Parent} id=${id} at=${job.timestamp} />`}
+      ${job.child_key !== undefined && html`<${Parent} id=${id} at=${job.timestamp} />`}
       <${UndeliveredWarning} jobs=${undelivered} />
       ${leases.length > 0 && html`<${Panel} title="In progress" flush><${LeaseTable} leases=${leases} /><//>`}
       <${DependencyGraph} id=${id} />

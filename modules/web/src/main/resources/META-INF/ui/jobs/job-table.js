@@ -40,7 +40,7 @@ export function JobTable({ jobs, selected, onSelect }) {
       cell: job => html`
         <${JobSummary} id=${job.id} name=${job.name} handler=${job.handler} queue=${job.queue} payload=${job.preview}
           href=${linkOf(job, jobLink(job.id))} />
-        ${Object.entries(job.labels || {}).filter(([key]) => key !== 'parent_execution')
+        ${Object.entries(job.labels || {}).filter(([key]) => key !== 'parent_execution' || !job.child_key)
           .map(([key, value]) => html`<span class="tag">${key}:${value}</span>`)}`,
     },
     namespaceColumn(),

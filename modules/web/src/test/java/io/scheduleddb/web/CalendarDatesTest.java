@@ -104,6 +104,35 @@ class CalendarDatesTest {
   }
 
   @Test
+  void excludingADayDoesNotRepeatItsRun() {
+    server.admin.expect(201, "PUT", "/calendars/c", "{'yearly':['07-01']}");
+    server.create("a", "'cron_expression':'0 4 2 * *'" + MOVING);
+    server.create("b", "'cron_expression':'0 4 2 * *'" + MOVING);
+    server.advanceHours(2);
+    server.admin.expect(200, "PATCH", "/jobs/b", "{'exclude':{'dates':['2026-01-02']}}");
+    assertHas("'next_due':'2026-02-02T04", server.get("/jobs/b"));
+    server.admin.expect(200, "PUT", "/calendars/c", "{'yearly':['01-02','02-02']}");
+    server.advanceHours(1);
+    assertHas("'next_due':'2026-02-03T04", server.get("/jobs/a"));
+  }
+
+  @Test
+  void removingAPastHolidayKeepsItsMovedRun() {
+    server.admin.expect(201, "PUT", "/calendars/c", "{'yearly':['01-02']}");
+    server.create("a", "'cron_expression':'0 4 2 * *'" + MOVING);
+    server.advanceHours(2);
+    server.admin.expect(200, "PUT", "/calendars/c", "{'yearly':['07-01']}");
+    server.advanceHours(1);
+    assertHas("'next_due':'2026-01-03T04", server.get("/jobs/a"));
+    server.admin.expect(200, "PUT", "/calendars/c", "{'yearly':['01-03']}");
+    server.advanceHours(1);
+    assertHas("'next_due':'2026-01-04T04", server.get("/jobs/a"));
+    server.advanceHours(46);
+    assertEquals(List.of("a"), server.called());
+    assertHas("'next_due':'2026-02-02T04", server.get("/jobs/a"));
+  }
+
+  @Test
   void aMovedTimeIsExplainedAndRuns() {
     server.admin.expect(201, "PUT", "/calendars/c", "{'weekdays':['friday']}");
     server.create("a", "'cron_expression':'0 4 2 * *'" + MOVING);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,6 +48,7 @@ final class RequestWarningsTest {
     String warning = "job a is cancelled and won't run again; delete it, then create it again";
     assertWarns(warning, 200, "PUT /jobs/a?dry_run", CRON);
     assertWarns(warning, 200, "PUT /jobs/a", CRON);
+    assertWarns(warning, 200, "POST /jobs", CRON.replace("{", "{'id':'a',"));
     assertWarns(warning, 200, "POST /jobs/batch", CRON.replace("{", "[{'id':'a',") + "]");
     assertWarns(warning, 200, "PATCH /jobs/a", "{'handler':'other'}");
 
@@ -65,7 +67,10 @@ final class RequestWarningsTest {
     assertQuiet(200, "POST /jobs/a/pause", "");
     assertWarns("stays paused; resume it", 200, "PUT /jobs/a?dry_run", moved);
     assertWarns("stays paused; resume it", 200, "PUT /jobs/a", moved);
+    assertWarns("stays paused; resume it", 200, "PUT /jobs/a", CRON);
     assertQuiet(200, "POST /jobs/a/resume", "");
+    // The cancelled execution keeps its outcome.
+    assertEquals("'2026-01-04T02:00:00.000Z'", at(http.get("/jobs/a"), "/next_due"));
   }
 
   @Test
@@ -99,6 +104,9 @@ final class RequestWarningsTest {
     assertWarns(unknown, 200, "POST /jobs/bulk?queue=mial", "{'action':'pause'}");
     assertWarns(unknown, 200, "POST /executions/retry?queue=mial", "");
     assertWarns(unknown, 202, "POST /executions/redeliver?queue=mial", "");
+    assertWarns(unknown, 200, "POST /queues/mial/pause", "");
+    assertWarns(unknown, 200, "POST /queues/mial/pause", "");
+    assertQuiet(200, "POST /queues/mial/resume", "");
     assertWarns(unknown, 200, "POST /queues/mial/pause", "");
     assertWarns(unknown, 200, "POST /queues/Mail/resume", "");
     assertWarns("is new; did you mean", 201, "PATCH /queues/mails", "{'concurrency':1}");
@@ -144,6 +152,53 @@ final class RequestWarningsTest {
     assertEquals(
         1, http.send(200, "POST", "/jobs/bulk?parent=" + id, "{'action':'cancel'}").getInt("done"));
     assertEquals(2, http.get("/jobs?label=parent_execution:" + id).getJsonArray("jobs").size());
+    assertEquals(1, http.get("/jobs?count=true&parent=" + id).getInt("matches"));
+    assertEquals("-", at(http.get("/jobs/a"), "/child_key"));
+  }
+
+  @Test
+  void redeliveringChildrenLeavesJobsThatOnlyHaveTheirLabel() {
+    JsonObject parent = worker.start("parent", "");
+    String id = parent.getString("execution_id");
+    String redeliver = "/executions/redeliver?parent=" + id;
+    worker.fail(worker.start("a", ",'labels':{'parent_execution':'" + id + "'}"));
+    assertEquals(0, http.send(202, "POST", redeliver, "").getInt("taken"));
+    String child = worker.children(parent, ",'queue':'q','handler':'h'", "real").getFirst();
+    worker.awaitChildren(parent);
+    worker.fail(worker.take("real"));
+    assertEquals("real", http.get("/jobs/" + child).getString("child_key"));
+    assertEquals(1, http.send(202, "POST", redeliver, "").getInt("taken"));
+    assertEquals("failed", worker.status("a"));
+  }
+
+  @Test
+  void administrativeRequestsWithoutEffectWarnOrFail() {
+    Instant expiry = Instant.parse("2026-01-02T04:00:00Z");
+    String key =
+        "/keys/" + http.client().issue("'scopes':['read'],'expires_at':'" + expiry + "'").id();
+    assertQuiet(200, "POST " + key + "/rotate", "");
+    http.advance(3_600);
+    assertWarns("its new token doesn't work", 200, "POST " + key + "/rotate", "");
+    assertWarns("excludes nothing", 201, "PUT /calendars/c", "{}");
+    assertQuiet(201, "PUT /secrets/stripe", "{'value':'a','overlap':'1h'}");
+    assertQuiet(201, "PUT /secrets/stripes", "{'value':'a'}");
+    assertWarns("did you mean stripe?", 201, "PUT /secrets/stirpe", "{'value':'b','overlap':'1h'}");
+
+    for (String kind : List.of("keys", "secrets", "calendars", "namespaces")) {
+      assertQuiet(404, "DELETE /" + kind + "/typo", "");
+    }
+    assertQuiet(404, "POST /keys/typo/rotate", "");
+    assertQuiet(404, "POST /keys", "{'name':'k','scopes':['read'],'namespaces':['typo']}");
+    assertWarns(
+        "namespace typo doesn't",
+        201,
+        "POST /keys",
+        "{'name':'k','scopes':['read'],'namespaces':['default','typo']}");
+    assertQuiet(400, "POST /keys", "{'name':'k'}");
+    assertQuiet(400, "PUT /secrets/s", "{}");
+    assertQuiet(400, "PUT /calendars/c", "{'date':['2030-01-01']}");
+    assertQuiet(400, "PUT /namespaces/n", "{'max_job':1}");
+    assertQuiet(409, "DELETE /namespaces/default", "");
   }
 
   @Test

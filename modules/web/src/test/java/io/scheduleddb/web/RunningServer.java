@@ -280,8 +280,15 @@ public final class RunningServer implements AutoCloseable {
     if (request.headers().firstValue("Prefer").isPresent()) {
       return List.of(); // Released clients don't send this header.
     }
-    return RELEASED.clientIncompatibilities(request, response).stream()
+    List<String> all = RELEASED.clientIncompatibilities(request, response);
+    boolean lacksUrl = all.stream().anyMatch(each -> each.contains("required property 'webhook_"));
+    return all.stream()
         .filter(each -> !each.contains("required property 'webhook_"))
+        // A repeated create is a job or a preview, so its missing URL fails both alternatives.
+        .filter(each ->
+            !(lacksUrl
+                && each.matches(
+                    "response 200 to post /jobs: : (must be valid to one|required property '(job|next)').*")))
         // Only jobs that the first release can't create have these reasons.
         .filter(each ->
             !each.matches(

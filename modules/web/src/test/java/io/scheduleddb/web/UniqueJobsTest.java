@@ -79,6 +79,7 @@ final class UniqueJobsTest {
     assertEquals(List.of(), enqueue("mail", "welcome", "").headers().allValues("Warning"));
     for (var other : List.of(enqueue("mail", "invoice", ""), enqueue("billing", "welcome", ""))) {
       assertTrue(other.headers().allValues("Warning").toString().contains("different kind"));
+      expect(200, "'queue':'mail','handler':'welcome'", other);
     }
   }
 

@@ -11,6 +11,7 @@ import io.scheduleddb.api.store.CalendarStore.Change;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.MovedRunRules;
 import io.scheduleddb.scheduler.search.DeferredSearches;
 import io.scheduleddb.scheduler.search.SearchDeferredException;
 import java.time.Duration;
@@ -256,7 +257,7 @@ public final class CalendarRescheduler implements LeaderTask {
           && dueTimes.exclusion(job.spec(), Objects.requireNonNull(pending)) == null) {
         return pending;
       }
-      return dueTimes.nextUntaken(job, now, reader);
+      return new MovedRunRules(dueTimes, reader).next(job, now);
     } catch (ZoneRulesException e) {
       return pending;
     }

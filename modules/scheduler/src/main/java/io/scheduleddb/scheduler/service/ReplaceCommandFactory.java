@@ -13,8 +13,10 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.schedule.ScheduleCalculator;
+import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.policy.MovedRunRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds the commands that replace a job's spec.
 record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes, JobStore.Reader reader) {
+  /// How far the retries of a stale replacement advance, past any executions in that time.
+  private static final Duration RETRY_REACH =
+      DeliveryFence.CLOCKS_APART.multipliedBy(ReplicatedJobService.MAX_TRIES - 1);
 
   /// Returns the command that replaces `stored`, or creates the job if `stored` is null.
   ///
@@ -46,12 +51,23 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes, JobStore
     }
     Instant first =
         dueAsBefore ? asBefore(spec, from) : firstDue(draft, spec, stored, overdue, from);
+    if (stored != null && !dueAsBefore && spec.schedule().recurring()) {
+      while (spec.schedule().hasInstants() && isUsed(stored, spec, first, from)) {
+        first = admission.firstDue(spec, first);
+      }
+    }
     return new JobCommand.ReplaceJob(
         new JobCommand.CreateJob(spec, first, draft.fingerprint(), null, trace),
         from,
         List.of(),
         overdue.due(),
         overdue.missed());
+  }
+
+  /// Returns whether a time of the new schedule was cancelled in advance, or would repeat a run.
+  private boolean isUsed(Job stored, JobSpec spec, Instant due, Instant from) {
+    return (due.isAfter(from.plus(RETRY_REACH)) && reader.outcome(stored.number(), due) != null)
+        || new MovedRunRules(dueTimes, reader).isRepetition(stored, spec, due);
   }
 
   /// Returns the debounced form of a request that has a `delay` but no `max_delay`, or null if it

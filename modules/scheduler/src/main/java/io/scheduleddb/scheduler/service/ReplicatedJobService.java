@@ -63,7 +63,7 @@ public final class ReplicatedJobService implements JobService {
   private static final int MAX_SLOTS = 10_000;
 
   /// How many times a replacement is recomputed if the job keeps advancing concurrently.
-  private static final int MAX_TRIES = 10;
+  static final int MAX_TRIES = 10;
 
   private final SchedulerOptions options;
   private final CommandClient commandClient;

@@ -1,6 +1,7 @@
 package io.scheduleddb.client;
 
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A job that {@link Jobs#enqueue} has stored. */
@@ -20,6 +21,12 @@ public final class EnqueuedJob {
   /** Returns the scheduled time of a job that this call has created, or null. */
   @Nullable Instant scheduledAt() {
     return wasCreated ? receipt.nextDue().orElse(null) : null;
+  }
+
+  /** Returns whether the receipt shows this queue and handler. Only that of a duplicate can. */
+  boolean isKnownAs(String queue, String handler) {
+    return receipt.queue().equals(Optional.of(queue))
+        && receipt.handler().equals(Optional.of(handler));
   }
 
   /** Returns the job's ID, which methods such as {@link Jobs#get} accept. */

@@ -105,14 +105,18 @@ public final class ScheduledDbClient {
           task + " has no queue; define it with withQueue, or in Spring use ScheduledDbJobs");
     }
     EnqueuedJob stored = jobs.enqueue(job, options);
-    String duplicateQueue = stored.isDuplicate() ? String.valueOf(job.fields().get("queue")) : null;
+    String queue = String.valueOf(job.fields().get("queue"));
+    StoredJobHandle.Duplicate duplicate =
+        stored.isDuplicate()
+            ? new StoredJobHandle.Duplicate(queue, stored.isKnownAs(queue, task.name()))
+            : null;
     return new StoredJobHandle<>(
-        requests, jobs, task, stored.id(), duplicateQueue, stored.scheduledAt());
+        requests, jobs, task, stored.id(), duplicate, stored.scheduledAt());
   }
 
   /** Returns the handle of an existing job of a task. This sends no request. */
   public <R extends @Nullable Object> JobHandle<R> job(Task<?, R> task, String id) {
-    return new StoredJobHandle<>(requests, jobs, task, id, /* duplicateQueue= */ null, null);
+    return new StoredJobHandle<>(requests, jobs, task, id, /* duplicate= */ null, null);
   }
 
   /** Returns the operations on jobs. */

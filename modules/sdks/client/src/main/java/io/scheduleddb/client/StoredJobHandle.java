@@ -33,13 +33,19 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
           JobStatus.CANCELLED,
           Outcome.CANCELLED);
 
+  /**
+   * A request whose unique key was held.
+   *
+   * @param queue the requested queue
+   * @param isOwn whether the receipt shows the requested queue and handler
+   */
+  record Duplicate(String queue, boolean isOwn) {}
+
   private final Requests requests;
   private final Jobs jobs;
   private final Task<?, R> task;
   private final String id;
-
-  /** The queue that was requested if this is a duplicate, and otherwise null. */
-  private final @Nullable String duplicateQueue;
+  private final @Nullable Duplicate duplicate;
 
   /** The scheduled time of a new job, until the first wait has tried it. */
   private volatile @Nullable Instant expectedAt;
@@ -52,14 +58,14 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
       Jobs jobs,
       Task<?, R> task,
       String id,
-      @Nullable String duplicateQueue,
+      @Nullable Duplicate duplicate,
       @Nullable Instant expectedAt) {
     this.expectedAt = expectedAt;
     this.requests = requests;
     this.jobs = jobs;
     this.task = task;
     this.id = id;
-    this.duplicateQueue = duplicateQueue;
+    this.duplicate = duplicate;
   }
 
   @Override
@@ -69,7 +75,7 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
 
   @Override
   public boolean isDuplicate() {
-    return duplicateQueue != null;
+    return duplicate != null;
   }
 
   @Override
@@ -293,23 +299,24 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   }
 
   private void requireOwnJob() {
-    if (duplicateQueue == null) {
-      return;
-    }
-    Job holder;
-    try {
-      holder = jobs.get(id);
-    } catch (ApiException e) {
-      if (e.status() == 403) {
-        return; // An API key that can't read jobs can still cancel its duplicates.
-      }
-      throw e;
-    }
-    if (!holder.handler().orElse("").equals(task.name())
-        || !holder.queue().orElse("").equals(duplicateQueue)) {
+    if (duplicate != null && !duplicate.isOwn() && !isReadAsOwn(duplicate.queue())) {
       throw new IllegalStateException(
           "the job \"%s\" holds the unique key, but has another queue or handler; expected a job of %s"
               .formatted(id, task));
+    }
+  }
+
+  /** Reads the holder, because the receipts of release 1.2 have no queue or handler. */
+  private boolean isReadAsOwn(String queue) {
+    try {
+      Job holder = jobs.get(id);
+      return holder.handler().orElse("").equals(task.name())
+          && holder.queue().orElse("").equals(queue);
+    } catch (ApiException e) {
+      if (e.status() == 403) {
+        return false;
+      }
+      throw e;
     }
   }
 

@@ -70,6 +70,11 @@ public final class CalendarEndpoints {
     LocalDate last = stored.calendar().datesEndOn(now);
     return ApiResponse.json(status, out)
         .warning(last == null ? List.of() : List.of(Calendar.warning(name, last, now)))
+        .warning(
+            stored.calendar().exclusions().size() > 0
+                ? List.of()
+                : List.of(
+                    "calendar " + exchange.rawId() + " has no entries, so it excludes nothing"))
         .with(exchange.location("/calendars/" + exchange.rawId()));
   }
 

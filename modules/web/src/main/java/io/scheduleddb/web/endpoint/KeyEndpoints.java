@@ -6,6 +6,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.ApiKey;
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.access.KeySecret;
 import io.scheduleddb.api.access.KeyToken;
 import io.scheduleddb.api.access.Scope;
@@ -19,6 +20,8 @@ import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.resource.KeyForm;
+import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 
 /// The endpoints under `/keys`.
@@ -33,14 +36,43 @@ public final class KeyEndpoints {
             exchange.namespace());
     ApiKeyService.Issued issued = keys(exchange).create(rules(exchange).limited(draft));
     return ApiResponse.json(Status.CREATED_201, write(issued))
-        .with(exchange.location("/keys/" + issued.key().id()));
+        .with(exchange.location("/keys/" + issued.key().id()))
+        .warning(
+            issued.key().binding().namespaces().stream()
+                .filter(name -> !name.equals(KeyBinding.ALL) && isMissing(exchange, name))
+                .map(name ->
+                    "namespace " + name + " doesn't exist; the key covers it once it is created")
+                .toList());
+  }
+
+  private static boolean isMissing(ApiRequest exchange, String namespace) {
+    try {
+      var _ =
+          exchange
+              .parts()
+              .services()
+              .namespaces()
+              .namespace(new NamespaceName(namespace), Consistency.LOCAL);
+      return false;
+    } catch (ProblemException e) {
+      // The key is stored, so no problem may fail the request.
+      return e.problem().kind() == Problem.Kind.NOT_FOUND;
+    }
   }
 
   public static ApiResponse rotate(ApiRequest exchange) {
     var overlap = KeyForm.readOverlap(exchange.content().text());
     ApiKey key = key(exchange, Consistency.LEADER);
     rules(exchange).requireRotatable(key);
-    return ApiResponse.ok(write(keys(exchange).rotate(key.id(), overlap)));
+    Instant expiry = key.expiresAt();
+    boolean hasExpired = expiry != null && !expiry.isAfter(exchange.parts().clock().instant());
+    return ApiResponse.ok(write(keys(exchange).rotate(key.id(), overlap)))
+        .warning(
+            hasExpired
+                ? List.of(
+                    "API key %s expired at %s, so its new token doesn't work; create another key"
+                        .formatted(key.id(), expiry))
+                : List.of());
   }
 
   public static ApiResponse delete(ApiRequest exchange) {

@@ -130,7 +130,8 @@ public final class QueueWriteEndpoints {
   public static ApiResponse resume(ApiRequest exchange) {
     ControlForm.read(exchange.content().text());
     String name = exchange.name("queue");
-    String absence = UnknownNames.ofQueue(exchange, name);
+    String absence =
+        queues(exchange).settings(name).paused() ? null : UnknownNames.ofQueue(exchange, name);
     return ApiResponse.ok(settings(queues(exchange).resume(name)))
         .warning(absence == null ? List.of() : List.of("nothing was resumed, because " + absence))
         .warning(PauseWarnings.ofCluster(exchange));

@@ -2,6 +2,8 @@ package io.scheduleddb.web.endpoint;
 
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.secret.SigningSecretText;
@@ -17,6 +19,7 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.http.RequestMemory;
+import io.scheduleddb.web.json.NearNames;
 import io.scheduleddb.web.resource.SecretForm;
 import java.time.Instant;
 import java.util.List;
@@ -40,7 +43,27 @@ public final class SecretEndpoints {
     return ApiResponse.json(status, out)
         .with(exchange.location("/secrets/" + exchange.rawId()))
         .warning(
-            defect == null ? List.of() : List.of("secret '" + exchange.rawId() + "' " + defect));
+            defect == null ? List.of() : List.of("secret '" + exchange.rawId() + "' " + defect))
+        .warning(stored.created() && form.overlap() != null ? misspelling(exchange) : List.of());
+  }
+
+  /// Returns a warning if a rotation has created a secret with nearly the name of another one.
+  private static List<String> misspelling(ApiRequest exchange) {
+    List<String> names =
+        secrets(exchange)
+            .secrets(exchange.namespace().qualify(""), ListResponse.MAX_LIMIT, Consistency.LOCAL)
+            .items()
+            .stream()
+            .map(Secret::name)
+            .filter(exchange.namespace()::has)
+            .map(NamespaceName::local)
+            .toList();
+    String near = NearNames.nearest(exchange.rawId(), names);
+    return near == null
+        ? List.of()
+        : List.of(
+            "nothing was rotated, because secret %s is new; did you mean %s?"
+                .formatted(exchange.rawId(), near));
   }
 
   public static ApiResponse delete(ApiRequest exchange) {

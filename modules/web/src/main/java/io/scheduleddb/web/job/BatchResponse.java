@@ -35,6 +35,13 @@ public final class BatchResponse {
     out.close('}');
   }
 
+  /// Adds a result like the minimal response to a single create.
+  public void receipt(int index, Reply.Stored stored) {
+    beginStored(index, stored);
+    JobWriter.writeHolder(stored, out);
+    out.close('}');
+  }
+
   /// Adds a result that includes the whole job, unless the response has already become too large.
   public void stored(int index, Reply.Stored stored, Consumer<JsonBuffer> job) {
     beginStored(index, stored);

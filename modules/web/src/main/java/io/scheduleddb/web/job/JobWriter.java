@@ -42,10 +42,20 @@ public final class JobWriter {
     out.close('}');
   }
 
-  /// Writes a job in a list, with the key that it has as a child.
+  /// Writes a job in a list.
   public static void writeListed(
       Job job, @Nullable PendingRetry retry, @Nullable String childKey, JsonBuffer out) {
-    writeFields(job, NO_OUTLOOK, retry, out.open('{'));
+    write(job, NO_OUTLOOK, retry, childKey, out);
+  }
+
+  /// Writes a job with the key that it has as a child.
+  public static void write(
+      Job job,
+      Outlook outlook,
+      @Nullable PendingRetry retry,
+      @Nullable String childKey,
+      JsonBuffer out) {
+    writeFields(job, outlook, retry, out.open('{'));
     out.maybeText("child_key", childKey);
     out.close('}');
   }
@@ -79,6 +89,15 @@ public final class JobWriter {
     out.maybeInstant("next_due", job.nextDue());
     out.name("revision").number(job.revision());
     writeDuplicate(stored, out);
+  }
+
+  /// Adds to a duplicate's receipt what tells a client whether the holder is a job of its task.
+  public static void writeHolder(Reply.Stored stored, JsonBuffer out) {
+    if (stored.isDuplicate()) {
+      JobSpec spec = LocalNames.local(stored.job().spec());
+      out.maybeText("queue", JobSchema.QUEUE.of(spec));
+      out.maybeText("handler", JobSchema.HANDLER.of(spec));
+    }
   }
 
   /// Writes the next attempt of a job that is retrying. Other jobs get no `retrying` field, because

@@ -3,11 +3,15 @@ package io.scheduleddb.web.endpoint.common;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.ScanBudget;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.web.http.ApiRequest;
+import java.util.Iterator;
 import java.util.Objects;
 import java.util.Spliterator;
 import java.util.Spliterators;
@@ -28,6 +32,27 @@ public final class ChildFilter {
   public static <T, K> ResultPage<T, K> ofJobs(
       ApiRequest request, ResultPage<T, K> page, Function<T, JobId> id) {
     return filtered(request, page, item -> isChild(node(request), id.apply(item)));
+  }
+
+  /// Counts the children that match a filter, up to `limit`.
+  public static OverviewService.Matches count(ApiRequest request, JobFilter filter, int limit) {
+    ScanBudget budget = new ScanBudget();
+    int count = 0;
+    Long after = 0L;
+    do {
+      ResultPage<Job, Long> page =
+          jobs(
+              request,
+              request
+                  .parts()
+                  .scheduling()
+                  .jobs(filter, after, ListResponse.MAX_LIMIT, Consistency.LOCAL));
+      for (Iterator<Job> children = page.items(); children.hasNext(); children.next()) {
+        count++;
+      }
+      after = page.next();
+    } while (after != null && count < limit && budget.hasTime());
+    return new OverviewService.Matches(Math.min(count, limit), after == null || count >= limit);
   }
 
   private static <T, K> ResultPage<T, K> filtered(

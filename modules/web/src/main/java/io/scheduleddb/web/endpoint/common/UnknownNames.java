@@ -1,11 +1,17 @@
 package io.scheduleddb.web.endpoint.common;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.service.QueueService;
+import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.json.NearNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Recognizes requests for a queue that nothing else refers to. Every valid name is a queue, so a
@@ -17,7 +23,22 @@ public final class UnknownNames {
   ///
   /// @param name the qualified name
   public static @Nullable String ofQueue(ApiRequest exchange, String name) {
-    return exists(exchange, name) ? null : absence(name, nearest(exchange, name));
+    if (!exists(exchange, name)) {
+      return absence(name, nearest(exchange, name));
+    }
+    // An earlier pause or resume with the same typo has stored default settings.
+    Services services = Objects.requireNonNull(exchange.node()).services();
+    Queue queue = services.queues().settings(name);
+    if (!queue.paused(false, null).equals(Queue.unlimited(name))
+        || services
+                .overview()
+                .count(JobFilter.ALL.in(Map.of(), Set.of(name)), 1, exchange.query().consistency())
+                .count()
+            > 0) {
+      return null;
+    }
+    String near = nearest(exchange, name);
+    return near == null && !queue.paused() ? null : absence(name, near);
   }
 
   /// Returns a warning if a queue is unknown and another has nearly the same name.

@@ -2,6 +2,7 @@ package io.scheduleddb.web.endpoint.execution;
 
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -12,6 +13,7 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.web.endpoint.common.BulkLog;
 import io.scheduleddb.web.endpoint.common.BulkResponse;
+import io.scheduleddb.web.endpoint.common.ChildFilter;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.endpoint.common.PauseWarnings;
 import io.scheduleddb.web.endpoint.common.UnknownNames;
@@ -22,10 +24,12 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ControlForm;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /// The endpoints that redeliver finished executions.
 public final class RedeliveryEndpoints {
@@ -86,10 +90,15 @@ public final class RedeliveryEndpoints {
     boolean dryRun = query.bool("dry_run");
     HistoryEntry.Filter filter = ExecutionQuery.readFinished(exchange);
     RedeliveryService service = exchange.parts().redeliveries();
+    BiFunction<HistoryEntry.Filter, Integer, RedeliveryService.Redelivered> action =
+        (selected, most) ->
+            dryRun
+                ? service.preview(selected, Cursor.place(query), most)
+                : service.redeliver(selected, Cursor.place(query), most, form.reason, form.resume);
     RedeliveryService.Redelivered result =
-        dryRun
-            ? service.preview(filter, Cursor.place(query), limit)
-            : service.redeliver(filter, Cursor.place(query), limit, form.reason, form.resume);
+        query.one("parent") == null
+            ? action.apply(filter, limit)
+            : ofChildren(exchange, filter, limit, action);
     if (!dryRun) {
       BulkLog.write(exchange, "redeliver", result.taken(), result.left(), form.reason);
     }
@@ -105,5 +114,44 @@ public final class RedeliveryEndpoints {
     return ApiResponse.json(
             dryRun ? Status.OK_200 : Status.ACCEPTED_202, BulkResponse.close(out, dryRun, cursor))
         .warning(UnknownNames.ofFilter(exchange));
+  }
+
+  /// Applies `action` to one page, without the jobs that only have the label of children.
+  private static RedeliveryService.Redelivered ofChildren(
+      ApiRequest exchange,
+      HistoryEntry.Filter filter,
+      int limit,
+      BiFunction<HistoryEntry.Filter, Integer, RedeliveryService.Redelivered> action) {
+    ResultPage<HistoryEntry, HistoryEntry.Place> page =
+        exchange
+            .parts()
+            .redeliveries()
+            .settled(filter, Cursor.place(exchange.query()), limit, Consistency.LINEARIZABLE);
+    List<JobId> labeled = new ArrayList<>();
+    page.items().forEachRemaining(each -> labeled.add(each.id()));
+    List<JobId> children = new ArrayList<>();
+    ChildFilter.ofJobs(exchange, new ResultPage<>(labeled, page.next()), id -> id)
+        .items()
+        .forEachRemaining(children::add);
+    if (children.size() == labeled.size()) {
+      return action.apply(filter, limit);
+    }
+    if (children.isEmpty()) {
+      return new RedeliveryService.Redelivered(0, 0, 0, 0, page.next());
+    }
+    HistoryEntry.Filter narrowed =
+        new HistoryEntry.Filter(
+            filter.outcomes(),
+            Set.copyOf(children),
+            filter.labels(),
+            filter.queues(),
+            filter.from(),
+            filter.to(),
+            filter.namespace(),
+            filter.errors(),
+            filter.content());
+    RedeliveryService.Redelivered done = action.apply(narrowed, children.size());
+    return new RedeliveryService.Redelivered(
+        done.taken(), done.left(), done.completedSince(), done.paused(), page.next());
   }
 }

@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -78,9 +79,14 @@ public final class DraftReview {
     }
   }
 
-  /// Warns if a create has the ID of a job that won't run, and returns `stored`.
-  Reply.Stored created(Reply.Stored stored) {
-    String duplicate = duplicates.about(stored, scheduling);
+  /// Warns if a create has the ID of a job that won't run, and returns the reply. That of a
+  /// duplicate has the holder's target.
+  Reply.Stored created(Reply.Stored reply) {
+    // The summary of a large job has no target.
+    boolean mayBeSummary = reply.job().spec().target() instanceof Target.None;
+    Reply.Stored stored =
+        reply.isDuplicate() && mayBeSummary ? scheduling.withWholeJob(reply) : reply;
+    String duplicate = duplicates.about(stored);
     if (duplicate != null) {
       warn(duplicate);
     }

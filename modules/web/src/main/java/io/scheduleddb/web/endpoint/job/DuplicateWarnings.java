@@ -2,11 +2,9 @@ package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.api.service.JobService;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -34,16 +32,14 @@ final class DuplicateWarnings {
     }
   }
 
-  /// Returns the warning for a reply, or null.
-  @Nullable String about(Reply.Stored stored, JobService jobs) {
+  /// Returns the warning for a reply whose job has its target, or null.
+  @Nullable String about(Reply.Stored stored) {
     String key = stored.job().spec().policies().uniqueKey();
     Set<Kind> requested = key == null || !stored.isDuplicate() ? null : requestedByKey.get(key);
     if (requested == null) {
       return null;
     }
-    // The summary of a large job has no target.
-    boolean mayBeSummary = stored.job().spec().target() instanceof Target.None;
-    Job holder = (mayBeSummary ? jobs.withWholeJob(stored) : stored).job();
+    Job holder = stored.job();
     Kind held = new Kind(JobSchema.QUEUE.of(holder.spec()), JobSchema.HANDLER.of(holder.spec()));
     return requested.stream()
         .filter(kind -> !kind.equals(held))

@@ -74,7 +74,6 @@ public final class JobListEndpoints {
     JobFilter filter = filter(exchange);
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     JobService scheduling = exchange.parts().scheduling();
-    OverviewService overview = exchange.parts().services().overview();
     StepService steps = exchange.parts().services().steps();
     BiConsumer<Job, JsonBuffer> writer =
         (job, out) ->
@@ -88,7 +87,7 @@ public final class JobListEndpoints {
                   Cursor.of(place.at().toEpochMilli(), place.job(), place.due().toEpochMilli()),
               out -> {
                 if (matches) {
-                  write(out, overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
+                  write(out, count(exchange, filter));
                 }
               })
           .respond(exchange, ChildFilter.jobs(exchange, upcoming(exchange, filter, limit)));
@@ -116,13 +115,19 @@ public final class JobListEndpoints {
                 out.name("total").number(total(counts, filter.statuses()));
               }
               if (matches) {
-                write(out, overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
+                write(out, count(exchange, filter));
               }
             })
         .respond(
             exchange,
             ChildFilter.jobs(
                 exchange, scheduling.jobs(filter, after, limit, exchange.awaitConsistency())));
+  }
+
+  private static OverviewService.Matches count(ApiRequest exchange, JobFilter filter) {
+    return exchange.query().one("parent") == null
+        ? exchange.parts().services().overview().count(filter, MAX_COUNTED, Consistency.LOCAL)
+        : ChildFilter.count(exchange, filter, MAX_COUNTED);
   }
 
   private static void write(JsonBuffer out, OverviewService.Matches matches) {

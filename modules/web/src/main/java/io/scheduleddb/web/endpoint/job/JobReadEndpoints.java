@@ -43,7 +43,7 @@ public final class JobReadEndpoints {
             && exchange.isCachedByClient(job)
             && scheduling.pendingRetry(job) == null
         ? ApiResponse.notModified().with(JobWriteEndpoints.etag(job))
-        : JobWriteEndpoints.job(scheduling, job);
+        : JobWriteEndpoints.job(scheduling, job, exchange.parts().services().steps().childKey(job));
   }
 
   /// Returns a job's state and the result of its latest execution.

@@ -27,6 +27,7 @@ import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobWriter;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// The endpoints that create, cancel and delete a job.
 public final class JobWriteEndpoints {
@@ -57,6 +58,7 @@ public final class JobWriteEndpoints {
   private static ApiResponse receipt(Reply.Stored stored) {
     JsonBuffer out = new JsonBuffer(128).open('{');
     JobWriter.writeReceipt(stored, out);
+    JobWriter.writeHolder(stored, out);
     return respond(stored, out.close('}'));
   }
 
@@ -148,8 +150,12 @@ public final class JobWriteEndpoints {
 
   /// Builds a response with the job and its `ETag`.
   public static ApiResponse job(JobService scheduling, Job job) {
+    return job(scheduling, job, null);
+  }
+
+  static ApiResponse job(JobService scheduling, Job job, @Nullable String childKey) {
     JsonBuffer out = new JsonBuffer();
-    JobWriter.write(job, scheduling.outlook(job, 0), scheduling.pendingRetry(job), out);
+    JobWriter.write(job, scheduling.outlook(job, 0), scheduling.pendingRetry(job), childKey, out);
     return ApiResponse.ok(out).with(etag(job));
   }
 

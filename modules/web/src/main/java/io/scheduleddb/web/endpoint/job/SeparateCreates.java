@@ -67,7 +67,7 @@ final class SeparateCreates {
       try {
         Reply.Stored stored = review.created(proposals.get(i).join());
         if (isMinimal) {
-          response.stored(i, stored);
+          response.receipt(i, stored);
         } else {
           response.stored(
               i,
