@@ -42,6 +42,7 @@ class ClientContractTest {
           Map.entry(AfterOutcome.class, AfterOutcome.ANY),
           Map.entry(MisfirePolicy.class, MisfirePolicy.SKIP),
           Map.entry(OverlapPolicy.class, OverlapPolicy.SKIP),
+          Map.entry(UniqueRelease.class, UniqueRelease.STARTED),
           Map.entry(OAuth2Credentials.class, OAuth2Credentials.of("http://id.test/", "a", "a")));
 
   @Test
