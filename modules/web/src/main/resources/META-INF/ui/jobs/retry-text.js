@@ -16,7 +16,7 @@ function approximate(millis) {
 }
 
 /** @param {Api.Job} job */
-export function describeRetries({ retry, type, fixed_delay: fixedDelay, manual }) {
+export function describeRetries({ retry, type, fixed_delay: fixedDelay, manual, delivery }) {
   const { max_attempts: attempts, multiplier } = retry;
   if (attempts === 1) {
     return '1 attempt, without retries';
@@ -33,5 +33,6 @@ export function describeRetries({ retry, type, fixed_delay: fixedDelay, manual }
   const isDefault = attempts === 14 && first === 1000 && multiplier === 3 && longest === 86_400_000
     && retry.jitter === 'full' && !retry.max_age;
   const stops = type === 'recurring' && !fixedDelay && !manual && (isDefault || retry.until_next_execution);
-  return stops ? `${text}, or until the next scheduled time` : text;
+  const limit = delivery === 'at_most_once' ? ', but only while nothing has been sent' : '';
+  return `${text}${stops ? ', or until the next scheduled time' : ''}${limit}`;
 }

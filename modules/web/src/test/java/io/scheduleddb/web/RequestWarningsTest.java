@@ -130,6 +130,18 @@ final class RequestWarningsTest {
   }
 
   @Test
+  void aPauseThatSwallowsARequestOrEndsUnaskedIsMentioned() {
+    String unique = "{'delay':'1h','unique_key':'k'," + TARGET + "}";
+    assertQuiet(201, "PUT /jobs/a", unique);
+    assertQuiet(200, "POST /jobs", unique);
+    assertQuiet(200, "POST /jobs/a/pause", "{'until':'2030-01-01T00:00:00Z'}");
+    assertWarns("stays paused until 2030", 200, "PUT /jobs/a", unique);
+    assertWarns("paused job a holds its unique_key", 200, "POST /jobs", unique);
+    assertQuiet(200, "POST /queues/mail/pause", "");
+    assertWarns("is no longer paused", 204, "DELETE /queues/mail", "");
+  }
+
+  @Test
   void aListStatesItsImpliedFilter() {
     assertEquals(
         "['failed','timeout']", at(http.get("/executions"), "/default_status").replace('"', '\''));

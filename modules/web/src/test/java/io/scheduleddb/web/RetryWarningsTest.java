@@ -49,6 +49,26 @@ class RetryWarningsTest {
   }
 
   @Test
+  void followingTheAdviceEndsTheWarnings() {
+    String week = "'max_age':'7d'";
+    assertHas("max_attempts to 100, multiplier to 2 and max_backoff to PT7H", warnings(ONCE, week));
+    String advised = week + ",'max_attempts':100,'multiplier':2,'max_backoff':'PT7H'";
+    assertEquals("", warnings(ONCE, advised));
+    assertHas("within 7 days", preview(ONCE, advised).body());
+    String stops = "'max_attempts':100,'max_age':'2h','until_next_execution':";
+    assertHas("to false and overlap_policy to allow", warnings(HOURLY, stops + "true"));
+    assertEquals("", warnings(HOURLY + ",'overlap_policy':'allow'", stops + "false"));
+  }
+
+  @Test
+  void retriesThatAnotherFieldPreventsAreNotPromised() {
+    assertHas("never retried", warnings("'timestamp':'2025-01-01T00:00:00Z'", "'max_age':'24h'"));
+    assertHas(
+        "only while nothing has been sent",
+        preview(ONCE + ",'delivery':'at_most_once'", "'max_attempts':5").body());
+  }
+
+  @Test
   void retriesThatCanSkipLaterRunsWarn() {
     String slow = "'max_attempts':10,'initial_backoff':'30s','max_backoff':'1h'";
     assertHas("(10 attempts over 3 hours) can make the job skip", warnings(HOURLY, slow));

@@ -26,7 +26,10 @@ final class RetryText {
         JsonFields.text(job, "type").equals("recurring")
             && !job.containsKey("fixed_delay")
             && !job.containsKey("manual");
+    boolean isOnce =
+        JsonFields.text(job, "delivery").equals("at_most_once") && policy.maxAttempts() > 1;
     return (retry.getBoolean("until_next_execution", false) ? policy.untilNextExecution() : policy)
-        .summary(hasNext);
+            .summary(hasNext)
+        + (isOnce ? ", but only while nothing has been sent" : "");
   }
 }

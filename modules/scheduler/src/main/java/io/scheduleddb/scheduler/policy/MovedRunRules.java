@@ -11,7 +11,7 @@ import java.time.ZonedDateTime;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a change of exclusions from repeating or dropping a run under `exclude_policy: next_day`.
-/// A search applies the current exclusions to past days too, so it doesn't know what has run.
+/// A search applies the current exclusions to past days too, regardless of the history.
 public record MovedRunRules(DueTimes dueTimes, JobStore.Reader reader) {
   /// The longest move.
   private static final int MAX_DAYS = 60;

@@ -133,7 +133,7 @@ public final class JobAdmission {
     }
     try {
       JobSpec spec = spec(draft, now);
-      return new RetryWarnings(draft, spec).find(dueTimes.next(spec, now, WARNING_TIMES));
+      return new RetryWarnings(draft, spec).find(dueTimes.next(spec, now, WARNING_TIMES), now);
     } catch (ProblemException e) {
       return List.of(); // The request that stores the draft reports the problem.
     }

@@ -4,6 +4,7 @@ import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the parts of a retry policy that won't do what the request suggests.
 final class RetryWarnings {
+  private static final Duration LONGEST_BACKOFF = Duration.ofDays(30);
+
   private final JobDraft draft;
   private final JobSpec spec;
   private final RetryPolicy policy;
@@ -44,7 +47,7 @@ final class RetryWarnings {
   /// Returns the warnings.
   ///
   /// @param next the job's next scheduled times
-  List<String> find(List<Instant> next) {
+  List<String> find(List<Instant> next, Instant now) {
     List<String> chosen =
         JobSchema.RETRY_TIMING.stream().filter(this::isChosen).map(JobField::name).toList();
     if (chosen.isEmpty()) {
@@ -60,7 +63,7 @@ final class RetryWarnings {
         IntStream.range(1, next.size())
             .mapToObj(i -> Duration.between(next.get(i - 1), next.get(i)))
             .toList();
-    return Stream.of(maxAge(gaps), maxBackoff(), skippedRuns(gaps))
+    return Stream.of(maxAge(gaps, now), maxBackoff(), skippedRuns(gaps))
         .filter(Objects::nonNull)
         .toList();
   }
@@ -82,7 +85,7 @@ final class RetryWarnings {
     return Objects.equals(draft.get(field), values.get(field));
   }
 
-  private @Nullable String maxAge(List<Duration> gaps) {
+  private @Nullable String maxAge(List<Duration> gaps, Instant now) {
     Duration age = policy.maxAge();
     if (age == null) {
       return null;
@@ -91,26 +94,48 @@ final class RetryWarnings {
     if (age.compareTo(policy.jitter() ? Duration.ofMillis(1) : policy.initialBackoff()) < 0) {
       return field + " ends before the first retry, so the job is never retried";
     }
+    if (spec.schedule() instanceof Schedule.Once once && once.due().plus(age).isBefore(now)) {
+      return field + " has already passed since the job's timestamp, so the job is never retried";
+    }
     if (policy.stopsAtNextExecution()
         && !gaps.isEmpty()
         && age.compareTo(Collections.max(gaps)) > 0) {
       return field
-          + " isn't reached, because retries stop at the next scheduled time; to continue, set retry.until_next_execution to false";
+          + " isn't reached, because retries stop at the next scheduled time; to continue, set retry.until_next_execution to false and overlap_policy to allow";
     }
     Duration calls = spec.target().timeout().multipliedBy(policy.maxAttempts() - 1L);
-    return age.compareTo(policy.totalBackoff().plus(calls)) > 0 ? field + isNotReached() : null;
+    return age.compareTo(policy.totalBackoff().plus(calls)) > 0
+        ? field + isNotReached() + remedy(age)
+        : null;
+  }
+
+  /// Returns settings that reach `age`. More attempts alone can shorten the retries, because
+  /// setting `max_attempts` changes the defaults of the other fields.
+  private String remedy(Duration age) {
+    // Most of 99 delays are at the limit, and jitter halves them on average.
+    Duration backoff = age.dividedBy(25);
+    Duration rounded =
+        backoff.toHours() > 0
+            ? Duration.ofHours(backoff.toHours() + 1)
+            : Duration.ofMinutes(backoff.toMinutes() + 1);
+    Duration longest = Collections.max(List.of(rounded, policy.initialBackoff()));
+    return longest.compareTo(LONGEST_BACKOFF) > 0
+        ? "lower it"
+        : "to reach it, set max_attempts to 100, multiplier to 2 and max_backoff to " + longest;
   }
 
   private @Nullable String maxBackoff() {
     return isChosen(JobSchema.MAX_BACKOFF)
             && policy.backoff(policy.maxAttempts() - 1).compareTo(policy.maxBackoff()) < 0
-        ? "retry.max_backoff of " + DurationText.of(policy.maxBackoff()) + isNotReached()
+        ? "retry.max_backoff of "
+            + DurationText.of(policy.maxBackoff())
+            + isNotReached()
+            + "raise retry.max_attempts and retry.multiplier"
         : null;
   }
 
   private String isNotReached() {
-    return " isn't reached, because the policy gives %s; raise retry.max_attempts"
-        .formatted(policy.summary(false));
+    return " isn't reached, because the policy gives %s; ".formatted(policy.summary(false));
   }
 
   private @Nullable String skippedRuns(List<Duration> gaps) {

@@ -113,8 +113,18 @@ public final class QueueWriteEndpoints {
   }
 
   public static ApiResponse delete(ApiRequest exchange) {
-    queues(exchange).delete(exchange.name("queue"));
-    return ApiResponse.noContent();
+    String name = exchange.name("queue");
+    boolean holdsJobs =
+        queues(exchange).settings(name).paused() && UnknownNames.hasJobs(exchange, name);
+    queues(exchange).delete(name);
+    return ApiResponse.noContent()
+        .warning(
+            holdsJobs
+                ? List.of(
+                    "queue "
+                        + exchange.rawId()
+                        + " is no longer paused, and its jobs run without limits")
+                : List.of());
   }
 
   public static ApiResponse pause(ApiRequest exchange) {

@@ -91,7 +91,7 @@ public final class JobWriter {
     writeDuplicate(stored, out);
   }
 
-  /// Adds to a duplicate's receipt what tells a client whether the holder is a job of its task.
+  /// Adds the holder's queue and handler to a duplicate's receipt, for comparison with a task.
   public static void writeHolder(Reply.Stored stored, JsonBuffer out) {
     if (stored.isDuplicate()) {
       JobSpec spec = LocalNames.local(stored.job().spec());

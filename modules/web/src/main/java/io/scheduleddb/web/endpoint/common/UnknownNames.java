@@ -27,18 +27,24 @@ public final class UnknownNames {
       return absence(name, nearest(exchange, name));
     }
     // An earlier pause or resume with the same typo has stored default settings.
-    Services services = Objects.requireNonNull(exchange.node()).services();
-    Queue queue = services.queues().settings(name);
-    if (!queue.paused(false, null).equals(Queue.unlimited(name))
-        || services
-                .overview()
-                .count(JobFilter.ALL.in(Map.of(), Set.of(name)), 1, exchange.query().consistency())
-                .count()
-            > 0) {
+    Queue queue = services(exchange).queues().settings(name);
+    if (!queue.paused(false, null).equals(Queue.unlimited(name)) || hasJobs(exchange, name)) {
       return null;
     }
     String near = nearest(exchange, name);
     return near == null && !queue.paused() ? null : absence(name, near);
+  }
+
+  /// Returns whether any job, in any status, is in the queue with this qualified name.
+  public static boolean hasJobs(ApiRequest exchange, String name) {
+    JobFilter filter = JobFilter.ALL.in(Map.of(), Set.of(name));
+    return services(exchange).overview().count(filter, 1, exchange.query().consistency()).count()
+        > 0;
+  }
+
+  /// Returns the services without the restrictions of the caller's key.
+  private static Services services(ApiRequest exchange) {
+    return Objects.requireNonNull(exchange.node()).services();
   }
 
   /// Returns a warning if a queue is unknown and another has nearly the same name.

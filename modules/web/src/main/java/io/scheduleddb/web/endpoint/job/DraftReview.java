@@ -3,6 +3,7 @@ package io.scheduleddb.web.endpoint.job;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
@@ -89,6 +90,11 @@ public final class DraftReview {
     String duplicate = duplicates.about(stored);
     if (duplicate != null) {
       warn(duplicate);
+    }
+    if (stored.isDuplicate() && stored.job().status() == JobStatus.PAUSED) {
+      warn(
+          "the job was not created, because paused job %s holds its unique_key; resume or cancel that job"
+              .formatted(stored.job().id().name()));
     }
     if (stored.match() == Reply.Match.ID) {
       JobWarnings.ofStatus(stored.job()).forEach(this::warn);

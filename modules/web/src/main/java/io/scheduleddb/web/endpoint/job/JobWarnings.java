@@ -48,7 +48,11 @@ final class JobWarnings {
     String subject = "job " + job.id().name();
     return switch (job.status()) {
       case PENDING, IN_PROGRESS -> List.of();
-      case PAUSED -> List.of(subject + " is paused and stays paused; resume it to let it run");
+      case PAUSED ->
+          List.of(
+              job.pause() != null && job.pause().ends()
+                  ? subject + " stays paused until " + job.pause().until()
+                  : subject + " is paused and stays paused; resume it to let it run");
       case CANCELLED ->
           List.of(subject + " is cancelled and won't run again; delete it, then create it again");
       case COMPLETED, FAILED, TIMEOUT ->

@@ -10,6 +10,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schedule.WorkMeter;
@@ -108,7 +109,11 @@ public final class JobWriteEndpoints {
     boolean hasNext =
         schedule.recurring()
             && !(schedule instanceof Schedule.FixedDelay || schedule instanceof Schedule.Manual);
-    out.close(']').name("retry_summary").text(preview.spec().retry().summary(hasNext));
+    boolean isOnce =
+        preview.spec().policies().delivery() == Guarantee.AT_MOST_ONCE
+            && preview.spec().retry().maxAttempts() > 1;
+    String limit = isOnce ? ", but only while nothing has been sent" : "";
+    out.close(']').name("retry_summary").text(preview.spec().retry().summary(hasNext) + limit);
     return ApiResponse.ok(out.close('}'));
   }
 
