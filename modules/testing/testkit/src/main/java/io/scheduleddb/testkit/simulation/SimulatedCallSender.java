@@ -24,6 +24,7 @@ public final class SimulatedCallSender implements CallSender {
 
   private final World world;
   private List<Call> calls = new ArrayList<>();
+  private Duration connectionDelay = Duration.ZERO;
 
   /// The call sender's environment.
   ///
@@ -82,9 +83,14 @@ public final class SimulatedCallSender implements CallSender {
     this.world = world;
   }
 
+  /// Sets the extra time that each new call takes to connect.
+  public void delayConnections(Duration delay) {
+    connectionDelay = delay;
+  }
+
   @Override
   public Ongoing deliver(Delivery delivery, Caller caller) {
-    Duration connecting = world.connecting.get();
+    Duration connecting = world.connecting.get().plus(connectionDelay);
     Instant at = world.time.instant().plus(connecting);
     Call call = new Call(delivery, caller, world.clock.instant(), null, at);
     if (connecting.isZero()) {
