@@ -20,6 +20,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
@@ -400,6 +401,10 @@ class QueueTest {
     simulation.receiver = _ -> new Response(200, SECOND);
     pause(false);
     advanceTo(15);
+    assertEquals(List.of(), simulation.outcomes("r"), "the pause holds it");
+    simulation.askServices(
+        services -> services.pauses().resume(new JobId("r"), null, null, Precondition.none()));
+    advanceTo(18);
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
   }
 

@@ -24,6 +24,9 @@ public final class PauseTimer implements LeaderTask {
   /// How soon to check again while the log hasn't applied the last commands.
   private static final Duration APPLY_POLL = Duration.ofMillis(50);
 
+  /// Replaces it while more pauses have ended than a batch holds.
+  private static final Duration BACKLOG_POLL = Duration.ofMillis(10);
+
   private final JobStore.Reader reader;
   private final CommandSender commandSender;
   private final Set<PauseEnd> sent = new HashSet<>();
@@ -71,7 +74,7 @@ public final class PauseTimer implements LeaderTask {
     next =
         over.isEmpty()
             ? first.isEmpty() ? Instant.MAX : first.getFirst().until()
-            : now.plus(APPLY_POLL);
+            : now.plus(over.size() < BATCH_SIZE ? APPLY_POLL : BACKLOG_POLL);
     return next.equals(Instant.MAX) ? null : next;
   }
 
