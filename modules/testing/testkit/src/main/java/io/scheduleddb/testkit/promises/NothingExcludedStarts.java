@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -35,11 +36,12 @@ final class NothingExcludedStarts extends Promise {
     }
   }
 
-  /// Returns whether the execution was requeued because an earlier leader may have made its call.
+  /// Returns whether the execution was requeued or held after an earlier leader may have called it.
   private static boolean isTried(JobStore.Reader reader, Job job, SeenCall call) {
     QueueTicket ticket =
         reader.queues().standing(job.spec().placement(), job.number(), call.due()).ticket();
-    return ticket != null && ticket.tried();
+    return (ticket != null && ticket.tried())
+        || reader.notes().note(job.number(), call.due(), ExecutionNote.TRIED) != null;
   }
 
   private static boolean mayHaveStarted(JobStore.Reader reader, Job job, SeenCall call) {
