@@ -192,6 +192,8 @@ final class CreateRefusalTest {
         row("triggered_runs", "\"queue\"", "must be one of wait, skip"),
         row("worker_absence", "\"misfire\"", "requires handler"),
         row("hold_key", "true", "requires handler"),
+        row("unique_release", "\"soon\"", "must be one of finished, started, failed"),
+        row("exclude_policy", "\"later\"", "must be one of skip, next_day"),
         row("misfire_max_age", "\"9s\"", "PT10S"),
         row("status", "\"pending\"", "not a known field in a request: it is read-only"),
         row("Webhook_url", "\"http://h\"", "not a known field"));

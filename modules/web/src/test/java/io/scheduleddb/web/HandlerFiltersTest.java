@@ -121,8 +121,8 @@ final class HandlerFiltersTest {
               "",
               "{'jobs':[],'matches':0}");
           client.expect(
-              200, "GET", prefix + "/executions?payload=private", "", "{'executions':[]}");
-          client.expect(200, "GET", prefix + "/executions/errors", "", "{'groups':[],'other':0}");
+              200, "GET", prefix + "/executions?payload=private", "", "{'executions':[],");
+          client.expect(200, "GET", prefix + "/executions/errors", "", "{'groups':[],'other':0,");
           client.expect(
               200,
               "POST",

@@ -102,6 +102,7 @@ final class RedeliveryEndpointsTest {
             + "\"ended_at\":\"2026-01-02T06:04:05.006Z\",\"lateness_ms\":0,\"http_status\":400,"
             + "\"response_time_ms\":0,\"error_type\":\"http_error\","
             + "\"error_message\":\"status 400\"}],\"state\":\"failed\"}],"
+            + "\"default_status\":[\"failed\",\"timeout\"],"
             + "\"next_cursor\":\"AAABm31OWA4AAAAAAAAAAQAAAZt9TlgO\"}",
         list.body());
     assertEquals(

@@ -120,7 +120,7 @@ final class RepairEndpointsTest {
 
   @Test
   void aStuckQueueSaysWhy() {
-    assertEquals("", obstacles("code"));
+    assertEquals("unknown_queue", obstacles("code"));
     shop.enqueue("a", "send-mial", "");
     shop.enqueue("b", "send-mial", "");
     assertEquals(List.of(), shop.poll("send-mail"));
