@@ -1,5 +1,5 @@
 import type { Stored } from './resumable.js';
-import type { TaskDefaults, UniqueOptions } from './task-options.js';
+import type { TaskDefaults } from './task-options.js';
 import type { Schema } from './validation.js';
 
 export interface TaskDefinition<Payload, Result, ParsedPayload = Stored<Payload>, ParsedResult = Stored<Result>> {
@@ -15,5 +15,5 @@ export interface TaskDefinition<Payload, Result, ParsedPayload = Stored<Payload>
    * the same keys. Children, recurring jobs and jobs with `after` get no key.
    */
   readonly uniqueKey?: ((payload: Payload) => string | number) | undefined;
-  readonly defaults?: (TaskDefaults & UniqueOptions) | undefined;
+  readonly defaults?: TaskDefaults | undefined;
 }

@@ -12,7 +12,10 @@ export type TaskJobOptions = Optional<Omit<JobInput, 'handler' | 'queue' | 'payl
   after?: readonly (string | { readonly id: string })[] | undefined;
 };
 
-/** The fields that all jobs of a task share. A job can override each field, label and retry setting. */
+/**
+ * The fields that all jobs of a task share. A job can override each field, label and retry setting. `unique_for` and
+ * `unique_release` apply to the jobs that have a unique key.
+ */
 export type TaskDefaults = Pick<
   TaskJobOptions,
   | 'retry'
@@ -20,6 +23,8 @@ export type TaskDefaults = Pick<
   | 'work_timeout'
   | 'heartbeat_timeout'
   | 'delivery'
+  | 'unique_for'
+  | 'unique_release'
   | 'concurrency_key'
   | 'hold_key'
   | 'labels'
@@ -33,13 +38,9 @@ export type TaskDefaults = Pick<
   | 'worker_absence'
 >;
 
-/** How long a job holds its unique key. As defaults of a task, they apply to the jobs that have a key. */
-export type UniqueOptions = Pick<TaskJobOptions, 'unique_for' | 'unique_release'>;
-
 /** The fields of a one-time job. Without `delay`, `timestamp` or `after`, it runs now. */
 export type OneTimeOptions = TaskDefaults &
-  Pick<TaskJobOptions, 'id' | 'delay' | 'timestamp' | 'after' | 'after_outcome' | 'unique_key'> &
-  UniqueOptions;
+  Pick<TaskJobOptions, 'id' | 'delay' | 'timestamp' | 'after' | 'after_outcome' | 'unique_key' | 'unique_for'>;
 
 /** A child for `job.children`, with a key that is unique in its group. */
 export type TaskChild<Payload> = TaskDefaults &

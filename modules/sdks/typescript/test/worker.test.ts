@@ -142,7 +142,8 @@ describe('workers and callbacks', () => {
     await node().work('q', handlers, { onError: (error) => errors.push(error) });
     const outcomes = await Promise.all(Object.keys(handlers).map(async (id) => (await finished(id)).outcome));
     assert.deepEqual(outcomes, ['completed', 'completed', 'failed', 'failed']);
-    assert.equal(errors.length, 4);
+    assert.equal(errors.length, 3);
+    assert.match((await finished('vague')).attempts[0]?.error_message ?? '', /retryAfter "soon" was ignored/);
   });
 
   it('a rate limit holds the queue, and uses no attempt', async () => {
