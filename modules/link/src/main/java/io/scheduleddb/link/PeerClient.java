@@ -1,6 +1,5 @@
 package io.scheduleddb.link;
 
-import io.scheduleddb.api.cluster.PeerLinkException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,7 +34,7 @@ final class PeerClient implements AutoCloseable {
 
   /// Completes with a response whose body has at most `limit` bytes. Completing the future in any
   /// other way closes the request's connection. An invalid address fails it with a
-  /// [PeerLinkException] before anything is sent.
+  /// `PeerLinkException` before anything is sent.
   CompletableFuture<PeerResponse> send(
       String address, Request request, int limit, Duration timeout) {
     CompletableFuture<PeerResponse> response = new CompletableFuture<>();
