@@ -1,6 +1,7 @@
 package io.scheduleddb.cli.apply;
 
 import io.scheduleddb.cli.terminal.JsonFields;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,12 @@ record Change(
   static String haltOf(JsonObject resource) {
     String status =
         JsonFields.isTrue(resource, "paused") ? "paused" : JsonFields.text(resource, "status");
-    return List.of("pending", "in_progress").contains(status) ? "" : status;
+    // A completed dependent runs again with its predecessors, whose own state is reported.
+    boolean follows =
+        status.equals("completed")
+            && resource.get("after") instanceof JsonArray after
+            && !after.isEmpty();
+    return follows || List.of("pending", "in_progress").contains(status) ? "" : status;
   }
 
   List<String> differences() {
