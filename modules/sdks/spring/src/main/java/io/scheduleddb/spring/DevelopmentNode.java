@@ -1,6 +1,8 @@
 package io.scheduleddb.spring;
 
+import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.launch.BundledJar;
 import io.scheduleddb.client.launch.JavaFinder;
 import java.io.BufferedReader;
@@ -9,6 +11,7 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -66,6 +69,7 @@ final class DevelopmentNode implements AutoCloseable {
       Path data = dataDirectory();
       launch(BundledJar.unpack(jar), data);
       String started = url.get(START_SECONDS, TimeUnit.SECONDS);
+      awaitReady(started);
       LOG.info(
           "Started a development node with its data in %s. Its dashboard is at %s/ui"
               .formatted(data, started));
@@ -85,6 +89,14 @@ final class DevelopmentNode implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while the development node started", e);
     }
+  }
+
+  /** A node listens before it can serve requests. The client retries until it can. */
+  private static void awaitReady(String url) {
+    ScheduledDbClient.builder(url)
+        .timeLimit(Duration.ofSeconds(START_SECONDS))
+        .build()
+        .send(ApiRequest.get("/deliveries"));
   }
 
   private static IllegalStateException missingUrl(String advice) {
