@@ -3,7 +3,7 @@ import { emitWarning } from './workerd.js';
 const MAX_PER_PERIOD = 100;
 const PERIOD_MS = 3_600_000;
 
-/** Returns the default of `onWarning`, which emits each warning once per period, and only so many. */
+/** Returns the default of `onWarning`, which emits each warning once per period, up to a limit. */
 export function boundedWarnings(emit: (message: string) => void = emitWarning): (message: string) => void {
   const emitted = new Set<string>();
   let periodStart = Date.now();

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Logs the server's warnings, each once per period and only so many. Thread-safe. */
+/** Logs the server's warnings, each once per period, up to a limit. Thread-safe. */
 final class ServerWarnings {
   /** A proxy may join several headers into one. Codes other than 299 come from caches. */
   private static final Pattern WARNING = Pattern.compile("\\b299 \\S+ \"([^\"]*)\"");

@@ -24,7 +24,7 @@ final class Confirmations {
    */
   static final String PREFIX = "sdb-outbox.";
 
-  /** The age from which the cluster may be unable to tell whether a row has run. */
+  /** The age from which the cluster may be unable to determine whether a row has run. */
   static final Duration DOUBTFUL_AGE = Duration.ofHours(22);
 
   private static final int SEVEN_DIGITS = (1 << 28) - 1;

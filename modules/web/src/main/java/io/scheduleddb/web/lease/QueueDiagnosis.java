@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param pollers the workers that have polled recently, with all their handlers
 /// @param holders the workers that hold leases, with only the handlers of those leases
-/// @param absence says that the queue is unknown; null if it isn't
+/// @param absence the warning for an unknown queue; null if the queue is known
 public record QueueDiagnosis(
     QueueService.Details details,
     QueueService.Constraints constraints,

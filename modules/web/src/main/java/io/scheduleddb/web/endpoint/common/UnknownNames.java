@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnknownNames {
   private UnknownNames() {}
 
-  /// Returns a text that says that a queue is unknown, or null if it has jobs or settings.
+  /// Returns the warning for an unknown queue, or null if it has jobs or settings.
   ///
   /// @param name the qualified name
   public static @Nullable String ofQueue(ApiRequest exchange, String name) {
