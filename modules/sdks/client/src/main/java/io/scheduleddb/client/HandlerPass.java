@@ -221,7 +221,9 @@ final class HandlerPass {
    * @throws JobSuspension if the pass is suspended
    */
   synchronized @Nullable List<Map<String, Object>> continueWaiting() {
-    if (isOpen() && (!hasBranches || state.stopReason() != null || calls.areAllBlocked(stored))) {
+    // A branch on a pooled thread gives no sign before its first call, except in the stored steps.
+    boolean isAlone = !hasBranches && !stored.expectsCalls();
+    if (isOpen() && (isAlone || state.stopReason() != null || calls.areAllBlocked(stored))) {
       suspension = waits.suspension();
       caught
           .firstUnobserved()
@@ -253,6 +255,7 @@ final class HandlerPass {
     if (call.stored != null) {
       call.inside.addAll(stored.notes().inside(call.id.name()));
       call.inside.forEach(names::skipInside);
+      call.inside.forEach(stored::skipInside);
     }
     calls.noteInside(call);
   }

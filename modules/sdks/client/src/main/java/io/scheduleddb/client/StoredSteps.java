@@ -18,6 +18,10 @@ final class StoredSteps {
   private final Map<StepId, Rank> ranks = new HashMap<>();
   private final Set<Long> ordersAfterCursor = new HashSet<>();
   private final Set<StepId> beforeWait = new HashSet<>();
+
+  /** The steps and waits that an earlier pass has called, but this one hasn't. */
+  private final Set<StepId> uncalled = new HashSet<>();
+
   private final WorkerNotes notes = new WorkerNotes();
   private final long storedFailures;
   private final boolean isOrdered;
@@ -61,7 +65,12 @@ final class StoredSteps {
       if (step.isDone()) {
         ranks.put(StepId.of(step), rank(step, step.json().integer("order").orElse(i + 1L)));
       }
+      // An event without a deadline was sent before any pass waited for it.
+      if (step.kind() != Step.Kind.EVENT || step.until().isPresent()) {
+        uncalled.add(StepId.of(step));
+      }
     }
+    uncalled.removeIf(id -> WorkerNotes.isNote(id) || notes.isRetried(id));
   }
 
   private static Rank rank(Step step, long order) {
@@ -108,8 +117,19 @@ final class StoredSteps {
     return ids.contains(id);
   }
 
+  /** Returns whether this pass has yet to repeat a call of an earlier one. */
+  boolean expectsCalls() {
+    return !uncalled.isEmpty();
+  }
+
+  /** Records that this pass skips a step, because the enclosing one is stored. */
+  void skipInside(String name) {
+    uncalled.remove(new StepId(name, 1));
+  }
+
   /** Throws unless the server would store the call. */
   void admit(StepCall call) {
+    uncalled.remove(call.id);
     Step.Kind before = call.stored == null ? call.kind : call.stored.kind();
     if ((before == Step.Kind.FAILURE ? Step.Kind.STEP : before) != call.kind) {
       throw JobFailedException.permanent(

@@ -29,6 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs handlers that call steps and waits from several threads.
 @Tag("extended")
@@ -200,6 +202,27 @@ class ConcurrentStepsIT {
     assertEquals(List.of("remind"), events);
     NODE.sendEvent("a", "answer", "approved");
     assertCompletedWith("remind", "approved");
+  }
+
+  /// In later passes, the branch has a pooled thread, and is slower than the handler.
+  @ParameterizedTest
+  @ValueSource(strings = {"PT0S", "PT30M"})
+  void aLaterPassWaitsForABranchOnAPooledThread(Duration handlerSleep) {
+    try (ExecutorService pool = Executors.newSingleThreadExecutor()) {
+      start(job -> {
+        var _ =
+            pool.submit(() -> {
+              Await.pause(Duration.ofMillis(50));
+              job.sleep("patience", HOUR);
+              note(job, "remind");
+              return null;
+            });
+        job.sleep("prepare", handlerSleep);
+        note(job, job.waitForEvent("answer", String.class, DAY).value());
+      });
+      NODE.advance(HOUR);
+      assertEquals(List.of("remind"), events);
+    }
   }
 
   @Test
