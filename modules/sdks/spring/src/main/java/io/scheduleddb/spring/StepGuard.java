@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
@@ -100,10 +101,24 @@ final class StepGuard implements TransactionSynchronization {
     }
   }
 
+  /**
+   * Checks only the isolation level of a transaction that this thread is about to begin or join.
+   */
+  static void checkIsolation(
+      TransactionDefinition declared, Supplier<@Nullable Object> manager, String subject) {
+    StepGuard guard = CURRENT.get();
+    if (guard != null && guard.mayBeJoinedBy(declared) && guard.manager.equals(manager.get())) {
+      guard.requireIsolation(declared.getIsolationLevel(), subject);
+    }
+  }
+
+  private boolean mayBeJoinedBy(TransactionDefinition declared) {
+    return !isSuspended && JOINING.contains(declared.getPropagationBehavior());
+  }
+
   private boolean isJoinedBy(TransactionAttribute declared) {
     String qualifier = declared.getQualifier();
-    return !isSuspended
-        && JOINING.contains(declared.getPropagationBehavior())
+    return mayBeJoinedBy(declared)
         && (qualifier == null
             || qualifier.isEmpty()
             || manager.equals(
@@ -111,15 +126,18 @@ final class StepGuard implements TransactionSynchronization {
                     beans, TransactionManager.class, qualifier)));
   }
 
-  private void check(TransactionAttribute declared, String method) {
-    int level = declared.getIsolationLevel();
+  private void requireIsolation(int level, String subject) {
     if (level != TransactionDefinition.ISOLATION_DEFAULT && level > isolation()) {
       violation =
           JobFailedException.permanent(
               "%s needs the isolation level %s, but would join the transaction of the step \"%s\" at %s; give the step that level with TransactionalSteps, or set scheduled-db.steps.transactional=false"
-                  .formatted(method, LEVELS.get(level), step, LEVELS.get(isolation())));
+                  .formatted(subject, LEVELS.get(level), step, LEVELS.get(isolation())));
       throw violation;
     }
+  }
+
+  private void check(TransactionAttribute declared, String method) {
+    requireIsolation(declared.getIsolationLevel(), method);
     if (declared.isReadOnly()) {
       warnIgnored("readOnly", method);
     }

@@ -86,8 +86,9 @@ final class StepRunner {
     }
     warnOnce(
         "Every step runs in a transaction, which holds a connection and overrides the settings of"
-            + " the transactions inside it. The isolation level, readOnly and timeout of a"
-            + " TransactionTemplate or a repository are ignored without further notice."
+            + " the transactions inside it. The readOnly and timeout of a TransactionTemplate or a"
+            + " repository, and the isolation level of a template that is configured after startup,"
+            + " are ignored without further notice."
             + " Set scheduled-db.steps.transactional to false, and use"
             + " TransactionalSteps where a step needs one, or set it to true to keep this behavior");
     return inTransaction(job, call, TransactionDefinition.withDefaults(), this::warnOnce);

@@ -53,8 +53,13 @@ final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
     return bean;
   }
 
-  private record RollbackRules(TransactionAttributeSource source)
-      implements TransactionAttributeSource {
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    IsolationWatch.install(bean, name);
+    return bean;
+  }
+
+  record RollbackRules(TransactionAttributeSource source) implements TransactionAttributeSource {
     @Override
     public boolean isCandidateClass(Class<?> type) {
       return source.isCandidateClass(type);

@@ -36,18 +36,22 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.data.jpa.repository.config.EnableJpaRepositories;
+import org.springframework.data.repository.Repository;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.StringUtils;
 
 /// Runs steps in an application that hasn't set `scheduled-db.steps.transactional`, and whose data
@@ -104,6 +108,26 @@ class ImplicitStepsIT {
     void chosen() {}
   }
 
+  interface Entries extends Repository<LedgerApplication.LedgerEntry, String> {
+    @Transactional(isolation = Isolation.SERIALIZABLE)
+    long count();
+
+    boolean existsById(String id);
+  }
+
+  @EnableJpaRepositories(considerNestedRepositories = true)
+  static class Transfers {
+    private final TransactionTemplate strict;
+    private final TransactionTemplate separate;
+
+    Transfers(PlatformTransactionManager manager) {
+      strict = new TransactionTemplate(manager);
+      strict.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+      separate = new TransactionTemplate(manager, strict);
+      separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+    }
+  }
+
   private void start(String manager) {
     AbstractRoutingDataSource routing =
         new AbstractRoutingDataSource() {
@@ -122,9 +146,11 @@ class ImplicitStepsIT {
     context.registerBean(DataSource.class, () -> source);
     if (manager.equals("jpa")) {
       context.registerBean(
+          "entityManagerFactory",
           LocalContainerEntityManagerFactoryBean.class,
           () -> new LedgerApplication().entityManagerFactory(source));
       context.registerBean(
+          "transactionManager",
           JpaTransactionManager.class,
           () -> new JpaTransactionManager(context.getBean(EntityManagerFactory.class)));
     } else {
@@ -214,6 +240,23 @@ class ImplicitStepsIT {
       assertEquals(1, StringUtils.countOccurrencesOf(log.getAll(), warning), warning);
     }
     assertTrue(log.getAll().contains("Accounts.nightly will run twice"));
+  }
+
+  @Test
+  void aTemplateOrRepositoryWithAStricterIsolationLevelFailsTheStep() {
+    context.register(Transfers.class);
+    start("jpa");
+    Transfers transfers = context.getBean(Transfers.class);
+    Entries repository = context.getBean(Entries.class);
+    assertFails(
+        "strict needs the isolation level SERIALIZABLE",
+        () -> step(() -> transfers.strict.executeWithoutResult(_ -> insert("lost").run())));
+    assertFails("count needs the isolation level SERIALIZABLE", () -> step(repository::count));
+
+    step(() -> repository.existsById("a"));
+    step(() -> transfers.separate.executeWithoutResult(_ -> insert("separate").run()));
+    run(_ -> transfers.strict.executeWithoutResult(_ -> insert("of " + repository.count()).run()));
+    assertEquals(List.of("of 0", "separate"), entries(main));
   }
 
   @ParameterizedTest

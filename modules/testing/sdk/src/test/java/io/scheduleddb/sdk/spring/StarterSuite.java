@@ -7,7 +7,6 @@ import jakarta.persistence.EntityManagerFactory;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.springframework.boot.test.util.TestPropertyValues;
-// in
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -15,7 +14,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /// What the starter's tests share. The suite runs twice: on Spring Boot 3 with the outbox, and on
 /// Spring Boot 4 without it. `-Dtest.outbox` overrides that. Tests of the outbox itself enable it
-/// both runs.
+/// in both runs.
 final class StarterSuite {
   static final boolean HAS_OUTBOX = Boolean.parseBoolean(System.getProperty("test.outbox", "true"));
 
