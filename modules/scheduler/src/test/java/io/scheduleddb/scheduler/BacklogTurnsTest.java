@@ -272,6 +272,17 @@ class BacklogTurnsTest {
   }
 
   @Test
+  void retryNowRefusesToEndMoreWaitsThanOneEntryShould() {
+    JobId id = suspendWithManyWaits();
+    var retry = new ManualRunCommand.RetryJob(id, null, List.of(), false, List.of());
+    assertTrue(simulation.apply(retry).toString().contains("too many to end at once"));
+    assertEquals(List.of(), leaseAll(NamespaceName.DEFAULT));
+    simulation.apply(new ManualRunCommand.CancelExecution(id, in(1), "", List.of(), null));
+    simulation.apply(retry);
+    assertEquals(5, leaseAll(NamespaceName.DEFAULT).size());
+  }
+
+  @Test
   void aCancellationAbandonsManyWaitsAtOnceAndARedeliveryBeginsThemAgain() {
     JobId id = suspendWithManyWaits();
     simulation.apply(new ManualRunCommand.CancelExecution(id, in(1), "", List.of(), null));

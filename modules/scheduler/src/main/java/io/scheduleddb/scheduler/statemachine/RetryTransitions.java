@@ -26,6 +26,7 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
 import io.scheduleddb.scheduler.statemachine.core.GrantTransitions;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -37,6 +38,10 @@ import java.util.Set;
 /// time, and therefore its `webhook-id`. Queues, concurrency keys and limits apply to it as they do
 /// to any retry.
 final class RetryTransitions {
+  /// Bounds the work of one log entry, beyond one wait for each execution. This needs no gate,
+  /// because an execution had at most one wait before `LogFeature.CONCURRENT_WAITS`.
+  private static final int MAX_FURTHER_WAITS = 1_000;
+
   private RetryTransitions() {}
 
   static Reply retryNow(ManualRunCommand.RetryJob retry, ApplyContext context) {
@@ -57,12 +62,18 @@ final class RetryTransitions {
             .filter(entry -> awaitsRetry(job, entry, retry, context))
             .toList();
     // A request that is meant for a retry must not end the sleeps of the job's other executions.
-    List<SlotEntry> sleeping =
+    List<SlotEntry> leased =
         waiting.isEmpty() && !retry.keepsSleeps()
-            ? context.open(job.number()).in(LEASED).stream()
-                .filter(entry -> Suspensions.isSleeping(entry, context))
-                .toList()
+            ? context.open(job.number()).in(LEASED).stream().toList()
             : List.of();
+    if (hasTooManyWaits(leased, context)) {
+      return Refusals.refused(
+          Problem.Kind.CONFLICT,
+          "the executions of job \"%s\" have more than %d concurrent waits, which is too many to end at once; nothing was changed"
+              .formatted(job.id(), MAX_FURTHER_WAITS));
+    }
+    List<SlotEntry> sleeping =
+        leased.stream().filter(entry -> Suspensions.isSleeping(entry, context)).toList();
     if (job.status() == JobStatus.CANCELLED || (waiting.isEmpty() && sleeping.isEmpty())) {
       return Refusals.refused(
           Problem.Kind.CONFLICT,
@@ -82,6 +93,18 @@ final class RetryTransitions {
     sleeping.forEach(entry -> Suspensions.endSleeps(entry, context));
     IdempotencyTransitions.note(retry.key(), job, null, context);
     return new Reply.Changed(job);
+  }
+
+  private static boolean hasTooManyWaits(List<SlotEntry> entries, ApplyContext context) {
+    int further = 0;
+    for (SlotEntry entry : entries) {
+      StepRecords records = context.steps(entry.job(), entry.due());
+      further += records == null ? 0 : Math.max(0, records.openWaits().size() - 1);
+      if (further > MAX_FURTHER_WAITS) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean awaitsRetry(
