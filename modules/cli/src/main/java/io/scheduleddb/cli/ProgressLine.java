@@ -1,9 +1,10 @@
 package io.scheduleddb.cli;
 
 import io.scheduleddb.cli.terminal.Screen;
+import java.io.PrintStream;
 
 /// Shows the progress of an operator command on standard error, if that is a terminal. Close it
-/// before printing anything else.
+/// before printing anything else, or print through [#erasing].
 public final class ProgressLine implements AutoCloseable {
   private final Screen screen = Screen.ofProcess(System.getenv(), System.err);
 
@@ -17,6 +18,11 @@ public final class ProgressLine implements AutoCloseable {
   /// @param amount how much of the activity is done; may be empty
   public void show(String activity, String amount) {
     screen.progress(activity, amount);
+  }
+
+  /// Returns a stream that erases the line before it writes to `stream`.
+  public PrintStream erasing(PrintStream stream) {
+    return new PrintStream(screen.err(stream), true, stream.charset());
   }
 
   @Override

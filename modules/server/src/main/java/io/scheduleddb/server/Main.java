@@ -3,6 +3,7 @@ package io.scheduleddb.server;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.cli.CommandLineClient;
+import io.scheduleddb.cli.ProgressLine;
 import io.scheduleddb.server.command.AuditCommand;
 import io.scheduleddb.server.command.BackupCommand;
 import io.scheduleddb.server.command.CommandArguments;
@@ -167,11 +168,14 @@ public final class Main {
     words.requireNoObjects();
     Configuration configuration =
         Configuration.of(new SettingSource(words.settings(), System.getenv()));
-    LoggingSetup.setUp(configuration.logging(), configuration.node());
-    return RecoverCommand.run(
-        new ModuleOptionsFactory(configuration, version()),
-        words.options().containsKey(DISCARD_DAMAGED),
-        failStop);
+    try (ProgressLine progress = new ProgressLine("Verifying and recovering the node's data")) {
+      LoggingSetup.setUp(
+          configuration.logging(), configuration.node(), progress.erasing(System.out));
+      return RecoverCommand.run(
+          new ModuleOptionsFactory(configuration, version()),
+          words.options().containsKey(DISCARD_DAMAGED),
+          failStop);
+    }
   }
 
   private static void run(List<String> arguments) {

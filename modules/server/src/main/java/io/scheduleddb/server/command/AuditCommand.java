@@ -2,6 +2,7 @@ package io.scheduleddb.server.command;
 
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLinkException;
+import io.scheduleddb.cli.ProgressLine;
 import io.scheduleddb.link.AuditClient;
 import io.scheduleddb.link.LinkOptions;
 import io.scheduleddb.server.config.Configuration;
@@ -18,6 +19,7 @@ import java.util.Set;
 /// verifies that the record from an earlier check is unchanged.
 public final class AuditCommand {
   private static final String KNOWN = "--known";
+  private static final String ACTIVITY = "Verifying the audit log";
 
   private AuditCommand() {}
 
@@ -46,10 +48,14 @@ public final class AuditCommand {
             adminKeys.isEmpty() ? null : adminKeys.getFirst(),
             NodeTrust.of(words, configuration, environment));
     AuditCheck check = new AuditCheck(words.option(KNOWN));
-    try (AuditClient client = new AuditClient(options)) {
+    try (AuditClient client = new AuditClient(options);
+        ProgressLine progress = new ProgressLine(ACTIVITY)) {
       AuditClient.Page page = client.read(node, null);
       check.read(page.records());
+      long verified = 0;
       while (page.next() != null) {
+        verified += page.records().size();
+        progress.show(ACTIVITY, verified + " records");
         page = client.read(node, page.next());
         check.read(page.records());
       }

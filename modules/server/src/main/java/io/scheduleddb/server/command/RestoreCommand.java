@@ -3,6 +3,7 @@ package io.scheduleddb.server.command;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.store.StorageException;
 import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.cli.ProgressLine;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.consensus.SeededLog;
 import io.scheduleddb.scheduler.restore.BackupRestorer;
@@ -45,8 +46,11 @@ public final class RestoreCommand {
   private final ModuleOptionsFactory options;
   private final ProcessHalt failStop;
   private final boolean paused;
+  private final ProgressLine progress;
 
-  private RestoreCommand(ModuleOptionsFactory options, ProcessHalt failStop, boolean paused) {
+  private RestoreCommand(
+      ModuleOptionsFactory options, ProcessHalt failStop, boolean paused, ProgressLine progress) {
+    this.progress = progress;
     this.options = options;
     this.paused = paused;
     this.failStop = failStop;
@@ -63,6 +67,13 @@ public final class RestoreCommand {
     if (words.objects().size() != 1) {
       throw new InvalidSettingException("restore takes one FILE, or - for standard input");
     }
+    try (ProgressLine progress = new ProgressLine("Reading and verifying the backup")) {
+      return run(words, version, failStop, progress);
+    }
+  }
+
+  private static String run(
+      CommandArguments words, String version, ProcessHalt failStop, ProgressLine progress) {
     String file = words.objects().getFirst();
     SettingSource settings = new SettingSource(words.settings(), System.getenv());
     if (words.has(CHECK)) {
@@ -70,14 +81,17 @@ public final class RestoreCommand {
       LoggingSetup.setUp(
           new Configuration.Logging(Configuration.Level.INFO, Configuration.Format.TEXT),
           "",
-          System.err);
+          progress.erasing(System.err));
       return file.equals(PIPE) ? checkPipe(settings) : check(Path.of(file), settings);
     }
     Configuration configuration = Configuration.of(settings);
-    LoggingSetup.setUp(configuration.logging(), configuration.node());
+    LoggingSetup.setUp(configuration.logging(), configuration.node(), progress.erasing(System.out));
     RestoreCommand command =
         new RestoreCommand(
-            new ModuleOptionsFactory(configuration, version), failStop, words.has(PAUSED));
+            new ModuleOptionsFactory(configuration, version),
+            failStop,
+            words.has(PAUSED),
+            progress);
     try {
       return file.equals(PIPE) ? command.fromPipe() : command.fromFile(Path.of(file));
     } catch (IOException e) {
@@ -141,6 +155,7 @@ public final class RestoreCommand {
     RestoreMark.Staging staging =
         staged -> {
           plan.requireRoom(options.configuration().dataDirectory(), Files.size(file));
+          progress.show("Copying the backup", "");
           Files.copy(file, staged);
         };
     try (DataDirectory directory = open(staging)) {
@@ -175,6 +190,7 @@ public final class RestoreCommand {
   }
 
   private String restore(DataDirectory directory, RestorePlan plan) throws IOException {
+    progress.show("Restoring the jobs", "");
     directory.mark().install(directory.database());
     BackupFormat.unlabel(directory.database());
     long unknown;
