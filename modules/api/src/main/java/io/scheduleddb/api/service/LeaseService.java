@@ -32,6 +32,10 @@ public interface LeaseService {
   /// call that finds nothing is cheap.
   List<GrantedLease> lease(LeaseRequest request);
 
+  /// Like [#lease], but need not look for work first. Call it right after [#hasWork] has returned
+  /// true.
+  List<GrantedLease> take(LeaseRequest request);
+
   /// Sets the listener that receives a queue's qualified name whenever this node has applied a
   /// change that may let [#lease] succeed for that queue. The listener may run on any thread and
   /// must not block. Needless calls are harmless.

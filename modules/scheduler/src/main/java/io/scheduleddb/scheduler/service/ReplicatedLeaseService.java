@@ -107,6 +107,11 @@ public final class ReplicatedLeaseService implements LeaseService {
     if (!hasWork(request, Consistency.LINEARIZABLE)) {
       return List.of();
     }
+    return take(request);
+  }
+
+  @Override
+  public List<GrantedLease> take(LeaseRequest request) {
     if (!tokens.hasKey()) {
       commandClient.submit(LeaseTokens.newKey());
       Invariant.check(tokens.hasKey(), "the key was applied", node);

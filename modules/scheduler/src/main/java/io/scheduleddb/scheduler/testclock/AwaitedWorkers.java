@@ -142,6 +142,11 @@ final class AwaitedWorkers {
     }
 
     @Override
+    public List<GrantedLease> take(LeaseRequest request) {
+      return lease(request);
+    }
+
+    @Override
     public List<GrantedLease> lease(LeaseRequest request) {
       addRequests(1);
       try {

@@ -48,6 +48,12 @@ record BoundLeaseService(LeaseService all, KeyBinding binding) implements LeaseS
   }
 
   @Override
+  public List<GrantedLease> take(LeaseRequest request) {
+    requireWholeQueue(binding, request.queue());
+    return all.take(request);
+  }
+
+  @Override
   public void onWork(Consumer<String> listener) {
     throw BoundJobs.forbidden("it covers only some jobs, but this request applies to all queues");
   }

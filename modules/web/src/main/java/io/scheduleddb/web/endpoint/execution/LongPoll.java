@@ -32,6 +32,10 @@ final class LongPoll {
   /// How long a repetition waits for the poll that it repeats, which may be waiting for the log.
   private static final Duration EARLIER_POLL_TIMEOUT = Duration.ofSeconds(5);
 
+  /// A poll that has waited this long for memory looks again, because others may have taken its
+  /// work.
+  private static final Duration RECHECK_AFTER = Duration.ofMillis(1);
+
   private final ApiRequest exchange;
   private final LeaseService service;
   private final LeaseRequest request;
@@ -123,9 +127,14 @@ final class LongPoll {
   }
 
   private List<GrantedLease> lease() {
+    long foundAt = System.nanoTime();
     exchange.memory().reserve(responseBytes());
     isDisconnected = ClientConnection.isDisconnected();
-    return isDisconnected ? List.of() : deliver(service.lease(request));
+    if (isDisconnected) {
+      return List.of();
+    }
+    boolean hasWaited = System.nanoTime() - foundAt > RECHECK_AFTER.toNanos();
+    return deliver(hasWaited ? service.lease(request) : service.take(request));
   }
 
   private List<GrantedLease> leasesOf(StandbyPoll chosen) {
