@@ -17,8 +17,8 @@ function approximate(millis) {
 
 /** @param {Api.Job} job */
 export function describeRetries({ retry, type, fixed_delay: fixedDelay, manual, delivery }) {
-  const { max_attempts: attempts, multiplier } = retry;
-  if (attempts === 1) {
+  const { max_attempts: attempts, multiplier, on = ['default'] } = retry;
+  if (attempts === 1 || on.length === 0) {
     return '1 attempt, without retries';
   }
   const [first, longest] = [millisOf(retry.initial_backoff), millisOf(retry.max_backoff)];
@@ -33,6 +33,7 @@ export function describeRetries({ retry, type, fixed_delay: fixedDelay, manual, 
   const isDefault = attempts === 14 && first === 1000 && multiplier === 3 && longest === 86_400_000
     && retry.jitter === 'full' && !retry.max_age;
   const stops = type === 'recurring' && !fixedDelay && !manual && (isDefault || retry.until_next_execution);
+  const causes = on.includes('default') ? '' : `, only on ${on.join(' or ')}`;
   const limit = delivery === 'at_most_once' ? ', but only while nothing has been sent' : '';
-  return `${text}${stops ? ', or until the next scheduled time' : ''}${limit}`;
+  return `${text}${stops ? ', or until the next scheduled time' : ''}${causes}${limit}`;
 }

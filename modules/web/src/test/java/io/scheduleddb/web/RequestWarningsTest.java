@@ -142,6 +142,33 @@ final class RequestWarningsTest {
   }
 
   @Test
+  void aDuplicateWarnsIfItsHolderIsDueMuchLater() {
+    String unique = "{'delay':'10h','unique_key':'k'," + TARGET + "}";
+    assertQuiet(201, "PUT /jobs/a", unique);
+    assertQuiet(200, "POST /jobs", unique.replace("10h", "11h"));
+    assertWarns("isn't due until 2026-01-02T13", 200, "POST /jobs", unique.replace("10h", "0s"));
+    assertQuiet(202, "POST /jobs/a/trigger", "");
+    assertQuiet(200, "POST /jobs", unique.replace("10h", "0s"));
+  }
+
+  @Test
+  void aCalendarThatExcludesAllTimesOfAJobNamesIt() {
+    String nights = "{'hours':[{'from':'22:00','to':'06:00'}]}";
+    assertQuiet(201, "PUT /calendars/c", "{'weekdays':['sunday']}");
+    assertQuiet(201, "PUT /jobs/a", CRON.replace("{", "{'exclude_calendars':['c'],"));
+    assertWarns("job a won't run again", 200, "PUT /calendars/c?dry_run", nights);
+    assertWarns("job a won't run again", 200, "PUT /calendars/c", nights);
+    assertQuiet(200, "PUT /calendars/c", "{'weekdays':['monday']}");
+  }
+
+  @Test
+  void aWorkerJobThatRetriesOnlyFailedCallsWarns() {
+    String job = "{'delay':'1h','retry':{'on':['5xx','timeout']}," + TARGET + "}";
+    assertWarns("a worker job can't fail with anything in retry.on", 201, "POST /jobs", job);
+    assertQuiet(201, "POST /jobs", job.replace("timeout", "lease_expired"));
+  }
+
+  @Test
   void aListStatesItsImpliedFilter() {
     assertEquals(
         "['failed','timeout']", at(http.get("/executions"), "/default_status").replace('"', '\''));

@@ -69,6 +69,17 @@ class RetryWarningsTest {
   }
 
   @Test
+  void theRetriedFailuresAreStatedAndMustBePossible() {
+    assertHas("1 attempt, without retries", preview(ONCE, "'on':[]").body());
+    assertHas(", only on 503 or timeout", preview(ONCE, "'on':[503,'timeout']").body());
+    assertHas("retry.on is empty", warnings(ONCE, "'on':[],'max_attempts':9"));
+    assertHas("never retried", warnings(ONCE, "'on':['work_failed']"));
+    assertEquals("", warnings(ONCE + ",'completion':'callback'", "'on':['work_failed']"));
+    assertEquals("", warnings(ONCE, "'on':[]"));
+    assertEquals("", warnings(ONCE, "'on':[503]"));
+  }
+
+  @Test
   void retriesThatCanSkipLaterRunsWarn() {
     String slow = "'max_attempts':10,'initial_backoff':'30s','max_backoff':'1h'";
     assertHas("(10 attempts over 3 hours) can make the job skip", warnings(HOURLY, slow));

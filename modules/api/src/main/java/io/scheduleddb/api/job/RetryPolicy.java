@@ -134,7 +134,7 @@ public record RetryPolicy(
   ///
   /// @param hasNextExecution whether the job has further scheduled times that can end its retries
   public String summary(boolean hasNextExecution) {
-    if (maxAttempts == 1) {
+    if (maxAttempts == 1 || on.causes().isEmpty()) {
       return "1 attempt, without retries";
     }
     Duration total = totalBackoff();
@@ -142,9 +142,18 @@ public record RetryPolicy(
         maxAge != null && maxAge.compareTo(total) < 0
             ? "up to " + maxAttempts + " attempts within " + DurationText.approximate(maxAge)
             : maxAttempts + " attempts over " + DurationText.approximate(total);
-    return hasNextExecution && stopsAtNextExecution()
-        ? attempts + ", or until the next scheduled time"
-        : attempts;
+    return attempts
+        + (hasNextExecution && stopsAtNextExecution() ? ", or until the next scheduled time" : "")
+        + (on.causes().contains(RetryOn.USUAL)
+            ? ""
+            : ", only on " + String.join(" or ", on.causes()));
+  }
+
+  /// Returns [#summary(boolean)] for a job with this delivery guarantee.
+  public String summary(boolean hasNextExecution, Policies.Guarantee delivery) {
+    boolean isLimited =
+        delivery == Policies.Guarantee.AT_MOST_ONCE && maxAttempts > 1 && !on.causes().isEmpty();
+    return summary(hasNextExecution) + (isLimited ? ", but only while nothing has been sent" : "");
   }
 
   /// Returns whether this is [#DEFAULT], apart from `maxAge` and `maxBackoff`.

@@ -1,6 +1,7 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
@@ -8,6 +9,7 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.ImportedCalendar;
 import java.nio.charset.Charset;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Port for managing calendars. Blocks and reports errors like [JobService].
@@ -20,6 +22,12 @@ public interface CalendarService {
 
   /// Returns what [#put] would store at `now`, without storing it.
   Calendar preview(String name, Exclusions exclusions, @Nullable String description, Instant now);
+
+  /// Returns jobs that use a calendar, and whose times it and their other exclusions all exclude.
+  /// Only a bounded number of jobs is checked.
+  ///
+  /// @param calendar the result of [#put] or [#preview]
+  List<JobId> fullyExcludedJobs(Calendar calendar, Instant now);
 
   /// Parses an iCalendar file on this node, without storing it.
   ///

@@ -1,8 +1,13 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.cli.terminal.JsonFields;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
 import java.time.Duration;
 
 /// Describes a job's retry policy in words.
@@ -26,10 +31,15 @@ final class RetryText {
         JsonFields.text(job, "type").equals("recurring")
             && !job.containsKey("fixed_delay")
             && !job.containsKey("manual");
-    boolean isOnce =
-        JsonFields.text(job, "delivery").equals("at_most_once") && policy.maxAttempts() > 1;
+    if (retry.get("on") instanceof JsonArray on) {
+      policy = policy.with(new RetryOn(on.getValuesAs(RetryText::cause)));
+    }
+    boolean isOnce = JsonFields.text(job, "delivery").equals("at_most_once");
     return (retry.getBoolean("until_next_execution", false) ? policy.untilNextExecution() : policy)
-            .summary(hasNext)
-        + (isOnce ? ", but only while nothing has been sent" : "");
+        .summary(hasNext, isOnce ? Guarantee.AT_MOST_ONCE : Guarantee.AT_LEAST_ONCE);
+  }
+
+  private static String cause(JsonValue value) {
+    return value instanceof JsonString text ? text.getString() : value.toString();
   }
 }

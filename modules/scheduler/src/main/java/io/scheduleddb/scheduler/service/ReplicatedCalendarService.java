@@ -3,6 +3,9 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -11,14 +14,21 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.ImportedCalendar;
 import io.scheduleddb.api.service.CalendarService;
 import io.scheduleddb.api.store.CalendarStore;
+import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.schedule.ScheduleCalculator;
+import io.scheduleddb.scheduler.coordination.CalendarCache;
+import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
 import java.nio.charset.Charset;
 import java.time.Instant;
+import java.time.zone.ZoneRulesException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Serves requests for calendars.
 public record ReplicatedCalendarService(CommandClient commandClient) implements CalendarService {
+  private static final int MAX_CHECKED_JOBS = 100;
 
   @Override
   public Reply.CalendarStored put(
@@ -37,6 +47,39 @@ public record ReplicatedCalendarService(CommandClient commandClient) implements 
     return stored == null
         ? new Calendar(name, read, description, 1, now, now)
         : new Calendar(name, read, description, stored.revision() + 1, stored.createdAt(), now);
+  }
+
+  @Override
+  public List<JobId> fullyExcludedJobs(Calendar calendar, Instant now) {
+    JobStore.Reader reader = commandClient.reader();
+    DueTimes times =
+        new DueTimes(
+            new CalendarCache(
+                () -> 0,
+                name ->
+                    name.equals(calendar.name()) ? calendar : reader.calendars().calendar(name)));
+    List<JobId> excluded = new ArrayList<>();
+    try {
+      for (long number : reader.calendars().users(calendar.name(), 0, MAX_CHECKED_JOBS)) {
+        Job job = reader.job(number);
+        if (job != null && hasTimesLeft(job, now) && times.next(job.spec(), now) == null) {
+          excluded.add(job.id());
+        }
+      }
+    } catch (ProblemException | ZoneRulesException _) {
+      // The calendar may already be stored, so an impossible search must not fail the request.
+    }
+    return excluded;
+  }
+
+  /// Returns whether a job would run again without its exclusions, which may have just completed
+  /// it.
+  private static boolean hasTimesLeft(Job job, Instant now) {
+    long max = job.spec().bounds().maxOccurrences();
+    boolean isActive =
+        job.nextDue() != null
+            || (job.status() == JobStatus.COMPLETED && (max == 0 || job.executions() < max));
+    return isActive && ScheduleCalculator.next(job.spec(), now) != null;
   }
 
   @Override

@@ -3,7 +3,9 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
@@ -41,7 +43,7 @@ final class RetryWarnings {
         return true;
       }
     }
-    return false;
+    return draft.get(JobSchema.RETRY_ON) != null;
   }
 
   /// Returns the warnings.
@@ -50,6 +52,13 @@ final class RetryWarnings {
   List<String> find(List<Instant> next, Instant now) {
     List<String> chosen =
         JobSchema.RETRY_TIMING.stream().filter(this::isChosen).map(JobField::name).toList();
+    if (listsOnlyImpossibleFailures()) {
+      return List.of(
+          "the job is never retried, because %s can't fail with anything in retry.on (%s); add \"default\""
+              .formatted(
+                  spec.target() instanceof Target.Worker ? "a worker job" : "a webhook",
+                  String.join(", ", policy.on().causes())));
+    }
     if (chosen.isEmpty()) {
       return List.of();
     }
@@ -59,6 +68,11 @@ final class RetryWarnings {
           .map(name -> "retry." + name + " has no effect, because max_attempts is 1")
           .toList();
     }
+    if (policy.on().causes().isEmpty()) {
+      return chosen.stream()
+          .map(name -> "retry." + name + " has no effect, because retry.on is empty")
+          .toList();
+    }
     List<Duration> gaps =
         IntStream.range(1, next.size())
             .mapToObj(i -> Duration.between(next.get(i - 1), next.get(i)))
@@ -66,6 +80,17 @@ final class RetryWarnings {
     return Stream.of(maxAge(gaps, now), maxBackoff(), skippedRuns(gaps))
         .filter(Objects::nonNull)
         .toList();
+  }
+
+  private boolean listsOnlyImpossibleFailures() {
+    List<String> causes = policy.on().causes();
+    if (causes.isEmpty() || causes.contains(RetryOn.USUAL)) {
+      return false;
+    }
+    return spec.target() instanceof Target.Worker
+        ? !policy.on().namesLeaseError()
+        : spec.target().lease() == null
+            && causes.stream().allMatch(cause -> RetryOn.parse(cause).namesLeaseError());
   }
 
   /// Returns whether the user chose a field's value. A policy that was read from the server, or

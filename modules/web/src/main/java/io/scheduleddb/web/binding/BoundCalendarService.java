@@ -1,6 +1,7 @@
 package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
@@ -9,6 +10,7 @@ import io.scheduleddb.api.schedule.ImportedCalendar;
 import io.scheduleddb.api.service.CalendarService;
 import java.nio.charset.Charset;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A [CalendarService] for a key that is restricted to some jobs. Calendars are shared by all jobs
@@ -24,6 +26,12 @@ record BoundCalendarService(CalendarService all) implements CalendarService {
   public Calendar preview(
       String name, Exclusions exclusions, @Nullable String description, Instant now) {
     return all.preview(name, exclusions, description, now);
+  }
+
+  /// Returns nothing, because the jobs may belong to others.
+  @Override
+  public List<JobId> fullyExcludedJobs(Calendar calendar, Instant now) {
+    return List.of();
   }
 
   @Override

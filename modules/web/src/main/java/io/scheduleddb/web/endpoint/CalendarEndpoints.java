@@ -4,6 +4,7 @@ import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -75,7 +76,18 @@ public final class CalendarEndpoints {
                 ? List.of()
                 : List.of(
                     "calendar " + exchange.rawId() + " has no entries, so it excludes nothing"))
+        .warning(neverDue(calendars.fullyExcludedJobs(stored.calendar(), now)))
         .with(exchange.location("/calendars/" + exchange.rawId()));
+  }
+
+  private static List<String> neverDue(List<JobId> jobs) {
+    if (jobs.isEmpty()) {
+      return List.of();
+    }
+    String others = jobs.size() == 1 ? "" : " and at least " + (jobs.size() - 1) + " more";
+    return List.of(
+        "job %s%s won't run again, because all remaining times are excluded; a calendar lists the times at which jobs must not run"
+            .formatted(jobs.getFirst().name(), others));
   }
 
   private static String json(ApiRequest exchange) {

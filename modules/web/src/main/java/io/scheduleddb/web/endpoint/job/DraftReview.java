@@ -3,7 +3,6 @@ package io.scheduleddb.web.endpoint.job;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
@@ -35,12 +34,13 @@ public final class DraftReview {
   private final SecretWarnings secrets;
   private final QueueService queues;
   private final JobService scheduling;
-  private final DuplicateWarnings duplicates = new DuplicateWarnings();
+  private final DuplicateWarnings duplicates;
   private int reviewed;
   private final List<String> warnings = new ArrayList<>();
 
   public DraftReview(ApiRequest exchange) {
     secrets = new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
+    duplicates = new DuplicateWarnings(exchange.parts().clock());
     identity = exchange.identityCheck();
     scheduling = exchange.parts().scheduling();
     queues = Objects.requireNonNull(exchange.node()).services().queues();
@@ -90,11 +90,6 @@ public final class DraftReview {
     String duplicate = duplicates.about(stored);
     if (duplicate != null) {
       warn(duplicate);
-    }
-    if (stored.isDuplicate() && stored.job().status() == JobStatus.PAUSED) {
-      warn(
-          "the job was not created, because paused job %s holds its unique_key; resume or cancel that job"
-              .formatted(stored.job().id().name()));
     }
     if (stored.match() == Reply.Match.ID) {
       JobWarnings.ofStatus(stored.job()).forEach(this::warn);

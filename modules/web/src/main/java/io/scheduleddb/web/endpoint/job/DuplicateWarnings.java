@@ -2,17 +2,30 @@ package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Detects the duplicates of one request whose unique key is held by a different kind of job.
+/// Detects the duplicates of one request whose unique key is held by a job that won't do their
+/// work: one of a different kind, a paused one, or one that is due much later.
 final class DuplicateWarnings {
+  /// A holder that is due this much later than requested still counts as on time.
+  private static final Duration TOLERANCE = Duration.ofMinutes(1);
+
   private record Kind(@Nullable String queue, @Nullable String handler) {
     String text() {
       return (handler == null ? "no handler" : "handler " + handler)
@@ -21,6 +34,12 @@ final class DuplicateWarnings {
   }
 
   private final Map<String, Set<Kind>> requestedByKey = new HashMap<>();
+  private final Map<String, Instant> earliestByKey = new HashMap<>();
+  private final InstantSource clock;
+
+  DuplicateWarnings(InstantSource clock) {
+    this.clock = clock;
+  }
 
   /// Notes a job of the request.
   void requested(JobDraft draft) {
@@ -29,6 +48,9 @@ final class DuplicateWarnings {
       requestedByKey
           .computeIfAbsent(key, _ -> new HashSet<>())
           .add(new Kind(draft.get(JobSchema.QUEUE), draft.get(JobSchema.HANDLER)));
+      Instant delayed = clock.instant().plus(draft.get(JobSchema.DELAY, Duration.ZERO));
+      Instant due = Collections.max(List.of(delayed, draft.get(JobSchema.TIMESTAMP, delayed)));
+      earliestByKey.merge(key, due, BinaryOperator.minBy(Comparator.naturalOrder()));
     }
   }
 
@@ -47,6 +69,18 @@ final class DuplicateWarnings {
         .map(kind ->
             "the job with %s was not created, because a different kind of job holds its unique_key; give each kind its own keys"
                 .formatted(kind.text()))
-        .orElse(null);
+        .orElse(delay(holder, Objects.requireNonNull(earliestByKey.get(key))));
+  }
+
+  private static @Nullable String delay(Job holder, Instant requested) {
+    if (holder.status() == JobStatus.PAUSED) {
+      return "the job was not created, because paused job %s holds its unique_key; resume or cancel that job"
+          .formatted(holder.id().name());
+    }
+    Instant due = holder.nextDue();
+    return due != null && due.isAfter(requested.plus(TOLERANCE))
+        ? "the job was not created, and job %s, which holds its unique_key, isn't due until %s; trigger or reschedule that job"
+            .formatted(holder.id().name(), due)
+        : null;
   }
 }

@@ -109,11 +109,8 @@ public final class JobWriteEndpoints {
     boolean hasNext =
         schedule.recurring()
             && !(schedule instanceof Schedule.FixedDelay || schedule instanceof Schedule.Manual);
-    boolean isOnce =
-        preview.spec().policies().delivery() == Guarantee.AT_MOST_ONCE
-            && preview.spec().retry().maxAttempts() > 1;
-    String limit = isOnce ? ", but only while nothing has been sent" : "";
-    out.close(']').name("retry_summary").text(preview.spec().retry().summary(hasNext) + limit);
+    Guarantee delivery = preview.spec().policies().delivery();
+    out.close(']').name("retry_summary").text(preview.spec().retry().summary(hasNext, delivery));
     return ApiResponse.ok(out.close('}'));
   }
 
