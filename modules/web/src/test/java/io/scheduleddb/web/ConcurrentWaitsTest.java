@@ -64,6 +64,29 @@ final class ConcurrentWaitsTest {
   }
 
   @Test
+  void onlyTheLeaseThatSuspendedAnExecutionCanWakeItAndItsWaitsStayOpen() {
+    String sleep = "{'waits':[{'name':'s','delay':'60s'}]";
+    JsonObject first = start("");
+    worker.report(200, first, "suspend", sleep + "}");
+    worker.report(200, first, "suspend", sleep + "}");
+    worker.advance(30);
+    assertTrue(worker.isIdle());
+
+    worker.send(200, "POST", "/jobs/p/pause", "");
+    worker.report(200, first, "suspend", sleep + ",'delay':'0s'}");
+    assertTrue(worker.isIdle(), "the pause holds it");
+    worker.send(200, "POST", "/jobs/p/resume", "");
+    JsonObject second = worker.resume();
+    assertEquals("1 s=-", at(second, "/attempt") + " " + orders(second));
+
+    worker.report(200, second, "suspend", sleep + "}");
+    worker.report(409, first, "suspend", sleep + ",'delay':'0s'}");
+    assertTrue(worker.isIdle());
+    worker.advance(31);
+    assertEquals("s=1", orders(worker.resume()));
+  }
+
+  @Test
   void aStepLearnsOfTheWaitsThatEndedBeforeIt() {
     JsonObject lease = start("");
     assertEquals("0", at(lease, "/last_order"));

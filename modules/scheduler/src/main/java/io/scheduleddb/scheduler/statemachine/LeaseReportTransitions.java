@@ -59,6 +59,9 @@ final class LeaseReportTransitions {
 
   private static ReportResult apply(LeaseCommand.Report report, ApplyContext context) {
     StoredLease lease = Leases.open(report.lease(), context);
+    if (lease == null && Suspensions.wakeOnRequest(report, context)) {
+      return new ReportResult.Accepted(true, null, null);
+    }
     return lease == null ? applyWithoutLease(report, context) : apply(report, lease, context);
   }
 

@@ -7,8 +7,10 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
@@ -85,6 +87,30 @@ final class Suspensions {
     } else {
       context.events().expiresAt(until);
     }
+  }
+
+  /// Wakes an execution if the lease that suspended it repeats that with a delay of zero, and
+  /// returns whether it did. A worker does so when it finds out too late that its handler could
+  /// continue. The waits stay open.
+  static boolean wakeOnRequest(LeaseCommand.Report report, ApplyContext context) {
+    if (!(report.action() instanceof LeaseReport.AwaitAny(_, var snooze))
+        || snooze == null
+        || !snooze.delay().isZero()) {
+      return false;
+    }
+    LeaseId id = report.lease();
+    StoredLease latest = context.writer().leases().lease(id.job(), id.due());
+    SlotEntry entry = context.writer().entry(id.job(), id.due());
+    if (latest == null || !latest.id().equals(id) || entry == null || !isWaiting(entry, context)) {
+      return false;
+    }
+    StepRecords records = context.steps(id.job(), id.due());
+    // Without a deadline, it has been woken, and only a pause holds it.
+    if (records == null || Leases.ticket(latest, entry, context).deadline() == null) {
+      return false;
+    }
+    update(records, true, context);
+    return true;
   }
 
   /// Returns whether a snooze may be a wait for jobs that need its key: for its descendants, or for

@@ -19,7 +19,7 @@ final class HandlerNotes {
     if (withBranches.add(handler)) {
       BackgroundLog.log(
           Level.WARNING,
-          "The handler \"%s\" waited before another of its threads had called its first step, which can delay that step until the wait ends; run every branch on the executor, as invokeAll does"
+          "The handler \"%s\" waited before another of its threads had called its first step. The worker repeats that pass, but a thread that is over half a second late continues only when the wait ends; run every branch on the executor, as invokeAll does"
               .formatted(handler));
     }
   }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -26,6 +27,7 @@ final class LeaseSteps {
       "Store large data elsewhere and return its ID, return only the fields that you need, or read it outside a step";
 
   private final HandlerPass pass;
+  private final CompletableFuture<PendingWaits.Suspension> reported = new CompletableFuture<>();
   private final PassGate gate;
   private final StepRequests requests;
   private final LeaseWaits waits;
@@ -337,6 +339,17 @@ final class LeaseSteps {
           "the checkpoint",
           LeaseReport.heartbeat(state.token()).with("checkpoint", state.checkpoint()));
     }
+    reported.complete(suspension);
     return suspension.report(state.token(), pass.isOrdered());
+  }
+
+  /** Asks for another pass, unless the suspension's own report can still do that. */
+  void wakeForBranch() {
+    var unused =
+        reported.thenAccept(suspension -> {
+          if (pass.isOrdered() && !Duration.ZERO.equals(suspension.delay())) {
+            requests.sendInBackground(suspension.withoutDelay().report(state.token(), true));
+          }
+        });
   }
 }

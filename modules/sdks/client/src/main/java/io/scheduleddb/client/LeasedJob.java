@@ -265,6 +265,7 @@ final class LeasedJob implements JobContext {
     LeaseSteps used = steps;
     if (used != null && used.pass().arrive() && origin != null) {
       origin.notes().missedBranch(handler());
+      used.wakeForBranch();
     }
     if (used == null || hasEnded) {
       throw new IllegalStateException("the handler has already ended in " + this);

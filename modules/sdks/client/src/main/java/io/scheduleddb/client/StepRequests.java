@@ -56,6 +56,11 @@ final class StepRequests {
     }
   }
 
+  /** Sends a report after the pass has ended, when no thread is left to act on the response. */
+  void sendInBackground(LeaseReport report) {
+    var unused = requests.send(LeaseReport.request(List.of(report)), ReportSender::onlyResult);
+  }
+
   /**
    * Adds children in chunks, which shrink if they exceed a quota or the size of a request. Returns
    * false if the namespace or the cluster is full, which waiting alone doesn't change.

@@ -226,6 +226,29 @@ class ConcurrentStepsIT {
   }
 
   @Test
+  void aBranchThatArrivesAfterTheSuspensionWakesTheExecution() throws Exception {
+    CountDownLatch suspended = new CountDownLatch(1);
+    try (ExecutorService pool = Executors.newSingleThreadExecutor()) {
+      pool.submit(() -> {}).get();
+      start(job -> {
+        var _ =
+            pool.submit(() -> {
+              suspended.await();
+              note(job, "ask");
+              return null;
+            });
+        note(job, job.waitForEvent("answer", String.class, DAY).value());
+      });
+      NODE.advance(Duration.ZERO);
+      suspended.countDown();
+      Await.LONG.until("the branch has run", () -> !events.isEmpty());
+      NODE.advance(HOUR);
+      NODE.sendEvent("a", "answer", "approved");
+      assertCompletedWith("ask", "approved");
+    }
+  }
+
+  @Test
   void eachConcurrentGroupHasItsOwnTimeout() {
     start(job -> {
       Map<String, NewJob> late = Map.of("k", NewJob.in(HOUR.multipliedBy(2)).handler("child"));
