@@ -6,6 +6,7 @@ import io.scheduleddb.client.Task;
 import io.scheduleddb.client.WorkHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -98,10 +99,14 @@ final class MethodHandler implements WorkHandler {
     }
   }
 
+  private static boolean returnsFuture(Method method) {
+    return Future.class.isAssignableFrom(method.getReturnType())
+        || CompletionStage.class.isAssignableFrom(method.getReturnType());
+  }
+
   private static boolean endsAfterReturning(Method method) {
     Class<?> returned = method.getReturnType();
-    if (Future.class.isAssignableFrom(returned)
-        || CompletionStage.class.isAssignableFrom(returned)) {
+    if (returnsFuture(method)) {
       return false;
     }
     return AnnotatedElementUtils.hasAnnotation(method, Async.class)
@@ -145,10 +150,11 @@ final class MethodHandler implements WorkHandler {
   /** The method's transaction has committed, so failing the attempt would repeat its work. */
   private void keep(Object result, JobContext job) {
     try {
-      if (task == null || task.resultType() == Void.class) {
+      Type type = task == null ? genericResultType() : task.resultType();
+      if (type == null || type == Void.class) {
         job.result(result);
       } else {
-        job.result(result, task.resultType());
+        job.result(result, type);
       }
     } catch (IllegalArgumentException e) {
       if (task != null) {
@@ -158,6 +164,17 @@ final class MethodHandler implements WorkHandler {
       }
       LOG.warn("The result of " + this + " was not stored: " + e.getMessage());
     }
+  }
+
+  /**
+   * Returns the declared type of the result, or null if that says no more than the value's class.
+   */
+  private @Nullable Type genericResultType() {
+    Type type = GenericTypeResolver.resolveType(method.getGenericReturnType(), beanClass);
+    if (returnsFuture(method) && type instanceof ParameterizedType future) {
+      type = future.getActualTypeArguments()[0];
+    }
+    return type instanceof ParameterizedType ? type : null;
   }
 
   private @Nullable Object argument(int index, JobContext job) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobHandle;
@@ -12,6 +14,7 @@ import io.scheduleddb.client.Jobs;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.Outcome;
 import io.scheduleddb.client.Task;
+import io.scheduleddb.client.TypeRef;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.spring.JobDeclarations;
 import io.scheduleddb.spring.JobHandler;
@@ -24,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
@@ -80,6 +84,24 @@ class TaskHandlersIT {
       Shipping mock = Mockito.mock(Shipping.class);
       Mockito.when(mock.handle(Mockito.any(), Mockito.any())).thenReturn("mocked");
       return mock;
+    }
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+  @JsonSubTypes(@JsonSubTypes.Type(Letter.class))
+  interface Item {}
+
+  record Letter(int grams) implements Item {}
+
+  static class Sorting {
+    @JobHandler("now")
+    List<Item> now(List<Item> items) {
+      return items;
+    }
+
+    @JobHandler("later")
+    CompletableFuture<List<Item>> later(List<Item> items) {
+      return CompletableFuture.completedFuture(items);
     }
   }
 
@@ -149,6 +171,19 @@ class TaskHandlersIT {
           });
       assertEquals(
           Outcome.CANCELLED, assertThrows(JobOutcomeException.class, cancelled::result).outcome());
+    }
+  }
+
+  @Test
+  void theReturnTypeOfAMethodSuppliesTheTypeIdsOfItsResult() {
+    try (var context = start(Sorting.class)) {
+      TypeRef<List<Item>> type = new TypeRef<>() {};
+      List<Item> items = List.of(new Letter(20));
+      for (String name : List.of("now", "later")) {
+        var handle =
+            context.getBean(ScheduledDbJobs.class).enqueue(Task.of(name, type, type), items);
+        assertEquals(items, handle.result());
+      }
     }
   }
 
