@@ -152,7 +152,8 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   private R remembered(ApiException missing) {
     Supplier<R> outcome = lastOutcome;
     if (outcome == null) {
-      throw missing.explained("a finished job is deleted when its retention ends");
+      throw missing.explained(
+          "a job in an outbox isn't stored until it is sent, and a finished job is deleted when its retention ends");
     }
     return outcome.get();
   }

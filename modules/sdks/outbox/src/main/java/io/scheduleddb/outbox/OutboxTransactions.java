@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ final class OutboxTransactions {
   /** How long the relay waits for a connection before the pool counts as empty. */
   private static final Duration STARVATION = Duration.ofMillis(50);
 
+  private static final Duration STUCK = Duration.ofSeconds(2);
+
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
   private final DataSource dataSource;
 
   /** The connection that a caller has lent for the work on its thread. */
@@ -68,9 +72,22 @@ final class OutboxTransactions {
 
   /** Returns whether the pool keeps a thread of the outbox waiting. */
   boolean isStarved() {
+    return hasWaited(STARVATION);
+  }
+
+  private boolean hasWaited(Duration time) {
     long now = System.nanoTime();
-    return waitingSinceNanos.values().stream()
-        .anyMatch(since -> now - since > STARVATION.toNanos());
+    return waitingSinceNanos.values().stream().anyMatch(since -> now - since > time.toNanos());
+  }
+
+  /** Warns once if the pool has kept the outbox waiting for so long that it may be a deadlock. */
+  void warnIfStuck() {
+    if (hasWaited(STUCK) && !hasWarned.getAndSet(true)) {
+      OutboxRelay.LOG.log(
+          System.Logger.Level.WARNING,
+          "The thread %s waits for a job that the outbox can't send, because the connection pool is empty; wait on the thread that holds the connection, after its commit, or enlarge the pool"
+              .formatted(Thread.currentThread().getName()));
+    }
   }
 
   /** Starts a transaction whose wait for the pool doesn't block the caller. */

@@ -118,6 +118,7 @@ final class RelayWait {
         if (parts.transactions().isStarved() && isSent()) {
           return new Rows(false, Optional.empty());
         }
+        parts.transactions().warnIfStuck();
         if (isOverdue()) {
           throw new ResultTimeoutException(
               jobId,
