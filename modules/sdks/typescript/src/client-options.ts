@@ -25,3 +25,9 @@ export interface ClientOptions {
   /** Receives the server's warnings. By default, each goes to `process.emitWarning` once an hour. */
   onWarning?: ((message: string) => void) | undefined;
 }
+
+/** Returns the options for a constructor's argument. Untyped code may also pass a list of URLs, or a `URL`. */
+export function optionsOf(argument: ClientOptions | string): ClientOptions {
+  const isUrl = typeof argument === 'string' || Array.isArray(argument) || argument instanceof URL;
+  return isUrl ? { url: [argument].flat().map(String) } : argument;
+}

@@ -1,5 +1,5 @@
 import { type CallbackOptions, CallbackRunner } from './callback-runner.js';
-import type { ClientOptions } from './client-options.js';
+import { type ClientOptions, optionsOf } from './client-options.js';
 import { Executions } from './executions.js';
 import { byName, type HandlerMethods, type TaskHandler } from './handlers.js';
 import { JobHandle } from './job-handle.js';
@@ -33,7 +33,7 @@ export class ScheduledDb {
 
   /** @param options the options, or just a URL */
   constructor(options: ClientOptions | string = {}) {
-    this.#transport = new Transport(typeof options === 'string' ? { url: options } : options);
+    this.#transport = new Transport(optionsOf(options));
     this.jobs = new Jobs(this.#transport);
     this.executions = new Executions(this.#transport);
     this.leases = new Leases(this.#transport);
