@@ -48,4 +48,14 @@ class ServerWarningsTest extends CommandLineTest {
     assertEquals("queue/q unchanged (paused)\njob/a unchanged (cancelled)\n", out());
     assertTrue(err().contains("run queues resume q"), err());
   }
+
+  @Test
+  void applySaysThatANewScheduleRevivesACancelledJob(@TempDir Path directory) throws IOException {
+    responses.put("GET /jobs/a", "{\"id\":\"a\",\"manual\":true,\"status\":\"cancelled\"}");
+    responses.put("PUT /jobs/a?dry_run=true", "{\"job\":{\"id\":\"a\",\"interval\":\"PT1H\"}}");
+    responses.put("PUT /jobs/a", "{\"id\":\"a\",\"status\":\"pending\"}");
+    Path file = Files.writeString(directory.resolve("a.yaml"), "{jobs: [{id: a, interval: 1h}]}");
+    assertEquals(0, run("apply", "-f", file.toString()), this::err);
+    assertTrue(err().contains("job/a was cancelled, but a new schedule makes it run"), err());
+  }
 }

@@ -169,6 +169,32 @@ final class RequestWarningsTest {
   }
 
   @Test
+  void aFailedJobThatKeepsANewOneFromRunningIsNamed() {
+    worker.fail(worker.start("a", ",'unique_key':'k','unique_for':'1h'"));
+    String duplicate = "{'delay':'0s','unique_key':'k','queue':'q','handler':'h'}";
+    assertWarns("job a still holds its unique_key", 200, "POST /jobs", duplicate);
+    String dependent = "{'after':['a']," + TARGET;
+    assertWarns("unless its predecessor a runs again", 201, "POST /jobs", dependent + "}");
+    assertQuiet(201, "POST /jobs", dependent + ",'after_outcome':'failed'}");
+
+    var restricted = http.client().issue("'scopes':['write'],'queues':['mail']");
+    var batch = restricted.expect(200, "POST", "/jobs/batch", "[" + dependent + "}]");
+    assertEquals(List.of(), batch.headers().allValues("Warning"));
+  }
+
+  @Test
+  void settingsAndPeriodsThatApplyToNothingWarn() {
+    String once = "{'delay':'0s','delivery':'at_most_once'," + TARGET;
+    assertWarns("never retried", 201, "POST /jobs", once + ",'retry':{'max_attempts':5}}");
+    assertQuiet(201, "POST /jobs", once + "}");
+    assertWarns(
+        "has no effect", 201, "PUT /jobs/a", CRON.replace("{", "{'exclude_policy':'next_day',"));
+    assertWarns(
+        "no scheduled time", 202, "POST /jobs/a/backfill", "{'from':'2026-01-02T02:30:00Z'}");
+    assertQuiet(202, "POST /jobs/a/backfill", "{'from':'2026-01-02T01:30:00Z'}");
+  }
+
+  @Test
   void aListStatesItsImpliedFilter() {
     assertEquals(
         "['failed','timeout']", at(http.get("/executions"), "/default_status").replace('"', '\''));

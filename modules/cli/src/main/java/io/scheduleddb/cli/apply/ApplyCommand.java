@@ -84,6 +84,11 @@ public final class ApplyCommand {
       String halt = !change.isNeeded() ? change.halt() : dryRun ? "" : Change.haltOf(put(change));
       report(change.resource().title(), change.verb() + (halt.isEmpty() ? "" : " (" + halt + ")"));
       warnIfPauseDiffers(change);
+      if (change.halt().equals("cancelled") && halt.isEmpty()) {
+        terminal.say(
+            "Warning: %s was cancelled, but a new schedule makes it run again; remove it from the files to keep it stopped"
+                .formatted(change.resource().title()));
+      }
       change.differences().forEach(line -> terminal.show("  " + line));
     } catch (RefusedException e) {
       failed = true;

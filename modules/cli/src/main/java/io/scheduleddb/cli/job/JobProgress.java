@@ -56,6 +56,11 @@ final class JobProgress {
     } else {
       invocation.terminal().out().println(text(counts));
     }
+    if (invocation.has("--wait") && counts.values().stream().allMatch(count -> count == 0)) {
+      invocation
+          .terminal()
+          .say("Warning: there was nothing to wait for; check --queue and --selector");
+    }
     boolean complete =
         counts.entrySet().stream()
             .allMatch(each -> each.getKey().equals(COMPLETED) || each.getValue() == 0);

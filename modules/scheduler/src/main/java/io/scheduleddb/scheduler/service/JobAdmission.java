@@ -124,6 +124,7 @@ public final class JobAdmission {
         warnings.add(Calendar.warning(name, last, now));
       }
     }
+    warnings.addAll(PredecessorWarnings.of(draft, commandClient.reader().dependencies()));
     return warnings;
   }
 

@@ -37,9 +37,12 @@ final class RetryWarnings {
 
   /// Returns whether a draft can cause a warning. Most one-time jobs can't.
   static boolean concerns(JobDraft draft) {
-    boolean isOnce = draft.get(JobSchema.DELAY) != null && draft.get(JobSchema.AFTER) == null;
+    boolean isPlain =
+        draft.get(JobSchema.DELAY) != null
+            && draft.get(JobSchema.AFTER) == null
+            && draft.get(JobSchema.DELIVERY) != Guarantee.AT_MOST_ONCE;
     for (JobField<?> field : JobSchema.RETRY_TIMING) {
-      if (draft.get(field) != null && !(isOnce && field == JobSchema.MAX_ATTEMPTS)) {
+      if (draft.get(field) != null && !(isPlain && field == JobSchema.MAX_ATTEMPTS)) {
         return true;
       }
     }
@@ -67,6 +70,11 @@ final class RetryWarnings {
           .filter(name -> !name.equals(JobSchema.MAX_ATTEMPTS.name()))
           .map(name -> "retry." + name + " has no effect, because max_attempts is 1")
           .toList();
+    }
+    if (spec.target() instanceof Target.Worker
+        && spec.policies().delivery() == Guarantee.AT_MOST_ONCE) {
+      return List.of(
+          "retry has no effect, because a worker job with delivery at_most_once is never retried");
     }
     if (policy.on().causes().isEmpty()) {
       return chosen.stream()

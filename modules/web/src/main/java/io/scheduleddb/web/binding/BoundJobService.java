@@ -118,7 +118,12 @@ record BoundJobService(BoundJobs jobs) implements JobService {
 
   @Override
   public List<String> warnings(JobDraft draft) {
-    return jobs.all().warnings(draft);
+    // A warning can have the status of a predecessor.
+    boolean namesOthers =
+        jobs.binding().isBound()
+            && !draft.get(JobSchema.AFTER, List.of()).stream()
+                .allMatch(name -> jobs.covers(new JobId(draft.namespace().qualify(name))));
+    return namesOthers ? List.of() : jobs.all().warnings(draft);
   }
 
   @Override

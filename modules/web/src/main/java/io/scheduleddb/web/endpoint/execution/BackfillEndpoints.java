@@ -35,6 +35,10 @@ public final class BackfillEndpoints {
     RedeliveryService.Backfilled backfilled =
         redeliveries.backfill(id, backfill, exchange.ifMatch());
     return ApiResponse.json(Status.ACCEPTED_202, write(id, backfilled).close('}'))
+        .warning(
+            backfilled.taken() == 0 && backfilled.left() == 0 && backfilled.next() == null
+                ? List.of("nothing will run, because the job has no scheduled time in this period")
+                : List.of())
         .warning(PauseWarnings.ofRepetition(exchange, job));
   }
 

@@ -21,7 +21,7 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Detects the duplicates of one request whose unique key is held by a job that won't do their
-/// work: one of a different kind, a paused one, or one that is due much later.
+/// work: one of a different kind, a paused or failed one, or one that is due much later.
 final class DuplicateWarnings {
   /// A holder that is due this much later than requested still counts as on time.
   private static final Duration TOLERANCE = Duration.ofMinutes(1);
@@ -69,13 +69,17 @@ final class DuplicateWarnings {
         .map(kind ->
             "the job with %s was not created, because a different kind of job holds its unique_key; give each kind its own keys"
                 .formatted(kind.text()))
-        .orElse(delay(holder, Objects.requireNonNull(earliestByKey.get(key))));
+        .orElse(obstacle(holder, Objects.requireNonNull(earliestByKey.get(key))));
   }
 
-  private static @Nullable String delay(Job holder, Instant requested) {
+  private static @Nullable String obstacle(Job holder, Instant requested) {
     if (holder.status() == JobStatus.PAUSED) {
       return "the job was not created, because paused job %s holds its unique_key; resume or cancel that job"
           .formatted(holder.id().name());
+    }
+    if (holder.status().isFinal() && holder.status() != JobStatus.COMPLETED) {
+      return "the job was not created, because job %s still holds its unique_key with the status %s; delete that job, and set unique_release to failed for new ones"
+          .formatted(holder.id().name(), holder.status().text());
     }
     Instant due = holder.nextDue();
     return due != null && due.isAfter(requested.plus(TOLERANCE))

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.ParentLink;
@@ -27,6 +28,11 @@ final class JobWarnings {
       warnings.add(
           subject(draft)
               + " has no webhook_url or handler, so its executions complete without doing anything");
+    }
+    if (draft.get(JobSchema.EXCLUDE_POLICY) == JobExclusions.Policy.NEXT_DAY
+        && draft.get(JobSchema.EXCLUDE) == null
+        && draft.get(JobSchema.EXCLUDE_CALENDARS, List.of()).isEmpty()) {
+      warnings.add("exclude_policy has no effect without exclude or exclude_calendars");
     }
     if (draft.get(JobSchema.LABELS, Map.of()).containsKey(ParentLink.LABEL)) {
       warnings.add(
