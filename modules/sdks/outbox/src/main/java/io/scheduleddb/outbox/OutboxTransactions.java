@@ -80,7 +80,7 @@ final class OutboxTransactions {
     return waitingSinceNanos.values().stream().anyMatch(since -> now - since > time.toNanos());
   }
 
-  /** Warns once if the pool has kept the outbox waiting for so long that it may be a deadlock. */
+  /** Warns once if a wait for a connection exceeds {@link #STUCK}, which suggests a deadlock. */
   void warnIfStuck() {
     if (hasWaited(STUCK) && !hasWarned.getAndSet(true)) {
       OutboxRelay.LOG.log(

@@ -166,9 +166,7 @@ final class MethodHandler implements WorkHandler {
     }
   }
 
-  /**
-   * Returns the declared type of the result, or null if that says no more than the value's class.
-   */
+  /** Returns the declared type of the result, or null if it has no type arguments. */
   private @Nullable Type genericResultType() {
     Type type = GenericTypeResolver.resolveType(method.getGenericReturnType(), beanClass);
     if (returnsFuture(method) && type instanceof ParameterizedType future) {
