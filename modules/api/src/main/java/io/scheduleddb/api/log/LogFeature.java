@@ -105,7 +105,7 @@ public enum LogFeature {
   /// between.
   OPEN_DESCENDANTS(VERSION_1_3),
 
-  /// A one-time dependent job that waits again doesn't wait for a predecessor that can't signal it.
+  /// A dependent job that waits again doesn't wait for a predecessor that can't signal it.
   REVIVED_DEPENDENTS(VERSION_1_3),
 
   /// A new cluster purges and summarizes everything that it can. A byte quota keeps the last

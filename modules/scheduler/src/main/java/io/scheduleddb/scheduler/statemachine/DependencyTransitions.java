@@ -57,6 +57,7 @@ final class DependencyTransitions {
           new OutcomeSignal.Ending(event.outcome(), result, event.cause().origin(), abandoned),
           context);
     }
+    RepeatedRuns.ended(job, event.due(), event.cause(), context);
     refreshStatus(job, context);
   }
 
@@ -111,8 +112,9 @@ final class DependencyTransitions {
     }
     Map<Instant, @Nullable DependentRun> open = new TreeMap<>();
     boolean hasDependents = DependentRuns.hasDependents(job, context);
+    List<SlotEntry> entries = context.entries(job);
     if (hasDependents) {
-      context.entries(job).forEach(entry -> open.put(DependentRun.of(job, entry.due()), null));
+      entries.forEach(entry -> open.put(DependentRun.of(job, entry.due()), null));
     }
     for (DependentRun run : DependentRuns.openRuns(job, context)) {
       context.dependencies().remove(run);
@@ -126,6 +128,7 @@ final class DependencyTransitions {
     }
     open.forEach((due, run) ->
         Signals.raise(job, due, run, cancellation(due.isAfter(context.now())), context));
+    entries.forEach(entry -> RepeatedRuns.ended(job, entry.due(), entry.cause(), context));
   }
 
   /// Signals a cancellation to the dependents of a job that ends without an open execution.

@@ -70,11 +70,16 @@ final class DependentRunTransitions {
 
   /// Makes the job wait for a run that is being repeated. A recurring job reopens its execution,
   /// and a one-time job gets another.
-  void waitAgain(Instant due) {
+  ///
+  /// @param graph the root of the repeated job, which isn't this job's if a branch has moved to
+  ///   another schedule
+  void waitAgain(Instant due, long graph) {
     DependentRun run = newRun(due, node.root(), UNCOUNTED);
     if (after.recurring()) {
       var _ = RedeliveredSteps.reopen(job.number(), due, false, true, context);
-      run = run.skipped(due).waiting(node.root(), node.depth());
+      long root =
+          graph != node.root() && context.has(LogFeature.REVIVED_DEPENDENTS) ? graph : node.root();
+      run = run.skipped(due).waiting(root, node.depth());
     }
     store.put(run);
     if (job.status().isFinal()) {

@@ -3,11 +3,13 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.Descendants;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -57,13 +59,25 @@ final class RepeatedRuns {
       store.removeResult(edge.job(), due, edge.name());
       context.putNote(edge.job(), due, ExecutionNote.failureVia(edge.name()), null);
     }
-    jobs.forEach(each -> transitions(each, context).waitAgain(due));
+    long graph = DependentRuns.root(job, context);
+    jobs.forEach(each -> transitions(each, context).waitAgain(due, graph));
     if (DependentRuns.isDependent(job) && job.spec().schedule().recurring()) {
       transitions(job.number(), context).runAgain(due);
     } else if (!edges.isEmpty()) {
       context.putNote(job.number(), execution, ExecutionNote.REPEATS_RUN, "");
     }
     return null;
+  }
+
+  /// Has the run checked that an ended execution may have repeated as its root. Its outcome alone
+  /// doesn't cause that if the job or its dependents have since moved to another graph.
+  static void ended(Job job, Instant execution, Cause cause, ApplyContext context) {
+    if (cause.origin().isRedeliveryOrBackfill()
+        && context.dependencies().firstRun(job.number(), execution, DependentRun.State.WAITING)
+            != null
+        && context.has(LogFeature.REVIVED_DEPENDENTS)) {
+      Signals.raise(job.number(), execution, job.number(), null, context);
+    }
   }
 
   /// Returns the edges that an outcome of `job` can travel along. It doesn't pass a cancelled job,

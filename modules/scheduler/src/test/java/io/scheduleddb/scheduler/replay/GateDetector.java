@@ -37,6 +37,8 @@ public final class GateDetector implements Predicate<String> {
           "RevivedJobsTest#aRepeatedJobKeepsWaitingDuringARollingUpgrade",
           "RevivedJobsTest#aSkippedJobKeepsWaitingDuringARollingUpgrade",
           "RevivedJobsTest#anImmediateRedeliveryKeepsTheStatusDuringARollingUpgrade",
+          "RepeatedRunTest#aJoinKeepsWaitingDuringARollingUpgrade",
+          "RepeatedRunTest#aJobThatLeavesTheGraphKeepsWaitingDuringARollingUpgrade",
           "HistoryBudgetTest#aClusterFromRelease12PurgesOnlySuccessesUntilItOptsIn",
           "HistoryBudgetTest#aByteQuotaPurgesFailuresDuringARollingUpgrade",
           "ResumableRulesUpgradeTest#aSleeperWakesDuringAPauseWithTheNewPayload",
