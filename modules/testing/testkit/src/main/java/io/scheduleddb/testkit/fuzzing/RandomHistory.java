@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.namespace.Quota;
@@ -22,11 +23,13 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One random history of a cluster: a period with faults, a quiet period and the final checks. The
 /// seed determines every byte of its trace.
 public final class RandomHistory implements AutoCloseable {
+  private static final int MAX_QUEUE_WAIT_SECONDS = 3;
   private static final int STEPS = 40;
   private static final int FAILOVERS = 10;
   private static final int MAX_NOTIFICATION_WAITS = 90;
@@ -189,6 +192,18 @@ public final class RandomHistory implements AutoCloseable {
     Instant now = Objects.requireNonNull(cluster.leader()).clock();
     Instant second = Instant.ofEpochSecond(now.getEpochSecond());
     cluster.advance(Duration.between(now, second.plusMillis(1_500)));
+    // The rate of a key that two jobs share can delay one of them past that moment.
+    for (int seconds = 0; seconds < MAX_QUEUE_WAIT_SECONDS && hasQueuedExecution(); seconds++) {
+      cluster.advance(Duration.ofSeconds(1));
+    }
+  }
+
+  private boolean hasQueuedExecution() {
+    JobStore.Reader reader = Objects.requireNonNull(cluster.leader()).reader();
+    return users.all().stream()
+        .flatMap(history -> Stream.ofNullable(reader.job(history.id())))
+        .flatMap(job -> reader.entries(job.number()).stream())
+        .anyMatch(entry -> entry.state() == Untimed.QUEUED);
   }
 
   /// Waits for a leader. A node that has just started may not lead yet.
