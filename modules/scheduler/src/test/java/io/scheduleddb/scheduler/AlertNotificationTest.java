@@ -152,6 +152,57 @@ class AlertNotificationTest {
   }
 
   @Test
+  void atAQuotaEveryRecurringJobStillGetsItsOwnAlertAndRecovery() {
+    createAtQuota(25);
+    simulation.advance(Duration.ofSeconds(180));
+    assertEquals(25, Set.copyOf(sent("dedup_key")).size());
+    assertEquals(25, sent("event_action").stream().filter("resolve"::equals).count());
+  }
+
+  @Test
+  void atAQuotaTooManyHeldAlertsOpenOneAlertThatCountsThem() {
+    failUntil(90, 125);
+    createAtQuota(60);
+    simulation.advance(Duration.ofMinutes(10));
+    assertEquals(1, sent("dedup_key").stream().filter(key -> key.contains(":digest:")).count());
+    // Of 120 alerts, one is being retried, and the others are merged.
+    assertTrue(sent("payload").getLast().contains("count=119"), sent("payload")::getLast);
+  }
+
+  @Test
+  void alertsStayInOrderWhenAQuotaBeginsAndEnds() {
+    String slow = "http://slow.test/";
+    simulation.receiver =
+        call -> {
+          boolean fails =
+              call.target().url().equals(URL)
+                  ? simulation.now().isBefore(in(900))
+                  : call.target().url().equals(slow)
+                      ? simulation.now().isBefore(in(185))
+                      : call.due().equals(in(60)) || call.due().equals(in(180));
+          return new Response(fails ? 500 : 202, Duration.ofMillis(3));
+        };
+    create(everyMinute("a").with(JobSchema.ON_FAILURE, pagerDuty("key")));
+    // This keeps the overflow job busy until the first recovery and the second failure are held.
+    create(JobSamples.draft("b", in(80)).with(JobSchema.ON_SUCCESS, new NotificationRule(slow)));
+    simulation.advance(Duration.ofSeconds(70));
+    simulation.shortage = "the disk is full";
+    simulation.advance(Duration.ofMinutes(10));
+    simulation.shortage = null;
+    simulation.advance(Duration.ofMinutes(30));
+    assertEquals(
+        List.of("resolve", "trigger", "resolve", "trigger"),
+        sent("event_action").reversed().subList(0, 4));
+  }
+
+  private void createAtQuota(int jobs) {
+    simulation.apply(new NamespaceCommand.PutNamespace(TEAM, new Quota(jobs, null, null, 0)));
+    for (int i = 0; i < jobs; i++) {
+      create(everyMinute("team/job-" + i).with(JobSchema.ON_FAILURE, pagerDuty("key")));
+    }
+  }
+
+  @Test
   void aClockThatIsSetBackDoesNotPutTheRecoveryFirst() {
     create(everyMinute("a").with(JobSchema.ON_FAILURE, pagerDuty("key")));
     NotificationJobFactory jobs =

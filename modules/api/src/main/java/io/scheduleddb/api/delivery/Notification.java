@@ -109,6 +109,12 @@ public record Notification(Place place, Kind kind, Outcome outcome, int failures
       return alarm || destination().format().opensAlerts();
     }
 
+    /// Returns whether the notification opens or resolves the alert of a recurring job, which a
+    /// digest can't do.
+    public boolean isRecurringAlert() {
+      return !alarm && destination().format().opensAlerts();
+    }
+
     private boolean hasNamespace() {
       return NamespaceName.isValid(url.substring(0, Math.max(0, url.indexOf('/'))));
     }

@@ -13,12 +13,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Tracks which namespaces have no room for notification jobs, and when each namespace can use its
 /// overflow job again. Runs on the leader. The state machine makes the final check of quotas. The
 /// job limit and the storage limit are node settings, so they are checked only here.
 final class NotificationLimits {
-  /// The shortest time between two overflow jobs of a namespace.
+  /// The shortest time between two overflow jobs of a namespace, unless the second has an alert.
   static final Duration OVERFLOW_INTERVAL = Duration.ofSeconds(10);
 
   private final JobStore.Reader reader;
@@ -84,17 +85,20 @@ final class NotificationLimits {
   }
 
   /// Returns whether a namespace can have a new overflow job.
-  boolean mayOverflow(NamespaceName name) {
-    return !overflowedAt.containsKey(name)
-        && overflowFree.computeIfAbsent(name, this::hasNoOpenOverflowJob);
+  ///
+  /// @param isAlert whether the job is for a single alert, which gains nothing from waiting
+  boolean mayOverflow(NamespaceName name, boolean isAlert) {
+    return (isAlert || !overflowedAt.containsKey(name))
+        && overflowFree.computeIfAbsent(name, _ -> openOverflowJob(name) == null);
   }
 
-  private boolean hasNoOpenOverflowJob(NamespaceName name) {
+  @Nullable Job openOverflowJob(NamespaceName name) {
     Job job = reader.job(Notification.overflowJob(name));
-    return job == null || job.status().isFinal();
+    return job == null || job.status().isFinal() ? null : job;
   }
 
-  void overflowed(NamespaceName name, Instant now) {
-    overflowedAt.put(name, now);
+  /// Notes a new overflow job, and returns whether it is the first of its interval.
+  boolean overflowed(NamespaceName name, Instant now) {
+    return overflowedAt.putIfAbsent(name, now) == null;
   }
 }

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.NotificationCommand;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// [#MAX_INDIVIDUAL] failure notifications of a minute individually, and the rest as one digest at
 /// the end of that minute. Completion notifications, and the alerts of recurring jobs, are always
 /// sent individually. However, if a namespace has reached a quota or a storage limit, all of its
-/// notifications go through one overflow job, as a digest per recipient ([NotificationLimits]).
+/// notifications go through one overflow job ([NotificationLimits]): those alerts one by one, and
+/// the rest as a digest per recipient.
 public final class NotificationSender implements LeaderTask {
   static final int MAX_INDIVIDUAL = 10;
   static final Duration WINDOW = Duration.ofMinutes(1);
@@ -138,7 +140,7 @@ public final class NotificationSender implements LeaderTask {
         page.isEmpty() ? JobNotifications.NONE : reader.notifications().defaults();
     for (Recipient recipient : page) {
       seen.add(recipient);
-      Instant again = sendPending(recipient, owner(recipient, settings), now);
+      Instant again = sendPending(recipient, place(recipient).owner(settings), now);
       next = again.isBefore(next) ? again : next;
     }
     if (page.size() == BATCH_SIZE) {
@@ -149,9 +151,8 @@ public final class NotificationSender implements LeaderTask {
     return next.equals(Instant.MAX) ? null : next.isAfter(now) ? next : now.plus(NEXT_PAGE);
   }
 
-  private static NamespaceName owner(Recipient recipient, JobNotifications settings) {
-    return new Notification.Place(recipient.url(), recipient.alarm(), 0, 0, Instant.EPOCH)
-        .owner(settings);
+  private static Notification.Place place(Recipient recipient) {
+    return new Notification.Place(recipient.url(), recipient.alarm(), 0, 0, Instant.EPOCH);
   }
 
   private void endPass(Instant now) {
@@ -165,7 +166,7 @@ public final class NotificationSender implements LeaderTask {
   /// Makes a recipient a candidate for its namespace's overflow job. At the end of the pass, the
   /// overflow job is used for the recipient that has waited longest.
   private Instant hold(Recipient recipient, NamespaceName owner, Instant now) {
-    if (limits.mayOverflow(owner)) {
+    if (limits.mayOverflow(owner, place(recipient).isRecurringAlert())) {
       for (Notification first : unsent(recipient, 1)) {
         oldestHeld.merge(owner, first, (a, b) -> a.at().isAfter(b.at()) ? b : a);
       }
@@ -178,22 +179,41 @@ public final class NotificationSender implements LeaderTask {
     if (notifications.isEmpty()) {
       return;
     }
-    Waiting all = reader.notifications().waiting(recipient);
+    Waiting all = summarized(notifications.getFirst());
     JobCommand.CreateJob job =
         all.count() == 1
             ? overflowJobs.create(notifications.getFirst(), now)
             : overflowJobs.digest(notifications, all, now);
-    limits.overflowed(owner, now);
     Notification.Place first = notifications.getFirst().place();
     sent.put(recipient, first);
     commandSender.send(
         new NotificationCommand.SendNotifications(
             first, all.last(), job == null ? List.of() : List.of(job), true));
-    Event.of("notifications-limited")
-        .with("namespace", owner.value())
-        .with("count", all.count())
-        .warn(
-            "a quota or storage limit is reached: sending notifications through the overflow job");
+    if (limits.overflowed(owner, now)) {
+      Event.of("notifications-limited")
+          .with("namespace", owner.value())
+          .with("count", all.count())
+          .warn(
+              "a quota or storage limit is reached: sending notifications through the overflow job");
+    }
+  }
+
+  /// Returns the notifications that one call can report, starting with a recipient's oldest.
+  private Waiting summarized(Notification oldest) {
+    return oldest.place().isRecurringAlert()
+        ? new Waiting(oldest.count(), oldest.place())
+        : reader.notifications().waiting(Recipient.of(oldest.place()));
+  }
+
+  /// Returns whether an alert must wait for an earlier one in the overflow job. That job is due
+  /// when it is created, so its concurrency key doesn't keep it ahead.
+  private boolean followsOverflowJob(List<Notification> notifications, NamespaceName owner) {
+    Job job =
+        notifications.getFirst().place().isRecurringAlert() ? limits.openOverflowJob(owner) : null;
+    return job != null
+        && notifications.stream()
+            .map(NotificationJobFactory::concurrencyKey)
+            .anyMatch(key -> key.equals(job.spec().placement().jobKey()));
   }
 
   /// Returns the oldest notifications of a recipient, or an empty list while a command for that
@@ -221,10 +241,13 @@ public final class NotificationSender implements LeaderTask {
     if (notifications.isEmpty()) {
       return now.plus(APPLY_POLL);
     }
+    if (followsOverflowJob(notifications, owner)) {
+      return now.plus(LIMIT_POLL);
+    }
     boolean many = notifications.size() > room;
     boolean merged = notifications.getFirst().kind() == Notification.Kind.MERGED;
     if (merged || (many && recipient.alarm() && window.delivered == 0 && open != null)) {
-      digest(recipient, notifications, now);
+      digest(notifications, now);
       windows.put(recipient, new Window(now, MAX_INDIVIDUAL));
     } else {
       List<Notification> first =
@@ -246,8 +269,8 @@ public final class NotificationSender implements LeaderTask {
     return all;
   }
 
-  private void digest(Recipient recipient, List<Notification> first, Instant now) {
-    Waiting all = reader.notifications().waiting(recipient);
+  private void digest(List<Notification> first, Instant now) {
+    Waiting all = summarized(first.getFirst());
     send(first.getFirst().place(), all.last(), List.of(jobs.digest(first, all, now)));
   }
 

@@ -94,14 +94,14 @@ public record NotificationJobFactory(
         .toList();
   }
 
-  /// Returns one job that summarizes all pending notifications of a recipient.
+  /// Returns one job that summarizes the pending notifications of a recipient up to `all.last()`.
   ///
   /// @param first the oldest of the pending notifications
   public JobCommand.CreateJob digest(List<Notification> first, Waiting all, Instant now) {
     Set<String> ids = new LinkedHashSet<>();
     for (Notification notification : first) {
       Job job = ids.size() < MAX_JOBS_IN_DIGEST ? reader.job(notification.place().job()) : null;
-      if (job != null) {
+      if (job != null && !notification.place().isBehind(all.last())) {
         ids.add(job.id().name());
       }
     }
@@ -155,6 +155,11 @@ public record NotificationJobFactory(
     return new QueuePlacement(
         owner.isDefault() ? null : owner.qualify(""),
         QueuePlacement.USUAL_PRIORITY,
-        "notice-of-" + notification.place().job());
+        concurrencyKey(notification));
+  }
+
+  /// Returns the key that keeps the alerts about one job in order.
+  public static String concurrencyKey(Notification notification) {
+    return "notice-of-" + notification.place().job();
   }
 }
