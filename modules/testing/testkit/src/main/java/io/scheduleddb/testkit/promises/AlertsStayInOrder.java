@@ -45,7 +45,9 @@ final class AlertsStayInOrder extends Promise {
         send.jobs()
             .forEach(job ->
                 overflowed.put(
-                    job.spec().id() + "@" + Objects.requireNonNull(job.firstDue()).toEpochMilli(),
+                    job.spec().id().value().replace("/", "%2F")
+                        + "@"
+                        + Objects.requireNonNull(job.firstDue()).toEpochMilli(),
                     Notification.jobName(place.index(), place.job(), place.due())));
       }
       if (command instanceof ManualRunCommand.RedeliverExecutions redeliver) {
