@@ -73,4 +73,13 @@ class ServerWarningsTest extends CommandLineTest {
     assertEquals(0, run("apply", "-f", file.toString()), this::err);
     assertTrue(err().contains("paused: true was not applied to job/a"), err());
   }
+
+  @Test
+  void createSaysThatItDoesNotPauseAJob(@TempDir Path directory) throws IOException {
+    responses.put("POST /jobs", "{\"id\":\"a\",\"manual\":true,\"status\":\"pending\"}");
+    Path file =
+        Files.writeString(directory.resolve("a.yaml"), "{id: a, manual: true, paused: true}");
+    assertEquals(0, run("jobs", "create", "-f", file.toString()), this::err);
+    assertTrue(err().contains("paused: true was not applied to job/a"), err());
+  }
 }
