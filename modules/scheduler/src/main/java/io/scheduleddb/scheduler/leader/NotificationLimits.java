@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /// Tracks which namespaces have no room for notification jobs, and when each namespace can use its
 /// overflow job again. Runs on the leader. The state machine makes the final check of quotas. The
@@ -89,12 +88,12 @@ final class NotificationLimits {
   /// @param isAlert whether the job is for a single alert, which gains nothing from waiting
   boolean mayOverflow(NamespaceName name, boolean isAlert) {
     return (isAlert || !overflowedAt.containsKey(name))
-        && overflowFree.computeIfAbsent(name, _ -> openOverflowJob(name) == null);
+        && overflowFree.computeIfAbsent(name, this::hasNoOpenOverflowJob);
   }
 
-  @Nullable Job openOverflowJob(NamespaceName name) {
+  private boolean hasNoOpenOverflowJob(NamespaceName name) {
     Job job = reader.job(Notification.overflowJob(name));
-    return job == null || job.status().isFinal() ? null : job;
+    return job == null || job.status().isFinal();
   }
 
   /// Notes a new overflow job, and returns whether it is the first of its interval.

@@ -3,7 +3,6 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Notification;
-import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.NotificationCommand;
@@ -205,17 +204,6 @@ public final class NotificationSender implements LeaderTask {
         : reader.notifications().waiting(Recipient.of(oldest.place()));
   }
 
-  /// Returns whether an alert must wait for an earlier one in the overflow job. That job is due
-  /// when it is created, so its concurrency key doesn't keep it ahead.
-  private boolean followsOverflowJob(List<Notification> notifications, NamespaceName owner) {
-    Job job =
-        notifications.getFirst().place().isRecurringAlert() ? limits.openOverflowJob(owner) : null;
-    return job != null
-        && notifications.stream()
-            .map(NotificationJobFactory::concurrencyKey)
-            .anyMatch(key -> key.equals(job.spec().placement().jobKey()));
-  }
-
   /// Returns the oldest notifications of a recipient, or an empty list while a command for that
   /// recipient is in flight.
   private List<Notification> unsent(Recipient recipient, int limit) {
@@ -240,9 +228,6 @@ public final class NotificationSender implements LeaderTask {
     List<Notification> notifications = unsent(recipient, room + 1);
     if (notifications.isEmpty()) {
       return now.plus(APPLY_POLL);
-    }
-    if (followsOverflowJob(notifications, owner)) {
-      return now.plus(LIMIT_POLL);
     }
     boolean many = notifications.size() > room;
     boolean merged = notifications.getFirst().kind() == Notification.Kind.MERGED;

@@ -155,11 +155,6 @@ public record NotificationJobFactory(
     return new QueuePlacement(
         owner.isDefault() ? null : owner.qualify(""),
         QueuePlacement.USUAL_PRIORITY,
-        concurrencyKey(notification));
-  }
-
-  /// Returns the key that keeps the alerts about one job in order.
-  public static String concurrencyKey(Notification notification) {
-    return "notice-of-" + notification.place().job();
+        "notice-of-" + notification.place().job());
   }
 }

@@ -69,8 +69,8 @@ final class RepeatedRuns {
     return null;
   }
 
-  /// Has the run checked that an ended execution may have repeated as its root. Its outcome alone
-  /// doesn't cause that if the job or its dependents have since moved to another graph.
+  /// Signals the end of an execution to the run that it repeated as the root. Its outcome doesn't
+  /// reach that run if the job or all of its dependents have since moved to another graph.
   static void ended(Job job, Instant execution, Cause cause, ApplyContext context) {
     if (cause.origin().isRedeliveryOrBackfill()
         && context.dependencies().firstRun(job.number(), execution, DependentRun.State.WAITING)
