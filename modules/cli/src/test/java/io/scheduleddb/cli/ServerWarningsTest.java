@@ -75,11 +75,12 @@ class ServerWarningsTest extends CommandLineTest {
   }
 
   @Test
-  void createSaysThatItDoesNotPauseAJob(@TempDir Path directory) throws IOException {
+  void createSaysThatItDoesNotPauseACopy(@TempDir Path directory) throws IOException {
     responses.put("POST /jobs", "{\"id\":\"a\",\"manual\":true,\"status\":\"pending\"}");
     Path file =
-        Files.writeString(directory.resolve("a.yaml"), "{id: a, manual: true, paused: true}");
-    assertEquals(0, run("jobs", "create", "-f", file.toString()), this::err);
+        Files.writeString(
+            directory.resolve("a.yaml"), "{id: original, manual: true, paused: true}");
+    assertEquals(0, run("jobs", "create", "a", "-f", file.toString()), this::err);
     assertTrue(err().contains("paused: true was not applied to job/a"), err());
   }
 }

@@ -64,10 +64,12 @@ public final class JobWriteCommands {
       return create(JsonValue.EMPTY_JSON_OBJECT, invocation);
     }
     List<SourceValue> jobs = read(file, invocation);
-    jobs.forEach(job -> JobDocuments.warnIfPaused(job.object("a job"), invocation.terminal()));
     if (jobs.size() == 1) {
       try {
-        return create(editable(jobs.getFirst()), invocation);
+        int exitCode = create(editable(jobs.getFirst()), invocation);
+        JobDocuments.warnIfPaused(
+            withId(jobs.getFirst().object("a job"), invocation), invocation.terminal());
+        return exitCode;
       } catch (RefusedException e) {
         throw e.at(jobs.getFirst(), "the job");
       }
@@ -76,6 +78,7 @@ public final class JobWriteCommands {
       throw CliException.usage(
           "an ID argument cannot be used with a file that contains several jobs");
     }
+    jobs.forEach(job -> JobDocuments.warnIfPaused(job.object("a job"), invocation.terminal()));
     return JobBatches.create(
         jobs.stream()
             .map(job -> new BatchQueue.Item(job, JobFlags.over(editable(job), invocation)))
@@ -87,15 +90,18 @@ public final class JobWriteCommands {
     return JobDocuments.editable(job.object("a job"));
   }
 
+  /// Applies the ID argument, if there is one.
+  private static JsonObject withId(JsonObject job, Invocation invocation) {
+    return invocation.arguments().isEmpty()
+        ? job
+        : JsonDocuments.JSON
+            .createObjectBuilder(job)
+            .add("id", JobIds.of(invocation.arguments().getFirst()))
+            .build();
+  }
+
   private static int create(JsonObject base, Invocation invocation) {
-    JsonObject job = JobFlags.over(base, invocation);
-    if (!invocation.arguments().isEmpty()) {
-      job =
-          JsonDocuments.JSON
-              .createObjectBuilder(job)
-              .add("id", JobIds.of(invocation.arguments().getFirst()))
-              .build();
-    }
+    JsonObject job = withId(JobFlags.over(base, invocation), invocation);
     Terminal terminal = invocation.terminal();
     if (invocation.has("--dry-run")) {
       RequestUrl url = RequestUrl.of("jobs").with("dry_run", true);
