@@ -82,12 +82,14 @@ class CalendarDatesTest {
   }
 
   @Test
-  void aJobForWorkingDaysWarnsIfItCanMoveToASaturday() {
+  void aJobForWorkingDaysWarnsIfItCanMoveToAWeekend() {
     String weekdays = "'cron_expression':'0 9 * * MON-FRI','time_zone':'Pacific/Auckland'";
     assertEquals("", moveWarnings(400, weekdays));
     server.admin.expect(201, "PUT", "/calendars/c", "{'time_zone':'job','yearly':['12-25']}");
     assertHas("Friday to Saturday", moveWarnings(200, weekdays));
     assertHas("Friday to Saturday", moveWarnings(200, "'rrule':'FREQ=WEEKLY;BYDAY=FR;BYHOUR=9'"));
+    assertHas(
+        "Friday to Sunday", moveWarnings(200, weekdays + ",'exclude':{'weekdays':['saturday']}"));
     assertEquals("", moveWarnings(400, weekdays.replace("Auckland", "Nowhere")));
     for (String days : List.of("* * *", "1 * *", "* * MON", "* * MON-SAT")) {
       assertEquals("", moveWarnings(200, "'cron_expression':'0 9 " + days + "'"), days);

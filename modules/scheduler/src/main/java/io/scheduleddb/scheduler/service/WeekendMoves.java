@@ -10,7 +10,7 @@ import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 
-/// Warns if `exclude_policy: next_day` can move a job for working days to a Saturday. Only
+/// Warns if `exclude_policy: next_day` can move a job for working days to a weekend. Only
 /// exclusions restrict a move, because a job for Mondays must be able to move to Tuesday.
 final class WeekendMoves {
   /// Enough weeks to distinguish a weekly pattern from days of the month.
@@ -18,7 +18,7 @@ final class WeekendMoves {
 
   private WeekendMoves() {}
 
-  /// Returns a warning if the job is due on Fridays but not on weekends, and allows Saturdays.
+  /// Returns a warning if the job is due on Fridays but not on weekends, which it doesn't exclude.
   static List<String> warnings(JobSpec spec, DueTimes dueTimes, Instant now) {
     boolean moves = spec.exclude().movesTimes() && !spec.exclude().isNothing();
     Instant first =
@@ -34,6 +34,7 @@ final class WeekendMoves {
             .with(TemporalAdjusters.next(DayOfWeek.FRIDAY))
             .atStartOfDay(zone);
     boolean allowsSaturday = false;
+    boolean allowsSunday = false;
     for (int week = 0; week < WEEKS; week++, friday = friday.plusWeeks(1)) {
       Instant due = firstFrom(friday, spec);
       if (!due.isBefore(friday.plusDays(1).toInstant())
@@ -41,10 +42,12 @@ final class WeekendMoves {
         return List.of();
       }
       allowsSaturday |= dueTimes.exclusion(spec, due.atZone(zone).plusDays(1).toInstant()) == null;
+      allowsSunday |= dueTimes.exclusion(spec, due.atZone(zone).plusDays(2).toInstant()) == null;
     }
-    return allowsSaturday
+    return allowsSaturday || allowsSunday
         ? List.of(
-            "exclude_policy next_day moves an excluded Friday to Saturday; to prevent that, also exclude the weekdays saturday and sunday")
+            "exclude_policy next_day moves an excluded Friday to %s; to prevent that, also exclude the weekdays saturday and sunday"
+                .formatted(allowsSaturday ? "Saturday" : "Sunday"))
         : List.of();
   }
 
