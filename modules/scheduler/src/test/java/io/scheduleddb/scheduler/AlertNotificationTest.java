@@ -195,6 +195,31 @@ class AlertNotificationTest {
         sent("event_action").reversed().subList(0, 4));
   }
 
+  @Test
+  void atALimitADestinationThatIsDownDelaysOthersByOnlyOneOfItsAlerts() {
+    String down = "http://alertmanager.test/";
+    var to = new NotificationDestination(down, NotificationFormat.ALERTMANAGER, List.of(), null);
+    failUntil(Integer.MAX_VALUE, 0);
+    for (int i = 0; i < 3; i++) {
+      create(daily("down-" + i, 10).with(JobSchema.ON_FAILURE, new NotificationRule(1, to)));
+      create(daily("up-" + i, 20).with(JobSchema.ON_FAILURE, pagerDuty("key")));
+    }
+    simulation.shortage = "the disk is full";
+    simulation.advance(Duration.ofHours(2));
+    List<String> urls =
+        simulation.deliveries().stream()
+            .filter(call -> call.job().isNotification() && call.attempt() == 1)
+            .map(call -> call.target().url())
+            .limit(5)
+            .toList();
+    assertEquals(List.of(down, URL, URL, URL, down), urls);
+  }
+
+  private static JobDraft daily(String id, int firstSecond) {
+    return JobSamples.draft(id, Duration.ofDays(1), in(firstSecond), Bounds.NONE)
+        .with(JobSchema.MAX_ATTEMPTS, 1L);
+  }
+
   private void createAtQuota(int jobs) {
     simulation.apply(new NamespaceCommand.PutNamespace(TEAM, new Quota(jobs, null, null, 0)));
     for (int i = 0; i < jobs; i++) {

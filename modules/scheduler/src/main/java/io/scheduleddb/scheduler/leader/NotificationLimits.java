@@ -9,10 +9,13 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NamespaceStore;
+import io.scheduleddb.api.store.NotificationStore.Recipient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /// Tracks which namespaces have no room for notification jobs, and when each namespace can use its
 /// overflow job again. Runs on the leader. The state machine makes the final check of quotas. The
@@ -27,11 +30,20 @@ final class NotificationLimits {
   private final Map<NamespaceName, Instant> refusedAt = new HashMap<>();
   private final Map<NamespaceName, Instant> overflowedAt = new HashMap<>();
 
+  /// The last overflow job of each namespace, while its recipient has pending notifications.
+  private final Map<NamespaceName, Overflow> lastOverflow = new HashMap<>();
+
+  /// The recipients with pending notifications whose last overflow job didn't complete.
+  private final Set<Recipient> unreachable = new HashSet<>();
+
   /// Caches lookups during one pass over the recipients.
   private final Map<NamespaceName, Boolean> full = new HashMap<>();
 
   private final Map<NamespaceName, Boolean> overflowFree = new HashMap<>();
   private long sentJobs;
+
+  /// @param replaced the number of the previous overflow job, which exists until this one is stored
+  private record Overflow(Recipient recipient, long replaced) {}
 
   NotificationLimits(JobStore.Reader reader, Capacity capacity, long jobLimit) {
     this.reader = reader;
@@ -46,6 +58,12 @@ final class NotificationLimits {
     sentJobs = 0;
     refusedAt.values().removeIf(at -> hasExpired(at, now));
     overflowedAt.values().removeIf(at -> hasExpired(at, now));
+  }
+
+  /// Ends a pass in which `pending` had notifications.
+  void endPass(Set<Recipient> pending) {
+    unreachable.retainAll(pending);
+    lastOverflow.values().removeIf(overflow -> !pending.contains(overflow.recipient));
   }
 
   private static boolean hasExpired(Instant at, Instant now) {
@@ -83,21 +101,39 @@ final class NotificationLimits {
     refusedAt.put(name, now);
   }
 
-  /// Returns whether a namespace can have a new overflow job.
+  /// Returns whether a namespace can have a new overflow job for a recipient.
   ///
   /// @param isAlert whether the job is for a single alert, which gains nothing from waiting
-  boolean mayOverflow(NamespaceName name, boolean isAlert) {
-    return (isAlert || !overflowedAt.containsKey(name))
-        && overflowFree.computeIfAbsent(name, this::hasNoOpenOverflowJob);
+  boolean mayOverflow(NamespaceName name, Recipient recipient, boolean isAlert) {
+    return overflowFree.computeIfAbsent(name, this::checkOverflowJob)
+        && (!overflowedAt.containsKey(name) || (isAlert && !isUnreachable(recipient)));
   }
 
-  private boolean hasNoOpenOverflowJob(NamespaceName name) {
+  /// Returns whether a namespace has no open overflow job, and notes how its last one ended.
+  private boolean checkOverflowJob(NamespaceName name) {
     Job job = reader.job(Notification.overflowJob(name));
-    return job == null || job.status().isFinal();
+    if (job != null && !job.status().isFinal()) {
+      return false;
+    }
+    Overflow last = lastOverflow.get(name);
+    if (job != null
+        && last != null
+        && job.number() != last.replaced
+        && job.status() != JobStatus.COMPLETED) {
+      unreachable.add(last.recipient);
+    }
+    return true;
+  }
+
+  boolean isUnreachable(Recipient recipient) {
+    return unreachable.contains(recipient);
   }
 
   /// Notes a new overflow job, and returns whether it is the first of its interval.
-  boolean overflowed(NamespaceName name, Instant now) {
+  boolean overflowed(NamespaceName name, Recipient recipient, Instant now) {
+    Job previous = reader.job(Notification.overflowJob(name));
+    lastOverflow.put(name, new Overflow(recipient, previous == null ? 0 : previous.number()));
+    unreachable.remove(recipient);
     return overflowedAt.putIfAbsent(name, now) == null;
   }
 }

@@ -159,18 +159,29 @@ public final class NotificationSender implements LeaderTask {
     oldestHeld.clear();
     cursor = Recipient.BEFORE_ALL;
     sent.keySet().retainAll(seen);
+    limits.endPass(seen);
     windows.values().removeIf(window -> window.isOver(now));
   }
 
   /// Makes a recipient a candidate for its namespace's overflow job. At the end of the pass, the
-  /// overflow job is used for the recipient that has waited longest.
+  /// overflow job is used for the one that [#firstInLine] prefers.
   private Instant hold(Recipient recipient, NamespaceName owner, Instant now) {
-    if (limits.mayOverflow(owner, place(recipient).isRecurringAlert())) {
+    if (limits.mayOverflow(owner, recipient, place(recipient).isRecurringAlert())) {
       for (Notification first : unsent(recipient, 1)) {
-        oldestHeld.merge(owner, first, (a, b) -> a.at().isAfter(b.at()) ? b : a);
+        oldestHeld.merge(owner, first, this::firstInLine);
       }
     }
     return now.plus(LIMIT_POLL);
+  }
+
+  /// Prefers the older notification, unless only its recipient is unreachable. Otherwise the
+  /// retries of each of that recipient's alerts would delay all other recipients.
+  private Notification firstInLine(Notification a, Notification b) {
+    boolean aIsUnreachable = limits.isUnreachable(Recipient.of(a.place()));
+    if (aIsUnreachable != limits.isUnreachable(Recipient.of(b.place()))) {
+      return aIsUnreachable ? b : a;
+    }
+    return a.at().isAfter(b.at()) ? b : a;
   }
 
   private void overflow(NamespaceName owner, Recipient recipient, Instant now) {
@@ -188,7 +199,7 @@ public final class NotificationSender implements LeaderTask {
     commandSender.send(
         new NotificationCommand.SendNotifications(
             first, all.last(), job == null ? List.of() : List.of(job), true));
-    if (limits.overflowed(owner, now)) {
+    if (limits.overflowed(owner, recipient, now)) {
       Event.of("notifications-limited")
           .with("namespace", owner.value())
           .with("count", all.count())
