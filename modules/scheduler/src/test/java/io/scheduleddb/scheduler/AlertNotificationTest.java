@@ -201,7 +201,8 @@ class AlertNotificationTest {
     var to = new NotificationDestination(down, NotificationFormat.ALERTMANAGER, List.of(), null);
     failUntil(Integer.MAX_VALUE, 0);
     for (int i = 0; i < 3; i++) {
-      create(daily("down-" + i, 10).with(JobSchema.ON_FAILURE, new NotificationRule(1, to)));
+      create(
+          daily("down-" + i, 10 + 3 * i).with(JobSchema.ON_FAILURE, new NotificationRule(1, to)));
       create(daily("up-" + i, 20).with(JobSchema.ON_FAILURE, pagerDuty("key")));
     }
     simulation.shortage = "the disk is full";

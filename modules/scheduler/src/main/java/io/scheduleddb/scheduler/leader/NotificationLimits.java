@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.Capacity;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Tracks which namespaces have no room for notification jobs, and when each namespace can use its
@@ -30,20 +32,14 @@ final class NotificationLimits {
   private final Map<NamespaceName, Instant> refusedAt = new HashMap<>();
   private final Map<NamespaceName, Instant> overflowedAt = new HashMap<>();
 
-  /// The last overflow job of each namespace, while its recipient has pending notifications.
-  private final Map<NamespaceName, Overflow> lastOverflow = new HashMap<>();
-
   /// The recipients with pending notifications whose last overflow job didn't complete.
   private final Set<Recipient> unreachable = new HashSet<>();
 
   /// Caches lookups during one pass over the recipients.
   private final Map<NamespaceName, Boolean> full = new HashMap<>();
 
-  private final Map<NamespaceName, Boolean> overflowFree = new HashMap<>();
+  private final Map<NamespaceName, Optional<Job>> overflowJobs = new HashMap<>();
   private long sentJobs;
-
-  /// @param replaced the number of the previous overflow job, which exists until this one is stored
-  private record Overflow(Recipient recipient, long replaced) {}
 
   NotificationLimits(JobStore.Reader reader, Capacity capacity, long jobLimit) {
     this.reader = reader;
@@ -54,7 +50,7 @@ final class NotificationLimits {
   /// Starts a pass over the recipients.
   void beginPass(Instant now) {
     full.clear();
-    overflowFree.clear();
+    overflowJobs.clear();
     sentJobs = 0;
     refusedAt.values().removeIf(at -> hasExpired(at, now));
     overflowedAt.values().removeIf(at -> hasExpired(at, now));
@@ -63,7 +59,6 @@ final class NotificationLimits {
   /// Ends a pass in which `pending` had notifications.
   void endPass(Set<Recipient> pending) {
     unreachable.retainAll(pending);
-    lastOverflow.values().removeIf(overflow -> !pending.contains(overflow.recipient));
   }
 
   private static boolean hasExpired(Instant at, Instant now) {
@@ -101,39 +96,35 @@ final class NotificationLimits {
     refusedAt.put(name, now);
   }
 
-  /// Returns whether a namespace can have a new overflow job for a recipient.
-  ///
-  /// @param isAlert whether the job is for a single alert, which gains nothing from waiting
-  boolean mayOverflow(NamespaceName name, Recipient recipient, boolean isAlert) {
-    return overflowFree.computeIfAbsent(name, this::checkOverflowJob)
-        && (!overflowedAt.containsKey(name) || (isAlert && !isUnreachable(recipient)));
-  }
-
-  /// Returns whether a namespace has no open overflow job, and notes how its last one ended.
-  private boolean checkOverflowJob(NamespaceName name) {
-    Job job = reader.job(Notification.overflowJob(name));
+  /// Returns whether a namespace can have a new overflow job for a notification, and notes how the
+  /// previous one ended if it called the same URL.
+  boolean mayOverflow(NamespaceName name, Notification.Place place) {
+    Job job =
+        overflowJobs
+            .computeIfAbsent(
+                name, _ -> Optional.ofNullable(reader.job(Notification.overflowJob(name))))
+            .orElse(null);
     if (job != null && !job.status().isFinal()) {
       return false;
     }
-    Overflow last = lastOverflow.get(name);
     if (job != null
-        && last != null
-        && job.number() != last.replaced
-        && job.status() != JobStatus.COMPLETED) {
-      unreachable.add(last.recipient);
+        && job.spec().target() instanceof Target.Http target
+        && target.url().equals(place.destination().url())) {
+      if (job.status() == JobStatus.COMPLETED) {
+        unreachable.remove(Recipient.of(place));
+      } else {
+        unreachable.add(Recipient.of(place));
+      }
     }
-    return true;
+    return !overflowedAt.containsKey(name) || (place.isRecurringAlert() && !isUnreachable(place));
   }
 
-  boolean isUnreachable(Recipient recipient) {
-    return unreachable.contains(recipient);
+  boolean isUnreachable(Notification.Place place) {
+    return unreachable.contains(Recipient.of(place));
   }
 
   /// Notes a new overflow job, and returns whether it is the first of its interval.
-  boolean overflowed(NamespaceName name, Recipient recipient, Instant now) {
-    Job previous = reader.job(Notification.overflowJob(name));
-    lastOverflow.put(name, new Overflow(recipient, previous == null ? 0 : previous.number()));
-    unreachable.remove(recipient);
+  boolean overflowed(NamespaceName name, Instant now) {
     return overflowedAt.putIfAbsent(name, now) == null;
   }
 }

@@ -166,7 +166,7 @@ public final class NotificationSender implements LeaderTask {
   /// Makes a recipient a candidate for its namespace's overflow job. At the end of the pass, the
   /// overflow job is used for the one that [#firstInLine] prefers.
   private Instant hold(Recipient recipient, NamespaceName owner, Instant now) {
-    if (limits.mayOverflow(owner, recipient, place(recipient).isRecurringAlert())) {
+    if (limits.mayOverflow(owner, place(recipient))) {
       for (Notification first : unsent(recipient, 1)) {
         oldestHeld.merge(owner, first, this::firstInLine);
       }
@@ -177,8 +177,8 @@ public final class NotificationSender implements LeaderTask {
   /// Prefers the older notification, unless only its recipient is unreachable. Otherwise the
   /// retries of each of that recipient's alerts would delay all other recipients.
   private Notification firstInLine(Notification a, Notification b) {
-    boolean aIsUnreachable = limits.isUnreachable(Recipient.of(a.place()));
-    if (aIsUnreachable != limits.isUnreachable(Recipient.of(b.place()))) {
+    boolean aIsUnreachable = limits.isUnreachable(a.place());
+    if (aIsUnreachable != limits.isUnreachable(b.place())) {
       return aIsUnreachable ? b : a;
     }
     return a.at().isAfter(b.at()) ? b : a;
@@ -199,7 +199,7 @@ public final class NotificationSender implements LeaderTask {
     commandSender.send(
         new NotificationCommand.SendNotifications(
             first, all.last(), job == null ? List.of() : List.of(job), true));
-    if (limits.overflowed(owner, recipient, now)) {
+    if (limits.overflowed(owner, now)) {
       Event.of("notifications-limited")
           .with("namespace", owner.value())
           .with("count", all.count())
