@@ -203,7 +203,8 @@ public final class EventRecorder implements SimulationObserver {
 
   /// Records a command and returns the histories of the jobs that it affects.
   private List<JobHistory> log(LoggedCommand logged) {
-    if (logged.command() instanceof CalendarCommand.PutCalendar put) {
+    if (logged.command() instanceof CalendarCommand.PutCalendar put
+        && logged.reply() instanceof Reply.CalendarStored) {
       calendars.put(put);
     }
     LoggedCommand.stored(logged.reply()).forEach(job -> store(job, logged.position().index()));
