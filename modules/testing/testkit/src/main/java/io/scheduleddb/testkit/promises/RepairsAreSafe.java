@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.ManualRunCommand;
@@ -86,6 +87,10 @@ public final class RepairsAreSafe extends Promise {
           "redelivered although its job is scheduled",
           entry);
       open.add(key);
+    }
+    // Once a success is purged, a job that has failed again looks as if it had never completed.
+    if (job.status() == JobStatus.FAILED || job.status() == JobStatus.TIMEOUT) {
+      completed.remove(job.id());
     }
     store.executions(job.number(), null, 100).stream()
         .filter(each -> each.outcome() == Outcome.COMPLETED)
