@@ -40,6 +40,9 @@ public final class StoppedCallsNeverStart extends Promise implements SimulationO
   /// The time of each one-time webhook whose scheduled execution is the only one.
   private final Map<JobId, Instant> dues = new HashMap<>();
 
+  /// The jobs that were cancelled during their pause.
+  private final Set<JobId> cancelled = new HashSet<>();
+
   private long newest = -1;
 
   /// The newest term whose takeover is complete.
@@ -60,8 +63,20 @@ public final class StoppedCallsNeverStart extends Promise implements SimulationO
       for (int i = 0; i < replies.size(); i++) {
         observe(entry.commands().get(i).unwrapped(), replies.get(i), entry.position());
       }
-      pauses.keySet().removeIf(id -> hasFinished(id, node.reader()));
+      pauses
+          .keySet()
+          .removeIf(id -> hasFinished(id, node.reader()) || isRevived(id, node.reader()));
+      cancelled.retainAll(pauses.keySet());
     }
+  }
+
+  /// A cancellation ends a pause, so a child runs if its parent's redelivery then revives it.
+  private boolean isRevived(JobId id, JobStore.Reader store) {
+    Job job = store.job(id);
+    if (job != null && job.status() == JobStatus.CANCELLED) {
+      cancelled.add(id);
+    }
+    return job != null && job.status() == JobStatus.PENDING && cancelled.contains(id);
   }
 
   /// A paused job finishes with its last execution. It is then no longer paused, so a later

@@ -33,6 +33,10 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
   /// The time for a leader to notice a change of the headroom.
   private static final Duration REACTION = Duration.ofSeconds(3);
 
+  /// The time for a hold to be committed and applied. An overlap that the leader finds until then
+  /// wasn't caused by the hold.
+  private static final Duration COMMIT = Duration.ofMillis(500);
+
   private final SimulatedCluster cluster;
   private final Set<LeaseId> leased = new HashSet<>();
   private WriteBudget budget = WriteBudget.UNLIMITED;
@@ -74,7 +78,7 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
         taken.leases().forEach(each -> checkLease(each, node));
       } else if (command instanceof ExecutionCommand.SkipExecutions skip
           && replies.get(i) instanceof Reply.Done) {
-        checkNotMissed(skip, node);
+        checkNotMissed(skip, entry.time(), node);
       }
     }
   }
@@ -103,12 +107,14 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
     }
   }
 
-  private void checkNotMissed(ExecutionCommand.SkipExecutions skip, SimulatedNode node) {
+  private void checkNotMissed(
+      ExecutionCommand.SkipExecutions skip, Instant now, SimulatedNode node) {
     Job job = node.reader().job(skip.entry().job());
     boolean isLost =
         skip.outcome() == Outcome.MISSED
             ? !Pause.REASON.equals(skip.reason())
             : skip.outcome() == Outcome.SKIPPED
+                && now.minus(COMMIT).isAfter(heldSince)
                 && skip.entry().cause().origin() == SlotEntry.Origin.SCHEDULED
                 && String.valueOf(skip.reason()).startsWith("an earlier execution")
                 && job != null
