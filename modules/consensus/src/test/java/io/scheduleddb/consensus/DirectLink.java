@@ -41,6 +41,10 @@ public final class DirectLink implements PeerLink {
   /// Runs after the store is copied and before the download completes.
   volatile Runnable onTheWay = () -> {};
 
+  /// The number of messages with commands that a frozen node has received.
+  final AtomicInteger unanswered = new AtomicInteger();
+
+  private final Set<String> frozen = ConcurrentHashMap.newKeySet();
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
   private final Set<String> old = ConcurrentHashMap.newKeySet();
 
@@ -56,6 +60,11 @@ public final class DirectLink implements PeerLink {
   /// Makes `address` unreachable.
   void cut(String address) {
     cut.add(address);
+  }
+
+  /// Makes `address` accept commands without ever responding.
+  void freeze(String address) {
+    frozen.add(address);
   }
 
   void restore(String address) {
@@ -100,6 +109,10 @@ public final class DirectLink implements PeerLink {
     if (handler == null || cut.contains(address)) {
       return CompletableFuture.failedFuture(
           new PeerLinkException(address + " is not there", false));
+    }
+    if (topic == Topic.PROPOSE && frozen.contains(address)) {
+      unanswered.incrementAndGet();
+      return new CompletableFuture<>();
     }
     return CompletableFuture.completedFuture(asked(topic, message))
         .thenComposeAsync(each -> handler.respond(topic, each), ForkJoinPool.commonPool())

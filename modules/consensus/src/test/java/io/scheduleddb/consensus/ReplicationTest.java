@@ -89,6 +89,27 @@ class ReplicationTest {
   }
 
   @Test
+  void messagesThatAFrozenLeaderNeverAnswersDoNotDelayItsSuccessor() throws Exception {
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
+      threeNodes.replicators.forEach(each -> each.submit(delete(0)).join());
+      TestCluster.Node leader = threeNodes.cluster.leader();
+      DirectLink link = threeNodes.cluster.link;
+      link.freeze(leader.self.httpAddress());
+      List<RatisReplicator> followers = new ArrayList<>(threeNodes.replicators);
+      followers.remove(leader.replicator());
+      List<CompletableFuture<Reply>> responses = new ArrayList<>();
+      for (int i = 0; i < 4; i++) {
+        responses.add(followers.get(i % 2).submit(delete(1 + i)));
+        Await.SHORT.until("the command is sent", () -> link.unanswered.get() == responses.size());
+      }
+      // Each follower has reached its limit of unanswered messages.
+      followers.forEach(each -> responses.add(each.submit(delete(5))));
+      leader.replicator().division().getRaftServer().close();
+      responses.forEach(response -> assertEquals(new Reply.Done(), response.join()));
+    }
+  }
+
+  @Test
   void aCommandInFlightSurvivesAFailoverAndIsAppliedOnce() throws Exception {
     try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
       List<CompletableFuture<Reply>> responses = new ArrayList<>();

@@ -63,13 +63,22 @@ public final class CommandForwarder implements AutoCloseable {
   private final Duration timeout;
   private final FatalErrors failure;
   private final BlockingQueue<PendingRequest> queue = new LinkedBlockingQueue<>();
-  private final Semaphore messagePermits = new Semaphore(MAX_MESSAGES_IN_FLIGHT);
-  private final Semaphore deferredPermits = new Semaphore(MAX_DEFERRED_MESSAGES);
   private final Thread thread;
   private volatile @Nullable StateMachine stateMachine;
   private volatile Supplier<CompletableFuture<Boolean>> farBehind =
       () -> CompletableFuture.completedFuture(false);
   private volatile boolean closed;
+
+  /// Used only by the thread `forwarder`.
+  private Permits permits = new Permits(Leadership.NONE);
+
+  /// Limits the unanswered messages to the leader of one term. A frozen leader holds its permits
+  /// until the messages time out, which must not delay its successor.
+  private record Permits(long term, Semaphore immediate, Semaphore deferred) {
+    Permits(long term) {
+      this(term, new Semaphore(MAX_MESSAGES_IN_FLIGHT), new Semaphore(MAX_DEFERRED_MESSAGES));
+    }
+  }
 
   /// @param proposer the local proposer, which is used while this node is the leader
   public CommandForwarder(
@@ -200,9 +209,12 @@ public final class CommandForwarder implements AutoCloseable {
         return;
       }
       if (leader != null) {
-        messagePermits.acquire();
-        send(leader, collect(first));
-        return;
+        permits = permits.term == leader.term() ? permits : new Permits(leader.term());
+        if (permits.immediate.tryAcquire(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS)) {
+          send(leader, collect(first));
+          return;
+        }
+        continue;
       }
       if (routes.isLost()) {
         requests.refuse(first, unavailable(NO_LEADER_YET));
@@ -233,10 +245,11 @@ public final class CommandForwarder implements AutoCloseable {
   private void send(MemberRoutes.Leader leader, List<PendingRequest> batch) {
     piggyback(batch.stream().map(PendingRequest::command).toList(), batch::add);
     boolean isDeferred =
-        batch.stream().allMatch(PendingRequest::isDeferred) && deferredPermits.tryAcquire();
+        batch.stream().allMatch(PendingRequest::isDeferred) && permits.deferred.tryAcquire();
     if (isDeferred) {
-      messagePermits.release();
+      permits.immediate.release();
     }
+    Semaphore held = isDeferred ? permits.deferred : permits.immediate;
     ProtoWriter out = PeerMessages.beginPropose(cluster, leader.term(), requests.process());
     for (PendingRequest request : batch) {
       if (checkSupported(request, leader)) {
@@ -249,7 +262,7 @@ public final class CommandForwarder implements AutoCloseable {
     var _ =
         link.send(leader.address(), PeerLink.Topic.PROPOSE, message, timeout)
             .whenComplete((response, failure) -> {
-              (isDeferred ? deferredPermits : messagePermits).release();
+              held.release();
               if (failure == null) {
                 rejected(leader.term(), batch, PeerMessages.readProposed(response));
               } else {
