@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Under a namespace's `concurrency` of 1, another queue gets at most one lease while a queue whose
 /// poll was denied keeps waiting, unless that queue leaves the free capacity unused for half a
-/// second.
+/// second. A change to a queue or to the quota starts a new round.
 final class QueuesTakeTurns extends OrderPromise {
   private static final Duration RESERVATION = Duration.ofMillis(500);
 
@@ -32,6 +32,7 @@ final class QueuesTakeTurns extends OrderPromise {
   @Override
   void applied(Command command, Reply reply, LeaseModel model) {
     if (reply instanceof Reply.QueueSet
+        || reply instanceof Reply.NamespaceStored
         || (freeSince != null && !freeSince.plus(RESERVATION).isAfter(model.now))) {
       denied.clear();
       withWork.clear();
