@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.trial;
 import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.ClusterClient.Reached;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,13 +15,19 @@ public final class ClientFailures {
   private final Map<String, Integer> counts = new TreeMap<>();
   private int unserved;
   private Duration longest = Duration.ZERO;
+  private String slowest = "none";
 
   ClientFailures() {}
 
   /// Records a response's latency, and counts the response if it is an error.
   void note(Reached reached, String job) {
-    waited(reached.took());
     Response response = reached.response();
+    if (reached.took().compareTo(longest) > 0) {
+      longest = reached.took();
+      slowest =
+          "%d from %s for %s at %s"
+              .formatted(response.status(), reached.node(), job, Instant.now());
+    }
     if (response.isOk()) {
       return;
     }
@@ -32,12 +39,11 @@ public final class ClientFailures {
     counts.merge(response.status() + " " + start, 1, Integer::sum);
   }
 
-  private void waited(Duration took) {
-    longest = took.compareTo(longest) > 0 ? took : longest;
-  }
-
   void add(ClientFailures other) {
-    waited(other.longest);
+    if (other.longest.compareTo(longest) > 0) {
+      longest = other.longest;
+      slowest = other.slowest;
+    }
     other.counts.forEach((message, count) -> counts.merge(message, count, Integer::sum));
     unserved += other.unserved;
   }
@@ -50,6 +56,11 @@ public final class ClientFailures {
   /// Returns the longest time that a client waited for a response, including its retry.
   public Duration longest() {
     return longest;
+  }
+
+  /// Describes the response that took [#longest], so that it can be matched to a fault.
+  String slowest() {
+    return slowest;
   }
 
   /// Returns one line per distinct error, with its count.

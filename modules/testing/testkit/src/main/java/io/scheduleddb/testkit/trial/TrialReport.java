@@ -64,6 +64,7 @@ public record TrialReport(History history, List<Violation> violations, ClientFai
     text.append("nothing acknowledged for: median ").append(gaps.median());
     text.append(", max ").append(gaps.max()).append(", all ").append(gaps.gaps());
     text.append("; longest wait for an answer ").append(failures.longest()).append('\n');
+    text.append("slowest response: ").append(failures.slowest()).append('\n');
     Stream.concat(history.faults().stream().map(Fault::toString), failures.lines().stream())
         .forEach(line -> text.append(line).append('\n'));
     violations.forEach(violation -> text.append(violation).append('\n'));
