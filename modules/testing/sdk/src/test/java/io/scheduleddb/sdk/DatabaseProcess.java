@@ -1,9 +1,11 @@
 package io.scheduleddb.sdk;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import java.io.IOException;
 import java.net.URI;
@@ -56,7 +58,6 @@ final class DatabaseProcess {
   /// Starts PgBouncer with transaction pooling in front of a database, and returns its JDBC URL.
   static String startPgBouncer(String postgresUrl, String database) throws IOException {
     DatabaseProcess server = new DatabaseProcess("pgbouncer");
-    int postgresPort = URI.create(postgresUrl.substring("jdbc:".length())).getPort();
     // With round robin, a client's consecutive transactions reach different sessions.
     Path settings =
         Files.writeString(
@@ -69,16 +70,30 @@ final class DatabaseProcess {
             listen_port = %d
             unix_socket_dir =
             auth_type = any
+            admin_users = bench
             pool_mode = transaction
             server_round_robin = 1
             ignore_startup_parameters = extra_float_digits
             """
-                .formatted(database, postgresPort, server.port));
+                .formatted(database, portOf(postgresUrl), server.port));
     Files.setOwner(settings, Files.getOwner(server.folder));
     return server.start(
         "jdbc:postgresql://127.0.0.1:%d/%s?user=bench&prepareThreshold=0"
             .formatted(server.port, database),
         settings.toString());
+  }
+
+  /// Makes the PgBouncer with this JDBC URL close its sessions instead of lending them again.
+  static void reconnectPgBouncer(String url) throws IOException, InterruptedException {
+    // The console rejects the settings that the JDBC driver sends when it connects.
+    String console = "postgresql://bench@127.0.0.1:" + portOf(url) + "/pgbouncer";
+    ExternalProgram.Result psql =
+        ExternalProgram.PSQL.run(Path.of("."), "--no-psqlrc", "--command=RECONNECT", console);
+    assertEquals(0, psql.status(), psql.output());
+  }
+
+  private static int portOf(String url) {
+    return URI.create(url.substring("jdbc:".length())).getPort();
   }
 
   private String start(String url, String... arguments) throws IOException {

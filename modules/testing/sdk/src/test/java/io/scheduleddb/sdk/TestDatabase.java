@@ -24,13 +24,25 @@ public enum TestDatabase {
     return POSTGRESQL.jdbcUrl();
   }
 
-  /// Returns the JDBC URL, or skips the test if the server isn't installed.
+  /// Returns the JDBC URL, or skips the test if the server isn't installed. The caller inherits no
+  /// session from earlier tests.
   public String jdbcUrl() throws IOException, InterruptedException {
     synchronized (URLS) {
       if (!URLS.containsKey(this)) {
         URLS.put(this, start());
       }
+      resetSessions();
       return URLS.get(this);
+    }
+  }
+
+  /// Replaces the sessions that outlive their clients. Behind PgBouncer, an isolation level that is
+  /// set through JDBC stays in whichever session ran the statement.
+  public void resetSessions() throws IOException, InterruptedException {
+    synchronized (URLS) {
+      if (this == PGBOUNCER) {
+        DatabaseProcess.reconnectPgBouncer(URLS.get(this));
+      }
     }
   }
 

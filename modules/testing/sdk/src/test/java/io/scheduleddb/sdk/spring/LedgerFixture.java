@@ -77,8 +77,9 @@ abstract class LedgerFixture {
   }
 
   @BeforeEach
-  void clear() {
+  void clear() throws Exception {
     waiting.drainPermits();
+    database.resetSessions();
     jdbc.update("DELETE FROM ledger_entry");
     context.getBean(JobDeclarations.class).synchronize();
   }
