@@ -107,6 +107,8 @@
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
     <!-- The number of JVMs that run a module's unit tests. -->
     <test.forks>1</test.forks>
+    <!-- Maven's default order depends on the file system, and so differs between clones. -->
+    <test.order>alphabetical</test.order>
     <!-- The program sets this locale when it starts, which tests of its parts skip. With the default sizes, loading and
          compiling classes causes full collections. -->
     <test.common>-Duser.language=en -Duser.country=US -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m</test.common>
@@ -488,6 +490,7 @@
               <LANGUAGE>en</LANGUAGE>
             </environmentVariables>
             <groups>${test.system.tags}</groups>
+            <runOrder>${test.order}</runOrder>
           </configuration>
         </plugin>
         <plugin>
@@ -504,8 +507,7 @@
             </environmentVariables>
             <groups>${test.unit.tags}</groups>
             <forkCount>${test.forks}</forkCount>
-            <!-- The default order depends on the file system, and so differs between clones. -->
-            <runOrder>alphabetical</runOrder>
+            <runOrder>${test.order}</runOrder>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
