@@ -28,7 +28,7 @@ import org.springframework.util.ClassUtils;
 final class StepGuard implements TransactionSynchronization {
   private static final ThreadLocal<StepGuard> CURRENT = new ThreadLocal<>();
 
-  private static final Map<Integer, String> LEVELS =
+  static final Map<Integer, String> LEVELS =
       Map.of(
           TransactionDefinition.ISOLATION_READ_UNCOMMITTED, "READ_UNCOMMITTED",
           TransactionDefinition.ISOLATION_READ_COMMITTED, "READ_COMMITTED",

@@ -124,7 +124,11 @@ final class StepRunner {
     PlatformTransactionManager chosen = requireManager();
     var transaction =
         new StepTransaction(
-            chosen, call.name(), definition, new StepGuard(call.name(), chosen, beans, warning));
+            chosen,
+            call.name(),
+            definition,
+            new StepGuard(call.name(), chosen, beans, warning),
+            this::warnOnce);
     Callable<?> work = call.work();
     StepScope scope = transaction;
     StepRecordTable table = definition.isReadOnly() ? null : records.get().orElse(null);

@@ -4,6 +4,7 @@ import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.StepAction;
 import io.scheduleddb.client.StepScope;
 import java.sql.SQLException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -20,6 +21,7 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
   private final String name;
   private final DefaultTransactionDefinition definition;
   private final StepGuard guard;
+  private final Consumer<String> warning;
   private boolean isCommitted;
   private @Nullable RuntimeException callbackFailure;
 
@@ -27,12 +29,14 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
       PlatformTransactionManager manager,
       String name,
       TransactionDefinition definition,
-      StepGuard guard) {
+      StepGuard guard,
+      Consumer<String> warning) {
     this.definition = new DefaultTransactionDefinition(definition);
     this.definition.setName("step " + name);
     this.guard = guard;
     this.manager = manager;
     this.name = name;
+    this.warning = warning;
   }
 
   /**
@@ -62,6 +66,7 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
       if (TransactionSynchronizationManager.isSynchronizationActive()) {
         TransactionSynchronizationManager.registerSynchronization(this);
       }
+      correctIsolation();
       guard.run(work);
       requireCommittable(status);
       last.run();
@@ -88,6 +93,20 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
    */
   boolean isLocal() {
     return manager instanceof ResourceTransactionManager;
+  }
+
+  private void correctIsolation() {
+    String level = StepGuard.LEVELS.get(definition.getIsolationLevel());
+    if (level == null || !HandlerTransactionListener.HAS_JDBC) {
+      return;
+    }
+    for (TransactionConnection connection : TransactionConnection.bound()) {
+      if (connection.correctIsolation(level.replace('_', ' '))) {
+        warning.accept(
+            "The isolation level %s didn't reach a step's transaction, probably because of transaction pooling in PgBouncer. Steps correct their own level, but the application's other transactions can run at the wrong one; use session pooling, or make the level the database's default"
+                .formatted(level));
+      }
+    }
   }
 
   private void requireCommittable(TransactionStatus status) {

@@ -1,6 +1,7 @@
 package io.scheduleddb.spring;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -54,6 +55,36 @@ record TransactionConnection(ConnectionHandle handle) {
     }
   }
 
+  /**
+   * Gives a new PostgreSQL transaction the level that its manager has requested, and returns
+   * whether it had another. The driver sets the level of the session, but a pooler such as
+   * PgBouncer can run the transaction in a different one. A lazy connection connects.
+   *
+   * @param level the level's name in SQL
+   */
+  boolean correctIsolation(String level) {
+    Connection connection = handle.getConnection();
+    try (Statement statement = connection.createStatement()) {
+      if (!isPostgreSql(connection)) {
+        return false;
+      }
+      // A pool may answer getTransactionIsolation with the value that was set.
+      try (ResultSet actual = statement.executeQuery("SHOW transaction_isolation")) {
+        if (actual.next() && level.equalsIgnoreCase(actual.getString(1))) {
+          return false;
+        }
+      }
+      statement.execute("SET TRANSACTION ISOLATION LEVEL " + level);
+      return true;
+    } catch (SQLException e) {
+      throw new UncategorizedSQLException("setting the isolation level " + level, null, e);
+    }
+  }
+
+  private static boolean isPostgreSql(Connection connection) throws SQLException {
+    return "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
+  }
+
   boolean isConnected() {
     try {
       return isOpen(handle.getConnection());
@@ -68,8 +99,7 @@ record TransactionConnection(ConnectionHandle handle) {
    */
   void requireNotAborted() throws SQLException {
     Connection connection = handle.getConnection();
-    if (isOpen(connection)
-        && "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
+    if (isOpen(connection) && isPostgreSql(connection)) {
       try (Statement statement = connection.createStatement()) {
         statement.execute("SELECT 1");
       }
