@@ -28,7 +28,7 @@ import org.springframework.util.ClassUtils;
 final class StepGuard implements TransactionSynchronization {
   private static final ThreadLocal<StepGuard> CURRENT = new ThreadLocal<>();
 
-  static final Map<Integer, String> LEVELS =
+  private static final Map<Integer, String> LEVELS =
       Map.of(
           TransactionDefinition.ISOLATION_READ_UNCOMMITTED, "READ_UNCOMMITTED",
           TransactionDefinition.ISOLATION_READ_COMMITTED, "READ_COMMITTED",
@@ -88,7 +88,7 @@ final class StepGuard implements TransactionSynchronization {
     }
     if (routes.stream().anyMatch(RoutingWatch::hasChanged)) {
       throw JobFailedException.permanent(
-          "the step \"%s\" was rolled back, because it changed the routing key of the DataSource after its transaction had connected; choose the key before the step, or set scheduled-db.steps.transactional=false"
+          "the step \"%s\" was rolled back, because it changed the routing key of the DataSource after its transaction had connected; choose the key before the step, or use job.step with scheduled-db.steps.transactional=false"
               .formatted(step));
     }
   }
@@ -126,12 +126,16 @@ final class StepGuard implements TransactionSynchronization {
                     beans, TransactionManager.class, qualifier)));
   }
 
+  static String levelName(int level) {
+    return LEVELS.getOrDefault(level, String.valueOf(level));
+  }
+
   private void requireIsolation(int level, String subject) {
     if (level != TransactionDefinition.ISOLATION_DEFAULT && level > isolation()) {
       violation =
           JobFailedException.permanent(
-              "%s needs the isolation level %s, but would join the transaction of the step \"%s\" at %s; give the step that level with TransactionalSteps, or set scheduled-db.steps.transactional=false"
-                  .formatted(subject, LEVELS.get(level), step, LEVELS.get(isolation())));
+              "%s needs the isolation level %s, but would join the transaction of the step \"%s\" at %s; give the step that level with TransactionalSteps, or use job.step with scheduled-db.steps.transactional=false"
+                  .formatted(subject, levelName(level), step, levelName(isolation())));
       throw violation;
     }
   }

@@ -31,6 +31,7 @@ final class StepRunner {
   private final BeanFactory beans;
   private final @Nullable Boolean isTransactional;
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+  private final StepIsolation isolation = new StepIsolation(this::warnOnce);
 
   /** The arguments of {@link JobContext#step}. */
   record Call(String name, Type type, Callable<?> work, StepScope scope) {}
@@ -127,8 +128,8 @@ final class StepRunner {
             chosen,
             call.name(),
             definition,
-            new StepGuard(call.name(), chosen, beans, warning),
-            this::warnOnce);
+            isolation,
+            new StepGuard(call.name(), chosen, beans, warning));
     Callable<?> work = call.work();
     StepScope scope = transaction;
     StepRecordTable table = definition.isReadOnly() ? null : records.get().orElse(null);

@@ -4,7 +4,6 @@ import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.StepAction;
 import io.scheduleddb.client.StepScope;
 import java.sql.SQLException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -20,8 +19,8 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
   private final PlatformTransactionManager manager;
   private final String name;
   private final DefaultTransactionDefinition definition;
+  private final StepIsolation isolation;
   private final StepGuard guard;
-  private final Consumer<String> warning;
   private boolean isCommitted;
   private @Nullable RuntimeException callbackFailure;
 
@@ -29,14 +28,14 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
       PlatformTransactionManager manager,
       String name,
       TransactionDefinition definition,
-      StepGuard guard,
-      Consumer<String> warning) {
+      StepIsolation isolation,
+      StepGuard guard) {
     this.definition = new DefaultTransactionDefinition(definition);
     this.definition.setName("step " + name);
+    this.isolation = isolation;
     this.guard = guard;
     this.manager = manager;
     this.name = name;
-    this.warning = warning;
   }
 
   /**
@@ -61,21 +60,16 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
 
   /** Runs the work and then {@code last}, which is skipped if the transaction can't commit. */
   void run(StepAction work, Runnable last) throws Exception {
-    TransactionStatus status = manager.getTransaction(definition);
+    TransactionStatus status = isolation.begin(manager, definition);
     try {
       if (TransactionSynchronizationManager.isSynchronizationActive()) {
         TransactionSynchronizationManager.registerSynchronization(this);
       }
-      correctIsolation();
       guard.run(work);
       requireCommittable(status);
       last.run();
     } catch (Throwable e) {
-      try {
-        manager.rollback(status);
-      } catch (RuntimeException alsoFailed) {
-        e.addSuppressed(alsoFailed);
-      }
+      rollBack(manager, status, e);
       throw e;
     }
     try {
@@ -88,25 +82,21 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
     }
   }
 
+  /** Rolls back without hiding the failure that caused it. */
+  static void rollBack(
+      PlatformTransactionManager manager, TransactionStatus status, Throwable cause) {
+    try {
+      manager.rollback(status);
+    } catch (RuntimeException alsoFailed) {
+      cause.addSuppressed(alsoFailed);
+    }
+  }
+
   /**
    * Returns false for a manager such as that of JTA, which enlists any connection on its first use.
    */
   boolean isLocal() {
     return manager instanceof ResourceTransactionManager;
-  }
-
-  private void correctIsolation() {
-    String level = StepGuard.LEVELS.get(definition.getIsolationLevel());
-    if (level == null || !HandlerTransactionListener.HAS_JDBC) {
-      return;
-    }
-    for (TransactionConnection connection : TransactionConnection.bound()) {
-      if (connection.correctIsolation(level.replace('_', ' '))) {
-        warning.accept(
-            "The isolation level %s didn't reach a step's transaction, probably because of transaction pooling in PgBouncer. Steps correct their own level, but the application's other transactions can run at the wrong one; use session pooling, or make the level the database's default"
-                .formatted(level));
-      }
-    }
   }
 
   private void requireCommittable(TransactionStatus status) {

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
 import org.apache.commons.logging.Log;
@@ -14,6 +15,7 @@ import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHandle;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.ConnectionProxy;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -49,40 +51,33 @@ record TransactionConnection(ConnectionHandle handle) {
 
   private int isolation() {
     try {
-      return handle.getConnection().getTransactionIsolation();
+      Connection connection = handle.getConnection();
+      if (!isOpen(connection) || !isPostgreSql()) {
+        return connection.getTransactionIsolation();
+      }
+      // The driver's own query doesn't begin the transaction, so a pooler can send it elsewhere.
+      try (Statement statement = connection.createStatement();
+          ResultSet row = statement.executeQuery("SHOW transaction_isolation")) {
+        row.next();
+        return Isolation.valueOf(row.getString(1).toUpperCase(Locale.ROOT).replace(' ', '_'))
+            .value();
+      }
     } catch (SQLException e) {
       throw new UncategorizedSQLException("reading the isolation level", null, e);
     }
   }
 
-  /**
-   * Gives a new PostgreSQL transaction the level that its manager has requested, and returns
-   * whether it had another. The driver sets the level of the session, but a pooler such as
-   * PgBouncer can run the transaction in a different one. A lazy connection connects.
-   *
-   * @param level the level's name in SQL
-   */
-  boolean correctIsolation(String level) {
-    Connection connection = handle.getConnection();
-    try (Statement statement = connection.createStatement()) {
-      if (!isPostgreSql(connection)) {
-        return false;
-      }
-      // A pool may answer getTransactionIsolation with the value that was set.
-      try (ResultSet actual = statement.executeQuery("SHOW transaction_isolation")) {
-        if (actual.next() && level.equalsIgnoreCase(actual.getString(1))) {
-          return false;
-        }
-      }
-      statement.execute("SET TRANSACTION ISOLATION LEVEL " + level);
-      return true;
-    } catch (SQLException e) {
-      throw new UncategorizedSQLException("setting the isolation level " + level, null, e);
+  /** Sets the level of a PostgreSQL transaction, but not that of its session. */
+  void setIsolation(int level) throws SQLException {
+    try (Statement statement = handle.getConnection().createStatement()) {
+      statement.execute(
+          "SET TRANSACTION ISOLATION LEVEL " + StepGuard.levelName(level).replace('_', ' '));
     }
   }
 
-  private static boolean isPostgreSql(Connection connection) throws SQLException {
-    return "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName());
+  /** Returns whether the database is PostgreSQL. This makes a lazy proxy connect. */
+  boolean isPostgreSql() throws SQLException {
+    return "PostgreSQL".equals(handle.getConnection().getMetaData().getDatabaseProductName());
   }
 
   boolean isConnected() {
@@ -99,7 +94,7 @@ record TransactionConnection(ConnectionHandle handle) {
    */
   void requireNotAborted() throws SQLException {
     Connection connection = handle.getConnection();
-    if (isOpen(connection) && isPostgreSql(connection)) {
+    if (isOpen(connection) && isPostgreSql()) {
       try (Statement statement = connection.createStatement()) {
         statement.execute("SELECT 1");
       }

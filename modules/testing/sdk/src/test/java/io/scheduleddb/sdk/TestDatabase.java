@@ -31,18 +31,11 @@ public enum TestDatabase {
       if (!URLS.containsKey(this)) {
         URLS.put(this, start());
       }
-      resetSessions();
-      return URLS.get(this);
-    }
-  }
-
-  /// Replaces the sessions that outlive their clients. Behind PgBouncer, an isolation level that is
-  /// set through JDBC stays in whichever session ran the statement.
-  public void resetSessions() throws IOException, InterruptedException {
-    synchronized (URLS) {
       if (this == PGBOUNCER) {
+        // Its sessions outlive their clients, with any isolation level that those have set.
         DatabaseProcess.reconnectPgBouncer(URLS.get(this));
       }
+      return URLS.get(this);
     }
   }
 

@@ -77,9 +77,8 @@ abstract class LedgerFixture {
   }
 
   @BeforeEach
-  void clear() throws Exception {
+  void clear() {
     waiting.drainPermits();
-    database.resetSessions();
     jdbc.update("DELETE FROM ledger_entry");
     context.getBean(JobDeclarations.class).synchronize();
   }
