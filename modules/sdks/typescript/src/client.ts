@@ -1,22 +1,22 @@
-import { type CallbackOptions, CallbackRunner } from './callback-runner.js';
-import { type ClientOptions, optionsOf } from './client-options.js';
-import { Executions } from './executions.js';
-import { byName, type HandlerMethods, type TaskHandler } from './handlers.js';
-import { JobHandle } from './job-handle.js';
-import { holders, scheduledTimes } from './job-outcome.js';
-import { type EnqueuedJob, Jobs } from './jobs.js';
-import { LeaseReporter } from './lease-reporter.js';
-import type { Handler } from './leased-job.js';
-import { Leases } from './leases.js';
-import { NamedResources, Queues } from './named-resources.js';
-import type { ApiRequest, RequestOptions } from './request.js';
-import type * as Api from './schemas.js';
-import type { Task } from './task.js';
-import { type EnqueueOptions, TaskEnqueuer } from './task-enqueuer.js';
-import type { Fixed, TaskArguments } from './task-options.js';
-import { Transport } from './transport.js';
-import type { WebhookCall } from './webhook-call.js';
-import { Worker, type WorkerOptions } from './worker.js';
+import type { ApiRequest, RequestOptions } from './api/request.js';
+import type * as Api from './api/schemas.js';
+import { type ClientOptions, optionsOf } from './http/client-options.js';
+import { Transport } from './http/transport.js';
+import { LeaseReporter } from './reporting/lease-reporter.js';
+import { Executions } from './resources/executions.js';
+import { holders, scheduledTimes } from './resources/job-outcome.js';
+import { type EnqueuedJob, Jobs } from './resources/jobs.js';
+import { Leases } from './resources/leases.js';
+import { NamedResources, Queues } from './resources/named-resources.js';
+import { byName, type HandlerMethods, type TaskHandler } from './tasks/handlers.js';
+import { JobHandle } from './tasks/job-handle.js';
+import type { Handler } from './tasks/leased-job.js';
+import type { Task } from './tasks/task.js';
+import { type EnqueueOptions, TaskEnqueuer } from './tasks/task-enqueuer.js';
+import type { Fixed, TaskArguments } from './tasks/task-options.js';
+import { type CallbackOptions, CallbackRunner } from './webhooks/callback-runner.js';
+import type { WebhookCall } from './webhooks/webhook-call.js';
+import { Worker, type WorkerOptions } from './worker/worker.js';
 
 /** A client for a Scheduled-DB cluster. Create one and share it. It needs no closing. */
 export class ScheduledDb {

@@ -1,7 +1,7 @@
-export type { AbandonedHandler } from './abandoned-handlers.js';
-export type { CallbackOptions } from './callback-runner.js';
+export type { JobInput } from './api/job-input.js';
+export type { ApiRequest, IdempotentOptions, RequestOptions, RevisionOptions } from './api/request.js';
+export type * from './api/schemas.js';
 export { ScheduledDb } from './client.js';
-export type { ClientOptions } from './client-options.js';
 export {
   ApiError,
   AuthenticationError,
@@ -14,13 +14,17 @@ export {
   ScheduledDbError,
   UnavailableError,
   WebhookVerificationError,
-} from './errors.js';
-export type { ExecutionId, Executions } from './executions.js';
-export type { HandlerOptions } from './handler-options.js';
-export type { HandlerMethods, TaskHandler } from './handlers.js';
-export type { JobHandle, ResultOptions } from './job-handle.js';
-export type { JobInput } from './job-input.js';
-export type { BatchOptions, CreatedJob, EnqueuedJob, JobPatch, Jobs, ReplaceOptions } from './jobs.js';
+} from './errors/errors.js';
+export { JobCancelledError, JobFailedError, JobTimedOutError, WaitTimeoutError } from './errors/outcome-errors.js';
+export type { ClientOptions } from './http/client-options.js';
+export { ResultTooLargeError } from './json/results.js';
+export type { ExecutionId, Executions } from './resources/executions.js';
+export type { BatchOptions, CreatedJob, EnqueuedJob, JobPatch, Jobs, ReplaceOptions } from './resources/jobs.js';
+export type { Leases } from './resources/leases.js';
+export type { NamedResources, Queues } from './resources/named-resources.js';
+export type { Listing, Page } from './resources/resource.js';
+export type { HandlerMethods, TaskHandler } from './tasks/handlers.js';
+export type { JobHandle, ResultOptions } from './tasks/job-handle.js';
 export {
   type FailureOptions,
   type Handler,
@@ -29,13 +33,7 @@ export {
   JobStoppedError,
   type LeasedJob,
   type Middleware,
-} from './leased-job.js';
-export type { Leases } from './leases.js';
-export type { NamedResources, Queues } from './named-resources.js';
-export { JobCancelledError, JobFailedError, JobTimedOutError, WaitTimeoutError } from './outcome-errors.js';
-export type { ApiRequest, IdempotentOptions, RequestOptions, RevisionOptions } from './request.js';
-export type { Listing, Page } from './resource.js';
-export { ResultTooLargeError } from './results.js';
+} from './tasks/leased-job.js';
 export {
   type CallOptions,
   type ChildGroup,
@@ -46,15 +44,17 @@ export {
   JobSuspension,
   type StepContext,
   type Stored,
-} from './resumable.js';
-export type * from './schemas.js';
-export type { VerificationKey } from './signatures.js';
-export { defineTask, type Task } from './task.js';
-export type { TaskDefinition } from './task-definition.js';
-export type { EnqueueOptions } from './task-enqueuer.js';
-export type { TaskChild, TaskDefaults, TaskJobOptions } from './task-options.js';
-export { type Schema, type SchemaIssue, typed, ValidationError } from './validation.js';
-export { type RequestHeaders, WebhookCall } from './webhook-call.js';
-export { type VerifierOptions, WebhookVerifier } from './webhook-verifier.js';
-export type { Worker, WorkerOptions } from './worker.js';
-export type { WorkerEvents } from './worker-events.js';
+} from './tasks/resumable.js';
+export { defineTask, type Task } from './tasks/task.js';
+export type { TaskDefinition } from './tasks/task-definition.js';
+export type { EnqueueOptions } from './tasks/task-enqueuer.js';
+export type { TaskChild, TaskDefaults, TaskJobOptions } from './tasks/task-options.js';
+export { type Schema, type SchemaIssue, typed, ValidationError } from './tasks/validation.js';
+export type { CallbackOptions } from './webhooks/callback-runner.js';
+export type { VerificationKey } from './webhooks/signatures.js';
+export { type RequestHeaders, WebhookCall } from './webhooks/webhook-call.js';
+export { type VerifierOptions, WebhookVerifier } from './webhooks/webhook-verifier.js';
+export type { AbandonedHandler } from './worker/abandoned-handlers.js';
+export type { HandlerOptions } from './worker/handler-options.js';
+export type { Worker, WorkerOptions } from './worker/worker.js';
+export type { WorkerEvents } from './worker/worker-events.js';

@@ -2,11 +2,11 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { ScheduledDb } from './client.js';
-import { ApiError, ScheduledDbError } from './errors.js';
-import type { HandlerMethods, TaskHandler } from './handlers.js';
-import { findJava } from './java-finder.js';
-import type { Handler } from './leased-job.js';
-import type { Worker, WorkerOptions } from './worker.js';
+import { ApiError, ScheduledDbError } from './errors/errors.js';
+import type { HandlerMethods, TaskHandler } from './tasks/handlers.js';
+import type { Handler } from './tasks/leased-job.js';
+import { findJava } from './test-node/java-finder.js';
+import type { Worker, WorkerOptions } from './worker/worker.js';
 
 const START_TIMEOUT_MS = 60_000;
 const ADVANCE_TIMEOUT_MS = 600_000;

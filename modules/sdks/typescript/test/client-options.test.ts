@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { optionsOf } from '../src/client-options.js';
+import { optionsOf } from '../src/http/client-options.js';
 
 it('never takes a list of URLs or a URL for options without a url', () => {
   const urls = ['http://a.test/', 'http://b.test/'];

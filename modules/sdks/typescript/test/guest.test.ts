@@ -10,8 +10,8 @@ import { after, describe, it } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import * as sdk from '../src/index.js';
-import { guard } from '../src/rejection-guard.js';
-import { forgetErrors, recreatedError } from '../src/stored-errors.js';
+import { guard } from '../src/replay/rejection-guard.js';
+import { forgetErrors, recreatedError } from '../src/replay/stored-errors.js';
 import { recipe } from './support/recipes.js';
 import { serve, suiteNode } from './support/servers.js';
 
@@ -22,7 +22,7 @@ after(() => rmSync(directory, { recursive: true }));
 // A second copy, which a request loads, and whose classes are anonymous as after minification.
 cpSync(new URL('../src', import.meta.url), directory, { recursive: true });
 writeFileSync(join(directory, 'package.json'), '{"type": "module"}');
-for (const file of ['errors.js', 'outcome-errors.js'].map((name) => join(directory, name))) {
+for (const file of ['errors/errors.js', 'errors/outcome-errors.js'].map((name) => join(directory, name))) {
   writeFileSync(
     file,
     readFileSync(file, 'utf8').replace(/^export class (\w+) extends \w+ \{/gm, '$& static name = "N";'),
@@ -53,7 +53,7 @@ it("an application's classes are not confused with those of the package", () => 
 });
 
 it('copies wrap process.emit once each, and again only if it was restored', async () => {
-  const other = await load('rejection-guard.js');
+  const other = await load('replay/rejection-guard.js');
   const original = process.emit;
   const emits = [guard, other.guard, guard, other.guard].map((each) => each(new Error()) && process.emit);
   assert.equal(new Set(emits).size, 2);
@@ -64,7 +64,7 @@ it('copies wrap process.emit once each, and again only if it was restored', asyn
 
 it('copies share the hook for replayed errors, and the last one removes it', async () => {
   class Declined extends Error {}
-  const other = await load('stored-errors.js');
+  const other = await load('replay/stored-errors.js');
   const [first, second] = [recreatedError, other.recreatedError].map((each) => each({ classes: ['Declined'] }));
   assert.ok(first instanceof Declined);
   forgetErrors([first]);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { describe, it } from 'node:test';
-import { summaryOf, traceOf } from '../src/error-text.js';
+import { summaryOf, traceOf } from '../src/errors/error-text.js';
 import {
   type Handler,
   JobFailure,

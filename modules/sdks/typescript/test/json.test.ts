@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { runInNewContext } from 'node:vm';
-import { decode, encode, encodeRequest } from '../src/json.js';
+import { decode, encode, encodeRequest } from '../src/json/json.js';
 
 it('random values survive a round trip, including large integers and strings that look like them', () => {
   let seed = 1;

@@ -19,7 +19,9 @@ function currentApi(): string[] {
   execFileSync(`${PACKAGE}../../../node_modules/.bin/tsc`, [...options, '--outDir', output], { cwd: PACKAGE });
   const { name, exports } = JSON.parse(readFileSync(`${PACKAGE}package.json`, 'utf8'));
   const entries = Object.keys(exports).map((path) => [name + path.slice(1), basename(exports[path].default, '.js')]);
-  const files = readdirSync(output).map((file) => [basename(file, '.d.ts'), readFileSync(`${output}/${file}`, 'utf8')]);
+  const files = readdirSync(output, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.d.ts'))
+    .map((file) => [file.replace(/\.d\.ts$/, ''), readFileSync(`${output}/${file}`, 'utf8')]);
   return listApi(Object.fromEntries(entries), Object.fromEntries(files));
 }
 

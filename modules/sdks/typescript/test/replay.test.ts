@@ -16,8 +16,8 @@ import {
   ScheduledDb,
   type WorkerOptions,
 } from '../src/index.js';
-import { lostParts } from '../src/stored-errors.js';
-import { clampedDuration } from '../src/wait-durations.js';
+import { lostParts } from '../src/replay/stored-errors.js';
+import { clampedDuration } from '../src/replay/wait-durations.js';
 import { type Runtime, randomHandler, randomOf, runWithPlainPromises } from './support/random-handlers.js';
 import { proxy, START, suiteNode } from './support/servers.js';
 import { until } from './support/until.js';

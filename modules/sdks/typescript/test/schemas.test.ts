@@ -6,8 +6,8 @@ import { PACKAGE } from './support/openapi.js';
 import { renderSchemaTypes } from './support/schema-types.js';
 
 it('the types match openapi.yaml', () => {
-  const isCurrent = readFileSync(`${PACKAGE}src/schemas.ts`, 'utf8') === renderSchemaTypes();
-  assert.ok(isCurrent, 'src/schemas.ts is out of date. Run: GOLDEN_UPDATE=true scripts/test-typescript');
+  const isCurrent = readFileSync(`${PACKAGE}src/api/schemas.ts`, 'utf8') === renderSchemaTypes();
+  assert.ok(isCurrent, 'src/api/schemas.ts is out of date. Run: GOLDEN_UPDATE=true scripts/test-typescript');
 });
 
 // The compiler checks that the types accept what the manual shows, and reject mistakes.

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { it } from 'node:test';
-import { findJava } from '../src/java-finder.js';
+import { findJava } from '../src/test-node/java-finder.js';
 import { TestNode } from '../src/testing.js';
 
 it('connects to a running test node, resets it, and leaves it running', async (t) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { boundedWarnings } from '../src/warnings.js';
+import { boundedWarnings } from '../src/runtime/warnings.js';
 
 it('emits each warning once, and at most 100 an hour', (t) => {
   t.mock.timers.enable({ apis: ['Date'] });

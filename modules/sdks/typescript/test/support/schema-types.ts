@@ -1,4 +1,4 @@
-// Translates the schemas that the SDK uses from openapi.yaml into the TypeScript types of src/schemas.ts.
+// Translates the schemas that the SDK uses from openapi.yaml into the TypeScript types of src/api/schemas.ts.
 import { jsonSchema, type Operation, operations, resolve, type Schema, schemas } from './openapi.js';
 
 /** The operations that have a method in the SDK. */

@@ -4,8 +4,8 @@ import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { after, before, beforeEach, type TestContext } from 'node:test';
+import type { Problem } from '../../src/api/schemas.js';
 import { WebhookCall } from '../../src/index.js';
-import type { Problem } from '../../src/schemas.js';
 import { TestNode, type TestNodeOptions } from '../../src/testing.js';
 import { differences, jsonSchema, operations, resolve, schemas } from './openapi.js';
 

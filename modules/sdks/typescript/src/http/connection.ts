@@ -1,0 +1,179 @@
+import http from 'node:http';
+import https from 'node:https';
+import { performance } from 'node:perf_hooks';
+import type { TLSSocket } from 'node:tls';
+import { urlToHttpOptions } from 'node:url';
+import { IS_WORKERD } from '../runtime/workerd.js';
+import type { ClientOptions } from './client-options.js';
+import { parseProxy, tunnelAgent } from './proxy.js';
+import { startResponseTimer } from './response-timer.js';
+
+/** The server closes a connection after 60 s without a request, so the client must drop it earlier. */
+const IDLE_TIMEOUT_MS = 30_000;
+const MAX_CONNECTIONS = 64;
+const MAX_RESPONSE_BYTES = 512 * 1024 * 1024 - 1024;
+/** One value of the `Warning` header. A proxy, or workerd, joins several with commas. */
+const WARNING = /\d{3} \S+ "(?:[^"\\]|\\.)*"/g;
+
+export interface HttpRequest {
+  method: string;
+  target: string;
+  headers: Record<string, string>;
+  body: string | undefined;
+  /** A poll or a lease report, which must neither occupy nor wait for one of the limited connections. */
+  urgent: boolean;
+  /** Whether waiting for a connection counts toward the time limit even while the node serves other requests. */
+  countsQueueTime: boolean;
+  signal: AbortSignal | undefined;
+}
+
+export type HttpResult =
+  | { kind: 'response'; status: number; headers: http.IncomingHttpHeaders; warnings: string[]; body: string }
+  | { kind: 'failure'; reason: string; mayHaveArrived: boolean; timedOut: boolean };
+
+/** The connections to one node. */
+export class Connection {
+  readonly url: string;
+  /** Passing the URL itself would convert it again for each request. */
+  readonly #address: http.RequestOptions;
+  readonly #prefix: string;
+  /** The headers for a proxy that forwards plain HTTP. */
+  readonly #proxyHeaders: Record<string, string> | undefined;
+  /** Names the proxy in failures. */
+  readonly #route: string = '';
+  readonly #agent: http.Agent;
+  readonly #urgentAgent: http.Agent;
+  /** When a request on one of the limited connections last succeeded. */
+  #lastServed = 0;
+
+  constructor(url: string, { ca, cert, key, proxy: proxyUrl, createAgent }: ClientOptions) {
+    const base = URL.canParse(url) ? new URL(url) : undefined;
+    if (base?.username || base?.password) {
+      throw new TypeError(`The URL of ${base.host} must not contain credentials; use the option apiKey`);
+    }
+    if (!base || !/^https?:$/.test(base.protocol) || base.search || base.hash) {
+      throw new TypeError(`"${url}" is not a node's URL; expected one such as http://localhost:8080`);
+    }
+    this.#address = urlToHttpOptions(base);
+    this.#prefix = base.pathname.replace(/\/+$/, '');
+    this.url = base.href.replace(/\/+$/, '');
+    if ((cert === undefined) !== (key === undefined)) {
+      throw new TypeError(
+        `${cert === undefined ? 'cert' : 'key'} is missing; a client certificate needs both cert and key`,
+      );
+    }
+    const { Agent, globalAgent } = base.protocol === 'https:' ? https : http;
+    // Node.js applies NODE_USE_ENV_PROXY only to its global agents.
+    const proxyEnv = (globalAgent as { options?: { proxyEnv?: NodeJS.ProcessEnv } }).options?.proxyEnv;
+    const options = {
+      keepAlive: true,
+      timeout: IDLE_TIMEOUT_MS,
+      ca,
+      cert,
+      key,
+      proxyEnv: proxyUrl ? undefined : proxyEnv,
+    };
+    let create = createAgent ?? ((all: https.AgentOptions) => new Agent(all));
+    if (proxyUrl) {
+      if (createAgent) {
+        throw new TypeError('Both proxy and createAgent are set; expected only one of them');
+      }
+      const proxy = parseProxy(proxyUrl);
+      this.#route = ` (through the proxy ${proxy.host}:${proxy.port})`;
+      if (base.protocol === 'https:') {
+        create = (all) => tunnelAgent(proxy, base, all);
+      } else {
+        this.#address = { protocol: 'http:', hostname: proxy.host, port: proxy.port };
+        this.#prefix = this.url;
+        this.#proxyHeaders = { ...proxy.headers, host: base.host };
+      }
+    }
+    this.#agent = create({ ...options, maxSockets: MAX_CONNECTIONS });
+    this.#urgentAgent = create(options);
+  }
+
+  /** Makes one attempt, which ends after `timeoutMs` or when the request's signal is aborted. */
+  send(
+    { method, target, headers: own, body, urgent, countsQueueTime, signal }: HttpRequest,
+    timeoutMs: number,
+  ): Promise<HttpResult & { queuedMs: number }> {
+    return new Promise((resolve) => {
+      const { protocol, hostname, port } = this.#address;
+      const isSecure = protocol === 'https:';
+      const path = this.#prefix + target;
+      const headers = this.#proxyHeaders ? { ...this.#proxyHeaders, ...own } : own;
+      const agent = urgent ? this.#urgentAgent : this.#agent;
+      const request = (isSecure ? https : http).request({ protocol, hostname, port, method, path, headers, agent });
+      // The requests of workerd have no socket that shows when they are sent.
+      let mayHaveArrived = IS_WORKERD;
+      const created = performance.now();
+      let fixedStart = urgent || countsQueueTime ? created : undefined;
+      const start = () => fixedStart ?? Math.max(created, this.#lastServed);
+      const finish = (result: HttpResult) => {
+        cancelTimer();
+        signal?.removeEventListener('abort', abort);
+        resolve(Object.assign(result, { queuedMs: start() - created }));
+        if (!urgent && result.kind === 'response' && result.status < 429) {
+          this.#lastServed = performance.now();
+        }
+      };
+      const fail = (reason: string, timedOut = false) => {
+        finish({ kind: 'failure', reason: reason + this.#route, mayHaveArrived, timedOut });
+        request.destroy();
+      };
+      const abort = () => fail('aborted');
+      const cancelTimer = startResponseTimer(timeoutMs, start, () => {
+        if (request.reusedSocket) {
+          this.#closeIdle();
+        }
+        fail(
+          `no ${request.socket || IS_WORKERD ? 'response' : 'free connection'} within ${Math.round(timeoutMs)} ms`,
+          true,
+        );
+      });
+      signal?.addEventListener('abort', abort);
+      request.on('socket', (socket) => {
+        fixedStart = start();
+        // The socket of a tunnel is never `connecting`, so only its handshake shows whether it is open.
+        mayHaveArrived =
+          request.reusedSocket ||
+          (isSecure && this.#route ? Boolean((socket as TLSSocket).getFinished()) : !socket.connecting);
+        if (!mayHaveArrived) {
+          socket.once(isSecure ? 'secureConnect' : 'connect', () => {
+            mayHaveArrived = true;
+          });
+        }
+      });
+      request.on('error', (error: NodeJS.ErrnoException) => fail(error.message || error.code || error.name));
+      request.on('response', (response) => read(response, finish, fail));
+      request.end(body);
+    });
+  }
+
+  /** A NAT or a load balancer that has forgotten one idle connection has usually forgotten the others, too. */
+  #closeIdle(): void {
+    for (const { freeSockets = {} } of [this.#agent, this.#urgentAgent]) {
+      for (const socket of Object.values(freeSockets).flat()) {
+        socket?.destroy();
+      }
+    }
+  }
+}
+
+function read(response: http.IncomingMessage, finish: (result: HttpResult) => void, fail: (reason: string) => void) {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  response.on('data', (chunk: Buffer) => {
+    chunks.push(chunk);
+    bytes += chunk.length;
+    if (bytes > MAX_RESPONSE_BYTES) {
+      fail(`the response is larger than ${MAX_RESPONSE_BYTES} bytes`);
+    }
+  });
+  response.on('error', () => fail('the connection closed during the response'));
+  response.on('end', () => {
+    const { statusCode: status = 0, headers } = response;
+    const warnings = headers.warning ? (headers.warning.match(WARNING) ?? [headers.warning]) : [];
+    finish({ kind: 'response', status, headers, warnings, body: Buffer.concat(chunks).toString() });
+  });
+}

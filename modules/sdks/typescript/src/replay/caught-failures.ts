@@ -1,0 +1,136 @@
+import { chainOf } from '../errors/error-text.js';
+import { JobFailure } from '../tasks/leased-job.js';
+import type { HandlerPass } from './handler-pass.js';
+import { type Call, isUnhandled } from './pending-call.js';
+import { advance, storedFailure } from './step-names.js';
+import type { StepHost, StepRequests } from './step-requests.js';
+import { lostParts } from './stored-errors.js';
+import { MAX_NOTES, MAX_STEPS, RETRY_NOTE } from './worker-notes.js';
+
+/**
+ * Stores the failures that a handler has caught, so that later passes take the same path.
+ *
+ * A failure that a wait follows is permanent. One that only a step follows is provisional, because that step may be in a
+ * `finally` block. If the handler then throws the failure or snoozes, a note revokes it, and its step runs again.
+ */
+export class CaughtFailures {
+  /** Whether the handler has failed only because of an earlier attempt's failure, which is now revoked. */
+  needsAnotherPass = false;
+  readonly #host: StepHost;
+  readonly #pass: HandlerPass;
+  readonly #requests: StepRequests;
+  /** The calls of this pass that have thrown a provisional failure. */
+  readonly #provisional = new Set<Call>();
+  #storing: Promise<unknown> = Promise.resolve();
+  #hasProgress = false;
+
+  constructor(host: StepHost, pass: HandlerPass, requests: StepRequests) {
+    this.#host = host;
+    this.#pass = pass;
+    this.#requests = requests;
+  }
+
+  onReplay(call: Call): void {
+    if (call.failure?.stored && !this.#pass.names.isPermanent(call.failure.stored)) {
+      this.#provisional.add(call);
+    }
+  }
+
+  /** Stores the failures that have led to a step whose work has succeeded. */
+  async storeBefore(call: Call): Promise<void> {
+    const { journal, names, size } = this.#pass;
+    this.#hasProgress = true;
+    if (!journal.isOrdered) {
+      return;
+    }
+    for (const [name, state] of names.failing()) {
+      const { use, failed } = state;
+      const last = failed.at(-1) as Call;
+      const isCaught = !isUnhandled(last) && (last.rejection?.at ?? Infinity) <= call.madeAt;
+      const hasRoom = journal.failures + this.#provisional.size < MAX_NOTES && size < MAX_STEPS - MAX_NOTES;
+      if (isCaught && hasRoom && !state.pending && last.outer === undefined) {
+        advance(state);
+        this.#provisional.add(last);
+        this.#storing = this.#storing.then(() => this.#store(name, use, failed, true));
+      }
+    }
+    await this.#storing;
+    // A later pass must fail as often as this one did. Otherwise it would skip the `catch` blocks, and number the later
+    // steps differently. The record takes a step, so it is omitted near the limit if no numbers depend on it.
+    if (call.state.failed.length > 0 && (size < MAX_STEPS / 2 || names.hasRepeats)) {
+      await this.#requests.store(call.name, call.use, storedFailure(call.state.failed), true);
+      advance(call.state);
+      call.use = call.state.use;
+    }
+  }
+
+  /** A handler that reaches a wait has acted on the failures that it caught, whereas a snooze is used to retry. */
+  async onSuspension(calls: Call[]): Promise<void> {
+    const waits = calls.filter(({ kind }) => kind !== 'snooze' && kind !== 'step');
+    const isSnoozing = calls.some(({ kind }) => kind === 'snooze');
+    const isRetried = ({ rejection }: Call) =>
+      isSnoozing && !waits.some(({ madeAt }) => madeAt >= (rejection?.at ?? 0));
+    const provisional = calls.some((call) => call.isHandedBack) || undefined;
+    const stores = this.#pass.names.failing().map(async ([name, { use, failed }]) => {
+      const last = failed.at(-1) as Call;
+      if (!isUnhandled(last) && !isRetried(last)) {
+        await this.#store(name, use, failed, provisional);
+      }
+    });
+    await Promise.all(stores);
+    this.#warnOfRetry(await this.#revoke([...this.#provisional].filter(isRetried)), 'snoozes');
+  }
+
+  /**
+   * Revokes the failures that have caused an error. An error of the handler's own can be a reaction to them, as in "3
+   * items failed", or be unrelated. It counts as a reaction if it is final, or once a later attempt gets no further.
+   */
+  async onThrow(error: unknown, isOwn: boolean): Promise<void> {
+    const chain = chainOf(error);
+    const isOld = ({ failure }: Call) => (failure?.stored?.attempt ?? Infinity) < this.#host.lease.attempt;
+    const isFinal = error instanceof JobFailure && error.options.final;
+    const isReaction = (call: Call) => isOwn && (isFinal || (!this.#hasProgress && isOld(call)));
+    const isCause = (call: Call) => chain.includes(call.failure?.error) || isReaction(call);
+    const revoked = await this.#revoke([...this.#provisional].filter(isCause));
+    if (!isFinal) {
+      this.needsAnotherPass ||= revoked.some(isOld);
+      this.#warnOfRetry(revoked, 'throws');
+    }
+  }
+
+  async #revoke(calls: Call[]): Promise<Call[]> {
+    const { journal } = this.#pass;
+    const revoked = calls.filter(({ name, use }) => journal.lastFailures(name, use).length > 0);
+    const keys = new Map(revoked.toReversed().map(({ name, use }) => [name, use]));
+    const retried = [...keys].flatMap(([name, from]) => journal.lastFailures(name, from).map((use) => ({ name, use })));
+    if (retried.length > 0) {
+      const note = { name: 'Retry', message: 'these failed steps run again', retried };
+      await this.#requests.store(RETRY_NOTE, journal.notes.nextUse(RETRY_NOTE), note, true);
+    }
+    calls.forEach((call) => this.#provisional.delete(call));
+    return revoked;
+  }
+
+  #warnOfRetry([call]: Call[], action: string): void {
+    if (call) {
+      const predicate =
+        `${action} after the step "${call.name}" has failed and later steps have run. "${call.name}" will run again, ` +
+        'but no stored step will. If the later steps undo or replace work, throw a JobFailure with final: true after ' +
+        'them. If they release a lock, take and release it inside the step that needs it';
+      this.#host.job.log(`The handler ${predicate}`);
+      this.#host.handler.warnOnce('retry', predicate);
+    }
+  }
+
+  #store(name: string, use: number, tries: Call[], provisional: true | undefined): Promise<void> {
+    const lost = lostParts(tries.at(-1)?.failure?.error);
+    if (lost.length > 0) {
+      this.#host.handler.warnOnce(
+        'class',
+        `catches an error from the step "${name}" that later passes get without ${lost.join(', ')}; ` +
+          'if it depends on that, catch the error inside the step and return a value',
+      );
+    }
+    return this.#requests.store(name, use, storedFailure(tries, provisional), true);
+  }
+}

@@ -1,0 +1,91 @@
+// Selects the fields of an error that a stored failure keeps.
+import { cut, safely } from '../errors/error-text.js';
+
+const MAX_TEXT_BYTES = 128;
+const MAX_FIELDS_BYTES = 512;
+const MAX_DEPTH = 5;
+const MAX_VISITS = 200;
+const STORED_ELSEWHERE = ['name', 'message', 'code', 'stack'];
+/** All that is read of a nested instance of a class, such as a response or a socket. */
+const INSTANCE_FIELDS = ['name', 'code', 'type', 'status', 'statusCode', 'data', 'body', 'cause'];
+/** Operators can read stored failures, so these objects and nested fields are left out. */
+const SENSITIVE =
+  /^(_.*|req|request|config|options)$|header|auth|token|secret|passw|cookie|credential|session|key|ur[il]$/i;
+
+interface Field {
+  path: string[];
+  /** A scalar, or an empty array or object. */
+  value: unknown;
+}
+
+export function scalar(value: unknown): unknown {
+  const isExact = typeof value === 'boolean' || Number.isFinite(value);
+  return typeof value === 'string' ? cut(value, MAX_TEXT_BYTES) : isExact ? value : undefined;
+}
+
+/** Returns as many fields as fit, shortest first, and the paths of the others. */
+export function fieldsOf(error: object): { fields: Record<string, unknown> | undefined; lost: string[] } {
+  const { found, lost } = collect(error);
+  let fields: Record<string, unknown> | undefined;
+  for (const { path, value } of found.sort((a, b) => sizeOf(a) - sizeOf(b))) {
+    const extended = withField(fields, error, path, value) as Record<string, unknown>;
+    if (sizeOf(extended) <= MAX_FIELDS_BYTES) {
+      fields = extended;
+    } else {
+      lost.push(path.join('.'));
+    }
+  }
+  return { fields, lost };
+}
+
+function collect(error: object): { found: Field[]; lost: string[] } {
+  const found: Field[] = [];
+  const lost: string[] = [];
+  const own = Object.getOwnPropertyNames(error).filter((key) => !STORED_ELSEWHERE.includes(key));
+  const queue = own.map((key) => ({ path: [key], owner: error }));
+  for (const [visits, { path, owner }] of queue.entries()) {
+    const key = path.at(-1) as string;
+    const value: unknown = safely(() => Reflect.get(owner, key));
+    if (value === undefined || typeof value === 'function') {
+      continue;
+    }
+    const isSimple = value === null || scalar(value) !== undefined;
+    const isSensitive = SENSITIVE.test(key) && (path.length > 1 || !isSimple);
+    const keys = isSimple ? [] : keysOf(value);
+    if (!keys || isSensitive || !key.isWellFormed() || path.length > MAX_DEPTH || visits >= MAX_VISITS) {
+      lost.push(path.join('.'));
+    } else if (keys.length === 0) {
+      found.push({ path, value: isSimple ? (scalar(value) ?? null) : Array.isArray(value) ? [] : {} });
+    } else {
+      queue.push(...keys.slice(0, MAX_VISITS).map((each) => ({ path: [...path, each], owner: value as object })));
+    }
+  }
+  return { found, lost };
+}
+
+/** Returns the keys to copy, or undefined if the value can't be copied. */
+function keysOf(value: unknown): string[] | undefined {
+  if (typeof value !== 'object' || value === null) {
+    return undefined;
+  }
+  const prototype = Object.getPrototypeOf(value);
+  if (Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null) {
+    return Object.keys(value);
+  }
+  const keys = INSTANCE_FIELDS.filter((key) => key in value);
+  return keys.length > 0 ? keys : undefined;
+}
+
+/** Returns a copy with one more field. */
+function withField(copy: unknown, original: unknown, [key, ...rest]: string[], value: unknown): unknown {
+  if (key === undefined) {
+    return value;
+  }
+  const before = Object.getOwnPropertyDescriptor(copy ?? {}, key)?.value;
+  const field = { [key]: withField(before, Reflect.get(Object(original), key), rest, value) };
+  return Array.isArray(original) ? Object.assign([], copy, field) : { ...Object(copy), ...field };
+}
+
+function sizeOf(value: unknown): number {
+  return Buffer.byteLength(JSON.stringify(value));
+}

@@ -1,0 +1,392 @@
+import { inspect } from 'node:util';
+import type * as Api from '../api/schemas.js';
+import { chainOf, summaryOf } from '../errors/error-text.js';
+import { JobFailedError } from '../errors/outcome-errors.js';
+import { JobFailure } from '../tasks/leased-job.js';
+import { JobSuspension } from '../tasks/resumable.js';
+import { CallPromise } from './call-promise.js';
+import { CallQueue } from './call-queue.js';
+import type { GracePeriods } from './grace-periods.js';
+import { IdleDetector } from './idle-detector.js';
+import { type Call, describe, isBlocked, isUnhandled, type NameState } from './pending-call.js';
+import { guard } from './rejection-guard.js';
+import { keyOf, StepJournal } from './step-journal.js';
+import { advance, StepNames } from './step-names.js';
+import { enclosingStep } from './step-work.js';
+import { forgetErrors, recreatedError } from './stored-errors.js';
+import { TimerRaces } from './timer-races.js';
+import { MAX_STEPS } from './worker-notes.js';
+
+const MAX_NAME_LENGTH = 128;
+
+export interface PassListener {
+  /** The pass stays open while these calls are blocked, so the server must begin their waits and report their ends. */
+  onWaiting(calls: Call[]): void;
+  /** Sets `job.suspended`. */
+  onSuspended(isSuspended: boolean): void;
+  /** The handler was suspended although one of its branches could continue. */
+  onLateActivity(activity: string): void;
+  /** The handler has continued past a race that this running step will win in the next pass. */
+  onUnstoredRace(call: Call): void;
+  /** A call will throw a stored failure. */
+  onReplay(call: Call): void;
+  /** The handler has returned while a function was awaiting this wait. */
+  onDropped(call: Call): void;
+  onError(error: unknown): void;
+}
+
+/**
+ * One pass of a handler through its steps. A wait stays pending while anything else can make progress. Once the handler is
+ * blocked, all waits are rejected with a `JobSuspension`, which runs its `finally` blocks.
+ *
+ * A handler can catch anything, so a suspension or a misuse is recorded here before it is thrown. From then on, no step
+ * starts, and the record decides the outcome.
+ */
+export class HandlerPass {
+  readonly journal: StepJournal;
+  readonly names: StepNames;
+  readonly queue: CallQueue;
+  hasStepAfterFailure = false;
+  readonly #listener: PassListener;
+  readonly #idle: IdleDetector;
+  readonly #races: TimerRaces;
+  readonly #keys: Set<string>;
+  readonly #recreated: unknown[] = [];
+  /** The handlers and middleware that have ended, and wait for the running steps. */
+  readonly #endings: { hasThrown: boolean; resume(): void }[] = [];
+  #suspension: Call[] | undefined;
+  /** Whether the handler is still reacting to its suspension. */
+  #isUnwinding = false;
+  #isClosed = false;
+  #failure: { error: unknown } | undefined;
+
+  constructor(lease: Api.GrantedLease, grace: GracePeriods, listener: PassListener) {
+    this.journal = new StepJournal(lease);
+    this.names = new StepNames(this.journal);
+    this.queue = new CallQueue(this.journal, () => this.#turn());
+    this.#idle = new IdleDetector(grace, () => this.queue.schedule());
+    this.#races = new TimerRaces(this.queue);
+    this.#keys = new Set(this.journal.keys());
+    this.#listener = listener;
+  }
+
+  /** The calls that were blocked when the handler was suspended. */
+  get suspension(): Call[] | undefined {
+    return this.#failure ? undefined : this.#suspension;
+  }
+
+  /** The number of steps that are stored or have been called. */
+  get size(): number {
+    return this.#keys.size;
+  }
+
+  /** Makes a call. Unless its result is stored, `start` must store one, or block the call. Throws if it is refused. */
+  call(kind: Call['kind'], name: string, start: (call: Call) => unknown, read: Call['read']): Promise<unknown> {
+    this.#requireActive({ kind, name });
+    const state = this.#enter(kind, name);
+    const promise = new CallPromise(() => this.queue.schedule());
+    const { settled: madeAt, turns: turn } = this.queue;
+    const call: Call = { kind, name, state, promise, read, madeAt, turn, outer: enclosingStep(this), use: state.use };
+    const stored = this.journal.find(name, state.use);
+    state.pending = kind === 'snooze' ? undefined : call;
+    this.queue.pending.add(call);
+    this.queue.schedule();
+    this.#idle.onCall();
+    this.hasStepAfterFailure ||= kind === 'step' && this.queue.rejected.length > 0;
+    if (call.outer === undefined) {
+      this.#races.onCall();
+    }
+    if (stored?.kind === 'failure') {
+      const { rank, error } = this.names.replay(state, stored);
+      call.failure = { rank, error: recreatedError(error), stored };
+      this.#recreated.push(call.failure.error);
+      this.#listener.onReplay(call);
+    } else if (!stored?.done) {
+      this.queue.track(this.#start(call, start));
+    } else {
+      for (const inner of this.journal.notes.inside(name)) {
+        this.names.next(inner, false).outer = name;
+      }
+    }
+    return promise.promise;
+  }
+
+  async #start(call: Call, start: (call: Call) => unknown): Promise<void> {
+    call.isRunning = true;
+    try {
+      await start(call);
+    } catch (error) {
+      this.queue.fail(call, error);
+    }
+    call.isRunning = false;
+    this.#idle.reset();
+  }
+
+  #requireActive(call: Pick<Call, 'kind' | 'name'>): void {
+    const step = call.kind === 'step' ? undefined : enclosingStep(this);
+    if (step !== undefined) {
+      throw this.reject(
+        `${describe(call)} was called inside the step "${step}", whose work would run again; wait between steps`,
+      );
+    }
+    this.throwIfFailed();
+    if (this.#idle.assumption || this.#isClosed) {
+      this.#reportIfLate(`reached ${describe(call)}`);
+    }
+    // A running step can finish its nested steps.
+    if (this.#suspension || (this.queue.isEnding && enclosingStep(this) === undefined)) {
+      throw new JobSuspension();
+    }
+    if (this.#isClosed) {
+      throw new JobFailure('the handler has already ended', { final: true });
+    }
+  }
+
+  #reportIfLate(activity: string): void {
+    if (this.#suspension && !this.#isUnwinding) {
+      this.#idle.onLateActivity();
+      this.#listener.onLateActivity(activity);
+    }
+  }
+
+  #enter(kind: Call['kind'], name: string): NameState {
+    if (kind === 'snooze') {
+      return this.names.next('', false);
+    }
+    this.checkName('step name', name);
+    const state = this.names.next(name, kind !== 'step');
+    if (kind === 'event' && (state.pending || state.use > 1)) {
+      throw this.reject(
+        `the name "${name}" is used twice, but an event has one value; use a new name such as "${name}-2", ` +
+          'or keep the promise and await it again',
+      );
+    }
+    if (state.pending?.kind === 'step' || state.pending?.promise.hasLost === false) {
+      throw this.reject(`the step name "${name}" is used twice at the same time; add an ID to the name`);
+    }
+    if (state.pending) {
+      // The earlier wait has lost a race, and keeps its number.
+      state.successes++;
+      advance(state);
+    }
+    const outer = state.outer ?? enclosingStep(this);
+    const isRepeated = (step: string) => state.successes + this.names.next(step, false).successes > 0;
+    if (outer !== undefined && (state.outer !== undefined || isRepeated(outer))) {
+      throw this.reject(
+        `the step "${name}" is inside the step "${outer}", and one of the names is used twice; add an ID to both names`,
+      );
+    }
+    if (state.use > 1) {
+      this.requireOrdered(`the step name "${name}" is used twice, which`);
+    }
+    const stored = this.journal.claim(name, state.use);
+    if (stored && (stored.kind === 'failure' ? 'step' : stored.kind) !== kind) {
+      throw this.reject(
+        `the step "${name}" was stored with the kind ${stored.kind}, but is now used by ` +
+          `${describe({ kind, name })}; choose another name`,
+      );
+    }
+    if (this.#keys.add(keyOf(name, state.use)).size > MAX_STEPS) {
+      throw this.reject(`the step "${name}" exceeds the limit of ${MAX_STEPS} steps; use children for more work`);
+    }
+    return state;
+  }
+
+  #turn(): void {
+    const { queue } = this;
+    const loser = this.#races.takeLoser();
+    if (loser) {
+      this.#listener.onUnstoredRace(loser);
+    }
+    const next = this.#failure ? undefined : queue.next();
+    const refused = this.#failure ? [...queue.pending].filter((call) => !call.isRunning) : [];
+    if (next) {
+      const mayOvertake = next.call.promise.isCombined && !queue.isEnding && this.journal.hasUnclaimedBefore(next.rank);
+      if (!mayOvertake || this.#idle.canSkipSteps()) {
+        this.#idle.reset();
+        queue.deliver(next.call);
+      }
+    } else if (refused.length > 0) {
+      queue.unwind(refused, this.#failure?.error);
+    } else if (queue.isEnding || this.#haveBranchesEnded()) {
+      queue.isEnding = true;
+      queue.detachedAt = undefined;
+      this.#end();
+    } else if (!queue.isBusy && this.#isBlocked()) {
+      this.#suspend(queue.blocked);
+    } else {
+      this.#isUnwinding = false;
+      this.#listener.onWaiting(this.#idle.isProbing ? [] : queue.blocked);
+    }
+  }
+
+  #haveBranchesEnded(): boolean {
+    const { detachedAt, pending } = this.queue;
+    const isNeeded = (call: Call) => !isBlocked(call) || (call.promise.isObserved && !call.promise.hasLost);
+    return detachedAt !== undefined && ![...pending].some((call) => call.madeAt >= detachedAt && isNeeded(call));
+  }
+
+  #isBlocked(): boolean {
+    const awaited = this.queue.blocked.filter(({ promise }) => promise.isObserved && !promise.hasLost);
+    return (
+      awaited.some((call) => call.isHandedBack) ||
+      (awaited.length > 0 && this.#idle.isBlockedOn(awaited, this.queue.settled))
+    );
+  }
+
+  #suspend(calls: Call[]): void {
+    this.#failIfUnhandled();
+    if (this.#failure) {
+      this.queue.schedule();
+    } else {
+      this.#suspension = calls;
+      this.#unwind(calls);
+    }
+  }
+
+  #unwind(calls: Call[]): void {
+    this.#isUnwinding = true;
+    this.#listener.onSuspended(true);
+    this.queue.unwind(calls, new JobSuspension());
+  }
+
+  /** A step that has failed during a wait, or after the handler's end, would otherwise not be retried. */
+  #failIfUnhandled(): void {
+    const canRetry = ({ failure }: Call) => !failure?.stored || !this.names.isPermanent(failure.stored);
+    const call = this.queue.rejected.find(
+      (each) => each.kind === 'step' && canRetry(each) && each.rejection?.isLate && isUnhandled(each),
+    );
+    if (call) {
+      this.fail(call.rejection?.error);
+    }
+  }
+
+  /** Abandons the waits that have lost a race. One that the handler has never awaited still suspends it. */
+  #end(): void {
+    const { queue } = this;
+    if (queue.isBusy) {
+      return;
+    }
+    const { blocked } = queue;
+    const hasReturned = !this.#endings.some(({ hasThrown }) => hasThrown);
+    if (blocked.length === 0) {
+      queue.isEnding = this.#isUnwinding = false;
+      this.#endings.splice(0).forEach(({ resume }) => resume());
+    } else if (hasReturned && blocked.some(({ promise }) => !promise.isObserved)) {
+      this.#suspend(blocked);
+    } else {
+      const dropped = blocked.find(({ promise }) => promise.isObserved && !promise.isCombined);
+      if (hasReturned && dropped) {
+        this.#listener.onDropped(dropped);
+      }
+      this.#unwind(blocked);
+    }
+  }
+
+  /**
+   * Waits for the running steps after a handler or a middleware has ended, because their work must not overlap with the
+   * next lease. Rejects if the attempt has failed.
+   */
+  async settle(thrown?: { error: unknown }): Promise<void> {
+    // `Promise.any` combines a suspension with the errors of the other branches.
+    const source = thrown && !isSuspension(thrown.error) ? this.#sourceOf(thrown.error) : undefined;
+    const own = this.#failure || (this.#suspension && (!source || source.failure?.stored)) ? undefined : thrown;
+    if (!thrown && this.#idle.assumption === 'race') {
+      this.#reportIfLate('returned');
+    }
+    // A branch that has only just begun, as with `forEach`, can't have lost a race.
+    const isDetached = ({ turn, promise }: Call) =>
+      turn === this.queue.turns && promise.isObserved && !promise.isCombined;
+    if (!thrown && [...this.queue.pending].some(isDetached)) {
+      this.queue.detachedAt = this.queue.settled;
+    } else {
+      this.queue.isEnding = true;
+    }
+    this.queue.schedule();
+    await new Promise<void>((resume) => this.#endings.push({ hasThrown: thrown !== undefined, resume }));
+    if (own) {
+      this.#failure = this.#suspension = undefined;
+    } else {
+      this.#failIfUnhandled();
+    }
+    this.#listener.onSuspended(this.suspension !== undefined);
+    if (own) {
+      // Middleware can catch the error, and run the handler again.
+      this.queue.rejected.length = 0;
+      throw source ? this.#uncaught(source, own.error) : own.error;
+    }
+    this.throwIfFailed();
+    if (thrown && !isSuspension(thrown.error)) {
+      this.#listener.onError(thrown.error);
+    }
+  }
+
+  /** Returns whether an error comes from the handler's code, and not from a call or from the worker. */
+  isOwn(error: unknown): boolean {
+    return !this.#failure && !this.#suspension && !this.#sourceOf(error);
+  }
+
+  #sourceOf(error: unknown): Call | undefined {
+    const chain = chainOf(error);
+    return this.queue.rejected.findLast(({ rejection }) => chain.includes(rejection?.error));
+  }
+
+  /** Makes the error of a call final if a retry would only get it again. */
+  #uncaught({ name, kind, failure }: Call, cause: unknown): unknown {
+    if (failure?.stored && this.names.isPermanent(failure.stored)) {
+      const message = `the step "${name}" failed before a wait, so only a restart runs it again: ${summaryOf(cause)}`;
+      return new JobFailure(message, { final: true, cause });
+    }
+    const isChildError = kind === 'children' && cause instanceof JobFailedError;
+    return isChildError ? new JobFailure(`the call "${name}" failed: ${cause.message}`, { final: true, cause }) : cause;
+  }
+
+  /** Refuses all further calls, once the handler and its middleware have ended. */
+  close(): void {
+    this.#isClosed = true;
+    this.#idle.stop();
+    forgetErrors(this.#recreated);
+    if (!this.#suspension && !this.#failure) {
+      this.queue.rejected.filter(isUnhandled).forEach(({ rejection }) => this.#listener.onError(rejection?.error));
+    }
+  }
+
+  checkName(subject: string, name: string): void {
+    if (typeof name !== 'string' || name.length === 0 || name.length > MAX_NAME_LENGTH || name.includes('\0')) {
+      throw this.reject(
+        `the ${subject} is ${inspect(name).slice(0, 200)}; expected a string of 1 to ${MAX_NAME_LENGTH} characters ` +
+          'other than NUL',
+      );
+    }
+  }
+
+  /** Fails the attempt if the server is too old. A retry can succeed after the upgrade. */
+  requireOrdered(subject: string): void {
+    if (!this.journal.isOrdered) {
+      throw this.reject(`${subject} needs release 1.3 on all nodes of the cluster`, false);
+    }
+  }
+
+  throwIfFailed(): void {
+    if (this.#failure) {
+      throw this.#failure.error;
+    }
+  }
+
+  /** Fails the execution, even if the handler catches the returned error. */
+  reject(message: string, final = true): unknown {
+    const error = new JobFailure(message, { final });
+    this.#listener.onError(error);
+    return this.fail(error);
+  }
+
+  fail(error: unknown): unknown {
+    this.#failure ??= { error };
+    this.queue.schedule();
+    return guard(error);
+  }
+}
+
+export function isSuspension(error: unknown): boolean {
+  return chainOf(error).some((each) => each instanceof JobSuspension);
+}

@@ -1,0 +1,290 @@
+import { createHash } from 'node:crypto';
+import { types } from 'node:util';
+import type * as Api from '../api/schemas.js';
+import { chainOf, summaryOf } from '../errors/error-text.js';
+import { messageOf } from '../errors/errors.js';
+import { decode, encode } from '../json/json.js';
+import { JobFailure } from '../tasks/leased-job.js';
+import type { ChildGroup, ChildrenOptions, EventOptions, StepContext } from '../tasks/resumable.js';
+import { isUnread, setSuspended, watchSuspended } from '../tasks/suspended-flag.js';
+import type { UntypedTask } from '../tasks/task.js';
+import { CaughtFailures } from './caught-failures.js';
+import { type ChildJobs, childGroup, encodedChildren } from './child-groups.js';
+import { HandlerPass, isSuspension } from './handler-pass.js';
+import { OpenWaits } from './open-waits.js';
+import { type Call, describe } from './pending-call.js';
+import { type Entry, keyOf } from './step-journal.js';
+import { LARGE_VALUE_ADVICE, type StepHost, StepRequests } from './step-requests.js';
+import { enclosingStep, insideStep } from './step-work.js';
+import { withParsedResults } from './task-children.js';
+import { clampedDuration } from './wait-durations.js';
+import { MAX_NOTES, MAX_STEPS, NESTED_NOTE } from './worker-notes.js';
+
+const MAX_VALUE_BYTES = 256 << 10;
+/** The server's minimum for snoozes and timeouts. */
+const MIN_WAIT_MS = 1000;
+const MIN_QUOTA_SNOOZE_MS = 30_000;
+/** Each pass sends the group again, so a large one snoozes longer in a full namespace. */
+const SNOOZE_MS_PER_CHILD = 10;
+const ISO_DATE = /^\d{4}-\d\d-\d\d/;
+
+/** Runs the steps and waits of one lease. It is created when the handler first uses one. */
+export class LeaseSteps {
+  readonly pass: HandlerPass;
+  readonly #host: StepHost;
+  readonly #requests: StepRequests;
+  readonly #waits: OpenWaits;
+  readonly #caught: CaughtFailures;
+  /** The names of the steps that have succeeded inside each step, at any depth. */
+  readonly #inside = new Map<string, string[]>();
+  /** The last error of each step that has failed in this pass. */
+  readonly #errors = new Map<string, unknown>();
+
+  constructor(host: StepHost) {
+    const { lease, handler } = host;
+    if (!lease.steps) {
+      throw new JobFailure('steps and waits need a release later than 1.1 on all nodes of the cluster');
+    }
+    this.#host = host;
+    this.pass = new HandlerPass(lease, handler.grace, {
+      onWaiting: (calls) => this.#waits.watch(calls),
+      onSuspended: (suspended) => this.#onSuspended(suspended),
+      onUnstoredRace: ({ name }) =>
+        handler.warnOnce(
+          'race',
+          `continued while the step "${name}" was still running in a race. If a timer or other work outside steps ` +
+            'has won, the step wins instead in the next pass; race it against job.sleep, or move the race into the step',
+        ),
+      onLateActivity: (activity) =>
+        handler.warnOnce(
+          'branch',
+          `${activity} after it was suspended, so it is delayed until a pending wait ends; ` +
+            'while a wait is pending, do slow work only inside steps',
+        ),
+      onReplay: (call) => this.#caught.onReplay(call),
+      onDropped: (call) => {
+        const predicate =
+          `returned while one of its branches was waiting in ${describe(call)}, so that branch is dropped; ` +
+          'unless it has lost a race, await it, for example with Promise.all';
+        host.job.log(`The handler ${predicate}`);
+        handler.warnOnce('dropped', predicate);
+      },
+      onError: host.onError,
+    });
+    this.#requests = new StepRequests(host, this.pass);
+    this.#waits = new OpenWaits(this.pass, this.#requests);
+    this.#caught = new CaughtFailures(host, this.pass, this.#requests);
+    if (lease.at_most_once) {
+      this.pass.reject(
+        "a job with delivery at_most_once can't use steps or waits, because resuming runs its handler again",
+      );
+    }
+  }
+
+  #onSuspended(isSuspended: boolean): void {
+    const { job, handler } = this.#host;
+    const isHidden = (call: Call) => call.promise.trace?.isSettledBranch;
+    if (isSuspended && this.pass.queue.blocked.some(isHidden)) {
+      watchSuspended(job);
+      return;
+    }
+    if (isUnread(job)) {
+      handler.warnOnce(
+        'settled',
+        'continues after Promise.allSettled, which reports pending waits as rejected when the execution is ' +
+          'suspended; follow it with "if (job.suspended) return"',
+      );
+    }
+    setSuspended(job, isSuspended);
+  }
+
+  step(name: string, work: (step: StepContext) => unknown): Promise<unknown> {
+    const start = (call: Call) => {
+      if (this.#host.job.signal.aborted) {
+        throw this.pass.fail(this.#host.job.signal.reason);
+      }
+      return this.#shouldHandBack() ? Object.assign(call, { delay: '0s', isHandedBack: true }) : this.#run(call, work);
+    };
+    const outer = enclosingStep(this.pass);
+    return this.pass.call('step', name, start, (entry) => {
+      if (outer !== undefined) {
+        const names = [...(this.#inside.get(outer) ?? []), name, ...this.pass.journal.notes.inside(name)];
+        this.#inside.set(outer, names);
+      }
+      return entry.result ?? null;
+    });
+  }
+
+  #shouldHandBack(): boolean {
+    const { stopping, lease } = this.#host;
+    const { journal, names } = this.pass;
+    return (
+      stopping.aborted &&
+      (lease.shutdown_returns ?? 0) > 0 &&
+      enclosingStep(this.pass) === undefined &&
+      // With a 1.2 server, a stored failure could never be retried.
+      (journal.isOrdered || names.failing().length === 0)
+    );
+  }
+
+  async #run(call: Call, work: (step: StepContext) => unknown): Promise<void> {
+    const { job, lease } = this.#host;
+    const { name, state } = call;
+    const identity = `${lease.webhook_id}\n${lease.restarts ?? 0}\n${keyOf(name, state.successes + 1)}`;
+    const idempotencyKey = createHash('sha256').update(identity).digest('hex').slice(0, 32);
+    try {
+      const value = this.#checked(name, await insideStep(this.pass, name, () => work({ idempotencyKey })));
+      await this.#caught.storeBefore(call);
+      await this.#storeNesting(name);
+      await this.#requests.store(name, call.use, value);
+    } catch (error) {
+      if (!isSuspension(error)) {
+        this.#errors.set(name, error);
+        job.log(`The step "${name}" failed: ${summaryOf(error)}`);
+        if (job.signal.aborted) {
+          // The step was interrupted, so the handler must not continue as if it had failed.
+          this.pass.fail(error);
+        }
+      }
+      throw error;
+    }
+  }
+
+  /** Later passes skip the steps inside a stored step, and would mistake another use of their names for the first. */
+  async #storeNesting(step: string): Promise<void> {
+    const { journal, size } = this.pass;
+    const inside = [...new Set(this.#inside.get(step))];
+    if (inside.length > 0 && journal.isOrdered && journal.notes.hasRoomForNesting && size < MAX_STEPS - MAX_NOTES) {
+      await this.#requests.store(NESTED_NOTE, journal.notes.nextUse(NESTED_NOTE), { step, inside });
+    }
+  }
+
+  /** Returns a copy. A value that can't be stored is a permanent failure, because each retry would repeat the work. */
+  #checked(name: string, value: unknown): unknown {
+    let json: string;
+    try {
+      json = encode(value, true);
+    } catch (error) {
+      throw this.pass.reject(`the value of the step "${name}" can't be stored: ${messageOf(error)}`);
+    }
+    const bytes = Buffer.byteLength(json);
+    if (bytes > MAX_VALUE_BYTES) {
+      throw this.pass.reject(
+        `the value of the step "${name}" has ${bytes} bytes as JSON; the limit is ${MAX_VALUE_BYTES}. ${LARGE_VALUE_ADVICE}`,
+      );
+    }
+    return decode(json);
+  }
+
+  sleep(name: string, duration: string | number | Date): Promise<unknown> {
+    const start = (call: Call) => {
+      if (types.isDate(duration)) {
+        call.wait = { name, until: duration.toJSON() ?? String(duration) };
+      } else {
+        const isInstant = typeof duration === 'string' && ISO_DATE.test(duration);
+        call.wait = isInstant ? { name, until: duration } : { name, delay: clampedDuration(duration, 0) };
+      }
+    };
+    return this.pass.call('sleep', name, start, () => {});
+  }
+
+  snooze(delay: string | number): Promise<unknown> {
+    const start = (call: Call) => Object.assign(call, { delay: clampedDuration(delay, MIN_WAIT_MS) });
+    return this.pass.call('snooze', '', start, () => {});
+  }
+
+  waitForEvent(name: string, options: EventOptions): Promise<unknown> {
+    this.pass.requireOrdered('waitForEvent');
+    if (options?.timeout === undefined) {
+      throw this.pass.reject(`waitForEvent("${name}") has no timeout; expected options such as { timeout: '3d' }`);
+    }
+    const wait = { event: name, timeout: clampedDuration(options.timeout, MIN_WAIT_MS) };
+    const read = (entry: Entry) =>
+      entry.timed_out ? { timedOut: true } : { timedOut: false, value: entry.result ?? null };
+    return this.pass.call('event', name, (call) => Object.assign(call, { wait }), read);
+  }
+
+  /** @param convert replaces the group as the value of the call */
+  children(
+    name: string,
+    jobs: ChildJobs,
+    { timeout }: ChildrenOptions = {},
+    task?: UntypedTask,
+    convert: (group: ChildGroup) => unknown = (group) => group,
+  ): Promise<unknown> {
+    const start = async (call: Call) => {
+      if (!this.pass.journal.find(name, call.use)?.sealed) {
+        const children = await encodedChildren(this.pass, name, jobs, this.#host.queue);
+        if (!(await this.#requests.addChildren(name, call.use, children))) {
+          // The children that exist may need this worker's slot.
+          call.delay = `${Math.max(MIN_QUOTA_SNOOZE_MS, children.length * SNOOZE_MS_PER_CHILD)}ms`;
+          return;
+        }
+      }
+      call.wait = { children: name, timeout: timeout == null ? undefined : clampedDuration(timeout, MIN_WAIT_MS) };
+    };
+    return this.pass.call('children', name, start, (entry) => convert(this.#group(entry, task)));
+  }
+
+  #group(entry: Entry, task: UntypedTask | undefined): ChildGroup {
+    const readPage = async (cursor?: string) => {
+      const page = await this.#requests.children(entry.name, entry.use ?? 1, cursor);
+      return task ? withParsedResults(task, page) : page;
+    };
+    return childGroup(entry, (cursor) => this.pass.queue.reading(readPage(cursor)));
+  }
+
+  /** Returns the fields of the report if the handler was suspended, after storing the failures that it has caught. */
+  async suspension(): Promise<Partial<Api.LeaseReport> | undefined> {
+    const calls = this.pass.suspension;
+    if (!calls) {
+      return undefined;
+    }
+    const fields = this.#waits.suspension(calls);
+    await this.#caught.onSuspension(calls);
+    if (this.#host.lease.hold_key_unset && calls.some((call) => call.wait)) {
+      this.#host.handler.warnOnce(
+        'key',
+        'waits while its job has a concurrency key, so other jobs with that key can run in between; ' +
+          'set hold_key to true to keep the key, or to false to accept this',
+      );
+    }
+    return fields;
+  }
+
+  /** Ends a handler or a middleware. Rejects if the attempt has failed. */
+  async settle(isHandler: boolean, thrown?: { error: unknown }): Promise<void> {
+    const isOwn = isHandler && thrown !== undefined && this.pass.isOwn(thrown.error);
+    try {
+      await this.pass.settle(thrown);
+    } catch (error) {
+      if (isHandler && this.pass.hasStepAfterFailure && error instanceof JobFailure && error.options.final) {
+        this.#host.job.log(
+          'Steps have run after a caught failure. If they undid work, redeliver with restart, because any other ' +
+            'redelivery skips the work that they undid',
+        );
+      }
+      // If the note isn't stored, the next attempt gets here again.
+      if (!this.#host.job.signal.aborted) {
+        await this.#caught.onThrow(error, isOwn).catch(this.#host.onError);
+      }
+      throw error;
+    }
+  }
+
+  /** Whether a failed pass is repeated at once, because it has only replayed the failure of an earlier attempt. */
+  get needsAnotherPass(): boolean {
+    return this.#caught.needsAnotherPass;
+  }
+
+  /** Returns the step that has thrown an error or one of its causes. A 1.2 server would reject the name. */
+  failedStep(error: unknown): string | undefined {
+    const chain = this.pass.journal.isOrdered ? chainOf(error) : [];
+    return [...this.#errors].findLast(([, thrown]) => chain.includes(thrown))?.[0];
+  }
+
+  close(): void {
+    this.#waits.close();
+    this.pass.close();
+  }
+}

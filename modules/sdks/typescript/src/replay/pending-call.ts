@@ -1,0 +1,63 @@
+import type * as Api from '../api/schemas.js';
+import type { CallPromise } from './call-promise.js';
+import type { UnhandledPromises } from './rejection-guard.js';
+import type { Entry } from './step-journal.js';
+
+/** One call of a step or wait by a handler. */
+export interface Call {
+  readonly kind: 'step' | 'sleep' | 'children' | 'event' | 'snooze';
+  /** Empty for a snooze. */
+  readonly name: string;
+  readonly state: NameState;
+  readonly promise: CallPromise;
+  /** Converts the stored step to the value of the call. No other call is settled until a returned promise is. */
+  readonly read: (entry: Entry) => unknown;
+  /** The number of calls that had been settled when this one was made. */
+  readonly madeAt: number;
+  /** The turn of the queue in which it was made. */
+  readonly turn: number;
+  /** The name of the step whose work has made it. */
+  readonly outer: string | undefined;
+  use: number;
+  isRunning?: boolean;
+  /** Set once the call is blocked on a wait of the server. */
+  wait?: Api.Wait;
+  /** Set once the call is blocked until the next pass, which should begin after this delay. */
+  delay?: string;
+  /** Whether it is a step that a stopping worker leaves to another. */
+  isHandedBack?: boolean;
+  /** Set once it has thrown. The rank places it among the orders of the steps that have finished. */
+  failure?: { rank: number; error: unknown; stored?: Entry };
+  /** Set once it has been rejected. */
+  rejection?: { error: unknown; at: number; unhandled: UnhandledPromises; isLate: boolean };
+}
+
+/** How far one pass has come with a name. */
+export interface NameState {
+  /** The number under which the next result is stored. A stored failure takes a number too. */
+  use: number;
+  /** The number of results that the handler has received. It numbers idempotency keys, so that retries keep theirs. */
+  successes: number;
+  /** The step inside which it has succeeded. Later passes skip that use, so they couldn't number another. */
+  outer?: string;
+  pending?: Call | undefined;
+  /** The tries of this use that have failed in this pass, and aren't stored. */
+  failed: Call[];
+  /** How often the stored failure of this use has been thrown again, and the number of waits before the last time. */
+  replays: number;
+  waitsAtReplay: number;
+}
+
+/** Returns whether the call was rejected, and no code of the handler has seen the error yet. */
+export function isUnhandled({ rejection, promise }: Call): boolean {
+  return rejection !== undefined && (!promise.isObserved || rejection.unhandled.size > 0);
+}
+
+export function isBlocked(call: Call): boolean {
+  return call.wait !== undefined || call.delay !== undefined;
+}
+
+/** Describes a call for an error message. */
+export function describe({ kind, name }: Pick<Call, 'kind' | 'name'>): string {
+  return `${kind === 'event' ? 'waitForEvent' : kind}(${kind === 'snooze' ? '' : `"${name}"`})`;
+}

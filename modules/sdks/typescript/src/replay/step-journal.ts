@@ -1,0 +1,96 @@
+import type * as Api from '../api/schemas.js';
+import { WorkerNotes } from './worker-notes.js';
+
+/** A stored step, as far as a pass needs it. */
+export type Entry = Pick<Api.Step, 'name' | 'kind' | 'done'> & Partial<Api.Step>;
+
+/** The steps of an execution that the server has stored, with the order in which they finished. */
+export class StepJournal {
+  /** False before release 1.3, whose servers have no orders, repeated names, events or concurrent waits. */
+  readonly isOrdered: boolean;
+  readonly notes = new WorkerNotes();
+  /** The number of failures that earlier leases have stored. */
+  readonly failures: number;
+  readonly #entries = new Map<string, Entry>();
+  readonly #unclaimed = new Set<Entry>();
+  /** The known orders beyond the cursor. */
+  readonly #ahead = new Set<number>();
+  /** The entries that a wait follows. */
+  readonly #beforeWait = new WeakSet<Entry>();
+  #cursor: number;
+
+  constructor({ steps = [], last_order }: Api.GrantedLease) {
+    this.isOrdered = last_order !== undefined;
+    this.#cursor = last_order ?? steps.length;
+    this.failures = steps.filter(({ kind }) => kind === 'failure').length;
+    let hasLaterWait = false;
+    for (const [index, step] of [...steps.entries()].reverse()) {
+      const entry = { order: index + 1, ...step };
+      this.#entries.set(keyOf(step.name, step.use), entry);
+      if (!this.notes.read(entry) && step.done && step.kind !== 'event') {
+        this.#unclaimed.add(entry);
+      }
+      if (step.until !== undefined || step.kind === 'children') {
+        hasLaterWait = true;
+      } else if (hasLaterWait) {
+        this.#beforeWait.add(entry);
+      }
+    }
+  }
+
+  /** The highest order up to which all are known. A wait that hasn't been seen to end has a higher one. */
+  get cursor(): number {
+    return this.#cursor;
+  }
+
+  keys(): Iterable<string> {
+    return this.#entries.keys();
+  }
+
+  find(name: string, use: number): Entry | undefined {
+    return this.#entries.get(keyOf(name, use));
+  }
+
+  /** Returns an entry, and records that the handler has reached it. */
+  claim(name: string, use: number): Entry | undefined {
+    const entry = this.find(name, use);
+    this.#unclaimed.delete(entry as Entry);
+    return entry;
+  }
+
+  /** Returns whether an earlier pass has finished a step before this order that this pass hasn't reached. */
+  hasUnclaimedBefore(order: number): boolean {
+    return [...this.#unclaimed].some((entry) => (entry.order ?? Infinity) < order);
+  }
+
+  /** Returns the uses of a name from this one on if all are failures, and otherwise none. */
+  lastFailures(name: string, from: number): number[] {
+    const uses: number[] = [];
+    while (this.find(name, from + uses.length)?.kind === 'failure') {
+      uses.push(from + uses.length);
+    }
+    return this.find(name, from + uses.length) ? [] : uses;
+  }
+
+  precedesWait(entry: Entry): boolean {
+    return this.#beforeWait.has(entry);
+  }
+
+  /** Adds a finished step. */
+  add(entry: Entry): void {
+    const order = entry.order ?? this.#cursor + 1;
+    this.#entries.set(keyOf(entry.name, entry.use), { ...entry, order });
+    this.notes.read(entry);
+    if (order > this.#cursor) {
+      this.#ahead.add(order);
+    }
+    while (this.#ahead.delete(this.#cursor + 1)) {
+      this.#cursor++;
+    }
+  }
+}
+
+/** Identifies one use of a name. No name contains NUL. */
+export function keyOf(name: string, use = 1): string {
+  return use === 1 ? name : `${name}\0${use}`;
+}

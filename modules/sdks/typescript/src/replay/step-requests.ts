@@ -1,0 +1,200 @@
+import { path } from '../api/request.js';
+import type * as Api from '../api/schemas.js';
+import { ApiError, QuotaError } from '../errors/errors.js';
+import { pause, type Transport, type TransportRequest } from '../http/transport.js';
+import { guardResult } from '../json/results.js';
+import { describeWaits } from '../reporting/failure-report.js';
+import { isLeaseLost, isPermanent, isTemporary, type Report, type ReportResult } from '../reporting/lease-reporter.js';
+import type { Page } from '../resources/resource.js';
+import type { LeasedJob } from '../tasks/leased-job.js';
+import type { HandlerPass } from './handler-pass.js';
+import type { HandlerState } from './handler-state.js';
+import { guard } from './rejection-guard.js';
+
+const NAMESPACE_FULL = ['max_jobs_reached', 'max_bytes_reached'];
+const MAX_CHUNK_JOBS = 500;
+const MAX_CHUNK_BYTES = 512 << 10;
+const CHUNK_DIVISOR = 4;
+/** The number of consecutive 507s for a single child after which the cluster counts as full. */
+const MAX_REFUSALS = 10;
+const RETRY_PAUSE_MS = 500;
+
+export const LARGE_VALUE_ADVICE =
+  'Store the data elsewhere and return a reference to it, return only the fields that you need, or use children';
+
+/** Where a worker got a lease. A callback has no such origin. */
+export interface LeaseOrigin {
+  lease: Api.GrantedLease;
+  queue: string;
+  transport: Transport;
+  handler: HandlerState;
+  /** Is aborted when the worker begins to shut down. */
+  stopping: AbortSignal;
+}
+
+/** What steps need from their attempt. */
+export interface StepHost extends LeaseOrigin {
+  job: LeasedJob;
+  /** Repeats a report until the work timeout, and stops the handler if the response calls for that. */
+  deliver(fields: Partial<Report>, onRetry: (error: unknown) => void): Promise<ReportResult>;
+  onLeaseLost(): void;
+  onError(error: unknown): void;
+}
+
+export interface EncodedChild {
+  key: string;
+  json: string;
+}
+
+/** Sends the requests of steps and children, and repeats them during an outage. A rejection fails the execution. */
+export class StepRequests {
+  readonly #host: StepHost;
+  readonly #pass: HandlerPass;
+  #lastObstacle = '';
+
+  constructor(host: StepHost, pass: HandlerPass) {
+    this.#host = host;
+    this.#pass = pass;
+  }
+
+  /** Stores finished work, even after the stop signal, because it would otherwise run again. */
+  async store(name: string, use: number, value: unknown, failure?: true): Promise<void> {
+    const fields = { action: 'step', name, use: wireUse(use), result: value, failure } as const;
+    const { result, order } = await this.#report(`the step "${name}"`, fields);
+    this.#pass.journal.add({ name, use, kind: failure ? 'failure' : 'step', done: true, result, order });
+    if (!failure) {
+      this.#onProgress();
+    }
+  }
+
+  /** Begins waits without ending the lease, and returns the time after which to ask again whether any has ended. */
+  async beginWaits(waits: Api.Wait[]): Promise<number | undefined> {
+    return (await this.#report(describeWaits({ waits }), { action: 'wait', waits })).check_after_ms;
+  }
+
+  async #report(subject: string, fields: Partial<Report>): Promise<ReportResult> {
+    const { journal } = this.#pass;
+    const after = journal.isOrdered ? journal.cursor : undefined;
+    try {
+      const response = await this.#host.deliver({ ...fields, after }, (error) => this.#showObstacle(subject, error));
+      for (const ended of response.steps ?? []) {
+        journal.add(ended);
+        if (ended.kind !== 'event' || ended.until !== undefined) {
+          this.#onProgress();
+        }
+      }
+      return response;
+    } catch (error) {
+      // The work is done, so the handler must not continue as if it had failed.
+      throw this.#pass.fail(this.#failure(subject, error, fields.action === 'step'));
+    }
+  }
+
+  /** Progress resets the retry budget, so only a job that allows a single attempt is still in its last. */
+  #onProgress(): void {
+    const { job, lease } = this.#host;
+    if (job.isLastAttempt && this.#pass.journal.isOrdered && (lease.failures ?? lease.attempt - 1) > 0) {
+      Object.assign(job, { isLastAttempt: false });
+    }
+  }
+
+  /**
+   * Adds children in chunks, which shrink if they exceed a quota or the size of a request. Returns false if the namespace
+   * or the cluster is full, which waiting alone doesn't change.
+   */
+  async addChildren(group: string, use: number, children: EncodedChild[]): Promise<boolean> {
+    const fields = JSON.stringify({ name: group, use: wireUse(use) }).slice(1, -1);
+    for (let from = 0, limit = MAX_CHUNK_JOBS, refusals = 0; from < children.length; ) {
+      this.#pass.throwIfFailed();
+      const chunk = chunkOf(children.slice(from, from + limit));
+      try {
+        await this.#send('POST', {
+          json: `{${fields},"jobs":[${chunk.map(({ json }) => json).join()}]}`,
+        });
+        from += chunk.length;
+        refusals = 0;
+        limit = Math.min(MAX_CHUNK_JOBS, limit + 1);
+      } catch (error) {
+        limit = Math.ceil(chunk.length / CHUNK_DIVISOR);
+        if (!(error instanceof ApiError && error.status === 413 && chunk.length > 1)) {
+          await this.#pauseAfter(`the group "${group}" (from the key "${chunk[0]?.key}" on)`, error);
+        }
+        if (chunk.length === 1 && error instanceof QuotaError && NAMESPACE_FULL.includes(error.code)) {
+          return false;
+        }
+        if (chunk.length === 1 && error instanceof ApiError && error.status === 507 && ++refusals === MAX_REFUSALS) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  async children(name: string, use: number, cursor: string | undefined): Promise<Page<Api.Child>> {
+    for (;;) {
+      try {
+        const page = await this.#send<Api.ChildPage>('GET', {
+          global: true,
+          query: { name, use: wireUse(use), cursor, limit: MAX_CHUNK_JOBS },
+        });
+        return { items: page.children.map(guardResult), cursor: page.next_cursor };
+      } catch (error) {
+        await this.#pauseAfter(`reading the group "${name}"`, error);
+      }
+    }
+  }
+
+  #send<T>(method: string, request: TransportRequest): Promise<T> {
+    const { transport, lease, job } = this.#host;
+    return transport.send(method, path`/leases/${lease.token}/children`, {
+      ...request,
+      repeatable: true,
+      signal: job.signal,
+    });
+  }
+
+  async #pauseAfter(subject: string, error: unknown): Promise<void> {
+    if (!isTemporary(error)) {
+      throw this.#failure(subject, error);
+    }
+    this.#showObstacle(subject, error);
+    await pause(RETRY_PAUSE_MS, this.#host.job.signal);
+  }
+
+  #showObstacle(subject: string, error: unknown): void {
+    if (error instanceof ApiError && withoutNumbers(error.message) !== this.#lastObstacle) {
+      this.#lastObstacle = withoutNumbers(error.message);
+      this.#host.job.log(`Retrying ${subject}: ${error.message}`);
+      this.#host.onError(error);
+    }
+  }
+
+  #failure(subject: string, error: unknown, isValue = false): unknown {
+    if (isLeaseLost(error)) {
+      this.#host.onLeaseLost();
+    }
+    if (!isPermanent(error)) {
+      return guard(error);
+    }
+    const advice = isValue && error.status === 413 ? `. ${LARGE_VALUE_ADVICE}` : '';
+    return this.#pass.reject(`${subject} was rejected: ${error.message}${advice}`);
+  }
+}
+
+/** A 1.2 server rejects the field. */
+function wireUse(use: number): number | undefined {
+  return use > 1 ? use : undefined;
+}
+
+/** A quota's message includes the current usage, which each log line increases. */
+function withoutNumbers(message: string): string {
+  return message.replace(/\d+/g, '');
+}
+
+function chunkOf(children: EncodedChild[]): EncodedChild[] {
+  let bytes = 0;
+  return children.filter(({ json }, index) => {
+    bytes += Buffer.byteLength(json);
+    return index === 0 || bytes <= MAX_CHUNK_BYTES;
+  });
+}

@@ -1,0 +1,56 @@
+import type * as Api from '../api/schemas.js';
+
+export const MAX_STEPS = 1000;
+/** Keeps most of the steps for the handler. */
+export const MAX_NOTES = 100;
+
+/** The names of the steps in which a worker stores what later passes must know about other steps. */
+export const NESTED_NOTE = '(nested steps)';
+export const RETRY_NOTE = '(retried steps)';
+
+type NoteName = typeof NESTED_NOTE | typeof RETRY_NOTE;
+
+/**
+ * The notes of an execution. Their uses count down from the limit of steps, so a handler that has a step of the same name
+ * can't reach them.
+ */
+export class WorkerNotes {
+  readonly #lowest = { [NESTED_NOTE]: MAX_STEPS + 1, [RETRY_NOTE]: MAX_STEPS + 1 };
+  readonly #inside = new Map<string, string[]>();
+  readonly #retried = new Set<string>();
+
+  /** Reads a stored step, and returns whether it is a note. */
+  read({ name, use = 1, result }: Pick<Partial<Api.Step>, 'name' | 'use' | 'result'>): boolean {
+    if ((name !== NESTED_NOTE && name !== RETRY_NOTE) || use <= MAX_STEPS - 2 * MAX_NOTES) {
+      return false;
+    }
+    const { step, inside, retried = [] } = Object(result);
+    this.#lowest[name] = Math.min(this.#lowest[name], use);
+    if (inside) {
+      this.#inside.set(step, inside);
+    }
+    for (const each of retried) {
+      this.#retried.add(`${each.use} ${each.name}`);
+    }
+    return true;
+  }
+
+  get hasRoomForNesting(): boolean {
+    return this.#lowest[NESTED_NOTE] > MAX_STEPS + 1 - MAX_NOTES;
+  }
+
+  /** Reserves the use of a new note. */
+  nextUse(name: NoteName): number {
+    return --this.#lowest[name];
+  }
+
+  /** Returns the names of the steps that have succeeded inside a stored step. */
+  inside(step: string): string[] {
+    return this.#inside.get(step) ?? [];
+  }
+
+  /** Returns whether a stored failure no longer applies, so that its step runs again as the next use. */
+  isRetried({ name, use = 1 }: Pick<Partial<Api.Step>, 'name' | 'use' | 'result'>): boolean {
+    return this.#retried.has(`${use} ${name}`);
+  }
+}

@@ -1,0 +1,166 @@
+import type { Predecessor } from '../api/schemas.js';
+import { identify } from '../errors/error-identity.js';
+import { ScheduledDbError } from '../errors/errors.js';
+import type {
+  CallOptions,
+  ChildGroup,
+  ChildJob,
+  ChildrenOptions,
+  EventOptions,
+  EventResult,
+  StepContext,
+  Stored,
+} from './resumable.js';
+import type { TaskDefinition } from './task-definition.js';
+import type { Fixed, TaskArguments, TaskChild } from './task-options.js';
+
+/** One attempt of a job, as its handler sees it. Only a task's schema checks the type of the payload. */
+export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
+  readonly id: string;
+  /** The name of the job's handler, or an empty string for a callback. */
+  readonly handler: string;
+  /** Identifies the execution. It is the same for all attempts, so use it to detect duplicates. */
+  readonly executionId: string;
+  /** The older name of `executionId`. */
+  readonly webhookId: string;
+  readonly scheduledAt: Date;
+  /** Starts at 1. */
+  readonly attempt: number;
+  /**
+   * Whether the retry policy allows no further attempt, also after a redelivery. `retry.max_age` or a recurring job's
+   * next execution can end the retries without this notice. It becomes false when a step or wait resets the retry
+   * budget. Always false for a callback, and with a 1.1 server.
+   */
+  readonly isLastAttempt: boolean;
+  /** Is higher for each later attempt. Store it with your writes, and reject lower ones. */
+  readonly fence: number;
+  /** The job's priority, which its children inherit. Undefined for a callback, and with a server before 1.3. */
+  readonly priority?: number | undefined;
+  /** The job's own or inherited concurrency key. Undefined for a callback, and with a server before 1.3. */
+  readonly concurrencyKey?: string | undefined;
+  /** The job's payload. */
+  readonly data: Data;
+  /** The last checkpoint of an earlier attempt. */
+  readonly checkpoint: Checkpoint | undefined;
+  /** The outcomes and results of the jobs that this job depends on. Reading a result that was too large throws. */
+  readonly after: Predecessor[];
+  readonly traceparent: string | undefined;
+  /** Is aborted with a `JobStoppedError` when the handler should stop. */
+  readonly signal: AbortSignal;
+  /** Reports progress from 0 to 1, without waiting. The latest value is sent within a second. */
+  progress(fraction: number, message?: string): void;
+  /** Adds a line to the attempt's log, formatted as by `console.log`. A failure keeps the last 16 KB, a success 1 KB. */
+  log(...values: unknown[]): void;
+  /** Stores up to 4,096 bytes of JSON for the next attempt. Rejects if the lease has ended. Awaiting is optional. */
+  saveCheckpoint(checkpoint: Checkpoint): Promise<void>;
+  /**
+   * Runs `work` unless the step is stored, and resolves to the stored value. A crash before that repeats the work. After a
+   * retry or a wait, the handler runs again from its beginning. A name that is used again after it has succeeded is
+   * numbered. An error that the handler catches is stored by the next step or wait, and later passes get it again.
+   */
+  step<T>(name: string, work: (step: StepContext) => T): Promise<Stored<Awaited<T>>>;
+  /**
+   * Waits for a duration such as `7d`, a number of milliseconds, or until a `Date` or an ISO instant. Like every wait, it
+   * suspends the execution once nothing else can continue, and it can't be inside a step.
+   */
+  sleep(name: string, duration: string | number | Date): Promise<void>;
+  sleep(name: string, duration: string | Date): Promise<void>;
+  /** Runs the handler again after at least a second, without using an attempt or storing a step. */
+  snooze(delay: string | number): Promise<never>;
+  snooze(delay: string): Promise<never>;
+  /** Waits for the value that `sendEvent` stores under this name, even if it was sent earlier. Each name has one value. */
+  waitForEvent<T = unknown>(name: string, options: EventOptions): Promise<EventResult<T>>;
+  /**
+   * Runs a task as one child, and resolves to its result.
+   *
+   * @throws JobFailedError if the child didn't complete. Unless it is caught, the execution fails without a retry
+   */
+  call<Payload, ParsedResult>(
+    name: string,
+    task: TaskDefinition<Payload, unknown, unknown, ParsedResult>,
+    ...job: TaskArguments<Fixed<Payload>, CallOptions>
+  ): Promise<ParsedResult>;
+  /** Creates one-time jobs, and suspends the execution until they have ended. The API key needs the scope `write`. */
+  children<Result = unknown>(
+    name: string,
+    jobs: Iterable<ChildJob>,
+    options?: ChildrenOptions,
+  ): Promise<ChildGroup<Result>>;
+  /** Creates children that run a task, with its types, queue and defaults. */
+  children<Payload, ParsedResult>(
+    name: string,
+    task: TaskDefinition<Payload, unknown, unknown, ParsedResult>,
+    jobs: Iterable<TaskChild<Fixed<Payload>>>,
+    options?: ChildrenOptions,
+  ): Promise<ChildGroup<ParsedResult>>;
+  /** Whether the handler has ended in a wait. For middleware, `next()` then resolves. */
+  readonly suspended: boolean;
+}
+
+/**
+ * Does the work of a job. Returning completes the execution with the returned value as its result, and throwing fails
+ * the attempt. It is declared as a method so that a handler can name a narrower type for its payload.
+ */
+export type Handler = { handle(job: LeasedJob): unknown }['handle'];
+
+/**
+ * Runs around every handler. `next` runs the remaining middleware and the handler, and resolves to the result. Returning
+ * `undefined` keeps that result.
+ */
+export type Middleware = (job: LeasedJob, next: () => Promise<unknown>) => unknown;
+
+export interface FailureOptions {
+  /** Ends the execution, even if attempts remain. */
+  final?: boolean | undefined;
+  /**
+   * The delay before the next attempt, up to 30 days: a duration such as `10m`, or the text of a `Retry-After` header.
+   * A number from JavaScript counts milliseconds. Anything else is ignored, with a note in the error.
+   */
+  retryAfter?: string | undefined;
+  /**
+   * Reports that another service has rate limited the work. The failure uses up no attempt, and holds the job's queue
+   * for `retryAfter` (30 seconds by default), or only its concurrency key if the queue is fair or has a `key_rate`.
+   */
+  rateLimited?: boolean | undefined;
+  /** Makes `rateLimited` hold the whole queue, for a limit that all keys share. */
+  wholeQueue?: boolean | undefined;
+  /** Is kept in the history, and passed to dependent jobs. */
+  result?: unknown;
+  cause?: unknown;
+}
+
+/** Thrown by a handler to control what happens after its failure. */
+export class JobFailure extends ScheduledDbError {
+  static {
+    identify(JobFailure, 'JobFailure');
+  }
+
+  constructor(
+    message: string,
+    readonly options: FailureOptions = {},
+  ) {
+    super(message, options);
+  }
+}
+
+/** The reason of a job's `signal`. */
+export class JobStoppedError extends ScheduledDbError {
+  static {
+    identify(JobStoppedError, 'JobStoppedError');
+  }
+
+  /** @param timedOut whether the lease was lost because the attempt reached its job's `work_timeout` */
+  constructor(
+    readonly reason: 'cancelled' | 'replaced' | 'lease_lost' | 'shutdown' | (string & {}),
+    readonly timedOut = false,
+  ) {
+    super(`The handler was stopped: ${reason}${timedOut ? ' (work_timeout exceeded)' : ''}`);
+  }
+}
+
+/** Passed to `onError` when a handler is still running `stopTimeoutMs` after its signal was aborted. */
+export class HandlerAbandonedError extends ScheduledDbError {
+  static {
+    identify(HandlerAbandonedError, 'HandlerAbandonedError');
+  }
+}

@@ -1,0 +1,306 @@
+import { randomUUID } from 'node:crypto';
+import { setMaxListeners } from 'node:events';
+import { hostname } from 'node:os';
+import { performance } from 'node:perf_hooks';
+import { setImmediate } from 'node:timers/promises';
+import { inRange, path } from '../api/request.js';
+import type * as Api from '../api/schemas.js';
+import { rejects } from '../errors/errors.js';
+import { milliseconds, within } from '../http/timing.js';
+import { MAX_TIMEOUT_MS, pause, type Transport, WAIT_MS } from '../http/transport.js';
+import { guardResult } from '../json/results.js';
+import { HandlerState } from '../replay/handler-state.js';
+import type { LeaseReporter, Report } from '../reporting/lease-reporter.js';
+import { inCleanContext } from '../runtime/clean-context.js';
+import { checkedName, handlersOf } from '../tasks/handlers.js';
+import type { Handler, LeasedJob, Middleware } from '../tasks/leased-job.js';
+import { type AbandonedHandler, AbandonedHandlers, refusalBehind } from './abandoned-handlers.js';
+import { Attempt, type JobFacts } from './attempt.js';
+import { errorListener, type HandlerOptions, middlewareOf, stopTimeoutOf } from './handler-options.js';
+import { EventListeners, type WorkerEvents } from './worker-events.js';
+
+const MAX_LEASES_PER_POLL = 100;
+/** Further attempts whose outcomes are unconfirmed keep their slots, so that no backlog of reports builds up. */
+const MAX_REPORTS_PER_SLOT = 2;
+const MAX_RETRY_PAUSE_MS = 5000;
+/** How long a stopping worker waits for its last poll, and for the last reports. */
+const GRACE_MS = 5000;
+/** How long polls omit the field `resumable` after a 1.1 node has rejected it. */
+const UPGRADE_CHECK_MS = 10_000;
+
+export interface WorkerOptions extends HandlerOptions {
+  /** The maximum number of handlers that run at once. Default: 10. */
+  concurrency?: number | undefined;
+  /** The worker's name in lists of workers and leases. Default: the host name and the process ID. */
+  name?: string | undefined;
+  /** How long `stop` waits before it aborts the running handlers. Default: 20,000. */
+  shutdownTimeoutMs?: number | undefined;
+}
+
+/** Fetches the jobs of a queue and runs them. It keeps the process alive until it is stopped. */
+export class Worker {
+  /** Resolves when a node has first accepted a poll, or when the worker stops. */
+  readonly ready: Promise<void>;
+  readonly #transport: Transport;
+  readonly #reporter: LeaseReporter;
+  readonly #queue: string;
+  readonly #handlers: Map<string, Handler>;
+  readonly #handlerStates = new Map<string, HandlerState>();
+  readonly #name: string;
+  readonly #concurrency: number;
+  readonly #heartbeatIntervalMs: number;
+  readonly #shutdownTimeoutMs: number;
+  readonly #onError: (error: unknown, job?: LeasedJob) => void;
+  readonly #stopTimeoutMs: number;
+  readonly #middleware: Middleware[];
+  readonly #events: EventListeners;
+  readonly #abandoned: AbandonedHandlers;
+  /** The attempts that are neither reported nor abandoned, with a promise for when they are. */
+  readonly #running = new Map<Attempt, Promise<void>>();
+  /** Those of them whose handler has ended. They free their slots, so that polls and reports overlap. */
+  readonly #reporting = new Set<Attempt>();
+  /** Those that report a rate limit. Nothing starts meanwhile, because the server doesn't hold the queue yet. */
+  readonly #rateLimited = new Set<Attempt>();
+  readonly #stopping = new AbortController();
+  readonly #giveUp = new AbortController();
+  readonly #polling: Promise<void>;
+  #openPoll: Api.PollRequest | undefined;
+  /** How many leases the next poll asks for beyond the free slots, to get past the backlog of a hanging job. */
+  #lookahead = 0;
+  #resumableFrom = 0;
+  #stopped: Promise<void> | undefined;
+  #wake = () => {};
+  #becomeReady = () => {};
+
+  constructor(
+    [transport, reporter]: [Transport, LeaseReporter],
+    queue: string,
+    handlers: object,
+    options: WorkerOptions,
+  ) {
+    this.#transport = transport;
+    this.#reporter = reporter;
+    this.#handlers = handlersOf(handlers);
+    this.#queue = checkedName('queue', queue);
+    this.#name = options.name ?? `${hostname().slice(0, 100)}-${process.pid}`;
+    inRange('The length of name', this.#name.length, 1, 128);
+    this.#concurrency = inRange('concurrency', options.concurrency ?? 10, 1, 100_000);
+    this.#heartbeatIntervalMs = inRange('heartbeatIntervalMs', options.heartbeatIntervalMs ?? 5000, 1, MAX_TIMEOUT_MS);
+    this.#shutdownTimeoutMs = inRange('shutdownTimeoutMs', options.shutdownTimeoutMs ?? 20_000, 0, MAX_TIMEOUT_MS);
+    this.#stopTimeoutMs = stopTimeoutOf(options);
+    this.#abandoned = new AbandonedHandlers(this.#concurrency);
+    this.#onError = errorListener(options);
+    this.#middleware = middlewareOf(options);
+    this.#events = new EventListeners(this.#onError);
+    setMaxListeners(0, this.#giveUp.signal);
+    this.ready = new Promise((resolve) => {
+      this.#becomeReady = resolve;
+    });
+    this.#polling = inCleanContext(() => this.#pollUntilStopped());
+  }
+
+  /** Adds a listener. The worker doesn't wait for it, and passes its errors to `onError`. */
+  on<E extends keyof WorkerEvents>(event: E, listener: (...values: WorkerEvents[E]) => unknown): this {
+    this.#events.of(event).add(listener);
+    return this;
+  }
+
+  /** Removes a listener. */
+  off<E extends keyof WorkerEvents>(event: E, listener: (...values: WorkerEvents[E]) => unknown): this {
+    this.#events.of(event).delete(listener);
+    return this;
+  }
+
+  /** The handlers that have ignored their signal and are still running, oldest first. */
+  get abandonedHandlers(): AbandonedHandler[] {
+    return this.#abandoned.list();
+  }
+
+  /** Whether abandoned handlers occupy all slots. The worker then fetches no jobs, so a liveness check should fail. */
+  get isExhausted(): boolean {
+    return this.#abandoned.occupiedSlots >= this.#concurrency;
+  }
+
+  /**
+   * Fetches no more jobs, and waits until the running handlers have ended and their outcomes are reported. A resumable
+   * job returns to the queue before its next step. Handlers that outlast the shutdown timeout are aborted, and their
+   * executions return too. A handler must not wait for this promise.
+   */
+  stop(): Promise<void> {
+    this.#stopped ??= this.#shutDown();
+    return this.#stopped;
+  }
+
+  async #shutDown(): Promise<void> {
+    this.#stopping.abort();
+    this.#wake();
+    this.#becomeReady();
+    // Dropping the open poll could lose a job that is being leased to it. Repeating it makes its node answer at once.
+    const repeat = this.#openPoll && this.#poll(this.#openPoll, 0).catch(() => {});
+    const polls = within(GRACE_MS, Promise.all([repeat, this.#polling]));
+    await within(this.#shutdownTimeoutMs, Promise.all(this.#running.values()));
+    this.#running.forEach((_, attempt) => attempt.stop('shutdown'));
+    await Promise.all([polls, within(this.#stopTimeoutMs + GRACE_MS, Promise.all(this.#running.values()))]);
+    [...this.#running.keys(), ...this.#abandoned.attempts()].forEach((attempt) => attempt.endHeartbeats());
+    this.#giveUp.abort();
+  }
+
+  get #freeSlots(): number {
+    if (this.#rateLimited.size > 0) {
+      return 0;
+    }
+    const freed = Math.min(this.#reporting.size, MAX_REPORTS_PER_SLOT * this.#concurrency);
+    return this.#concurrency + freed - this.#running.size - this.#abandoned.occupiedSlots;
+  }
+
+  async #pollUntilStopped(): Promise<void> {
+    // The first poll doesn't wait, so that the worker is ready sooner.
+    for (let failures = 0, waitMs = 0; !this.#stopping.signal.aborted; ) {
+      if (this.#freeSlots <= 0) {
+        await new Promise<void>((resolve) => {
+          this.#wake = resolve;
+        });
+        // One poll can fill all slots that are freed in this turn of the event loop.
+        await setImmediate();
+        continue;
+      }
+      const max = Math.min(MAX_LEASES_PER_POLL, this.#freeSlots + this.#lookahead);
+      // A failed poll keeps its ID, so that the repeat returns the leases of a lost response.
+      this.#openPoll ??= { worker: this.#name, handlers: [...this.#handlers.keys()], max, request_id: randomUUID() };
+      try {
+        await this.#poll(this.#openPoll, waitMs);
+        [failures, waitMs] = [0, WAIT_MS];
+        this.#becomeReady();
+      } catch (error) {
+        if (!this.#stopping.signal.aborted) {
+          this.#onError(error);
+        }
+        await pause(Math.min(MAX_RETRY_PAUSE_MS, 250 * 2 ** failures++), this.#stopping.signal);
+      }
+    }
+  }
+
+  async #ask(poll: Api.PollRequest, waitMs: number): Promise<Api.GrantedLeases> {
+    const resumable = performance.now() >= this.#resumableFrom || undefined;
+    const request = {
+      body: { ...poll, resumable, wait: `${waitMs / 1000}s` },
+      waitMs,
+      repeatable: true,
+      signal: this.#giveUp.signal,
+    };
+    try {
+      return await this.#transport.send('POST', path`/queues/${this.#queue}/leases`, request);
+    } catch (error) {
+      if (!(resumable && rejects(error, '/resumable'))) {
+        throw error;
+      }
+      this.#resumableFrom = performance.now() + UPGRADE_CHECK_MS;
+      return this.#ask(poll, 0);
+    }
+  }
+
+  async #poll(poll: Api.PollRequest, waitMs: number): Promise<void> {
+    const { signal } = this.#giveUp;
+    const { leases } = await this.#ask(poll, waitMs);
+    this.#openPoll = undefined;
+    const starts: (() => void)[] = [];
+    const refusals: Promise<unknown>[] = [];
+    this.#lookahead = 0;
+    for (const lease of leases) {
+      const handler = this.#stopping.signal.aborted ? undefined : this.#handlers.get(lease.handler);
+      const overLimit = this.#abandoned.refusal(lease, this.#running);
+      const earlier = Attempt.running(this.#reporter, lease.webhook_id);
+      const refusal = overLimit ?? (earlier && refusalBehind(earlier, lease.token));
+      this.#lookahead += overLimit ? 2 : 0;
+      if (handler && !refusal && this.#freeSlots > 0) {
+        starts.push(this.#accept(lease, handler));
+      } else {
+        // The earlier handler may not know yet that its lease has ended.
+        earlier?.requestHeartbeat();
+        const report: Report = refusal ?? { token: lease.token, action: 'release' };
+        refusals.push(this.#reporter.deliver(report, signal).catch(this.#onError));
+      }
+    }
+    await Promise.all([this.#reporter.interleave(starts), ...refusals]);
+  }
+
+  #stateOf(handler: string): HandlerState {
+    const state = this.#handlerStates.get(handler) ?? new HandlerState(handler, this.#transport.onWarning);
+    this.#handlerStates.set(handler, state);
+    return state;
+  }
+
+  /** Gives a lease a slot and heartbeats, and returns the function that starts its handler. */
+  #accept(lease: Api.GrantedLease, handler: Handler): () => void {
+    let resolveSlot = () => {};
+    const freeSlot = () => {
+      this.#running.delete(attempt);
+      this.#reporting.delete(attempt);
+      this.#rateLimited.delete(attempt);
+      resolveSlot();
+      this.#wake();
+    };
+    const attempt: Attempt = new Attempt(lease.token, factsOf(lease), {
+      reporter: this.#reporter,
+      heartbeatIntervalMs: Math.min(this.#heartbeatIntervalMs, milliseconds(lease.heartbeat_timeout) / 3),
+      workTimeoutMs: milliseconds(lease.work_timeout),
+      stopTimeoutMs: this.#stopTimeoutMs,
+      hasShutdownReturns: (lease.shutdown_returns ?? 0) > 0,
+      sendsDetails: lease.max_log_bytes !== undefined,
+      middleware: this.#middleware,
+      events: this.#events,
+      origin: {
+        lease,
+        queue: this.#queue,
+        transport: this.#transport,
+        handler: this.#stateOf(lease.handler),
+        stopping: this.#stopping.signal,
+      },
+      onAbandon: () => {
+        this.#abandoned.add(attempt, lease.handler);
+        freeSlot();
+      },
+      onEnd: (report) => {
+        if (this.#running.has(attempt)) {
+          this.#abandoned.delete(attempt);
+          (report.rate_limited ? this.#rateLimited : this.#reporting).add(attempt);
+          this.#wake();
+        }
+      },
+      onError: this.#onError,
+      giveUp: this.#giveUp.signal,
+    });
+    this.#running.set(
+      attempt,
+      new Promise((resolve) => {
+        resolveSlot = resolve;
+      }),
+    );
+    return async () => {
+      const isUnwanted = this.#stopping.signal.aborted || attempt.isStopped || this.#rateLimited.size > 0;
+      await (isUnwanted ? attempt.release() : inCleanContext(() => attempt.run(handler)));
+      this.#abandoned.delete(attempt);
+      freeSlot();
+    };
+  }
+}
+
+function factsOf(lease: Api.GrantedLease): JobFacts {
+  return {
+    id: lease.job_id,
+    handler: lease.handler,
+    // Servers before 1.3 send only `webhook_id`.
+    executionId: lease.webhook_id,
+    webhookId: lease.webhook_id,
+    scheduledAt: new Date(lease.scheduled_at),
+    attempt: lease.attempt,
+    isLastAttempt: lease.last_attempt === true,
+    fence: lease.fence,
+    priority: lease.priority,
+    concurrencyKey: lease.concurrency_key,
+    data: lease.data,
+    checkpoint: lease.checkpoint ?? undefined,
+    after: lease.after?.map(guardResult) ?? [],
+    traceparent: lease.traceparent,
+  };
+}
