@@ -4,13 +4,11 @@ import inspect
 import os
 import weakref
 from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
-from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from typing import Any, ParamSpec, TypeVar, Unpack, cast, overload
 
 from . import _hooks
 from ._creates import Creator
 from ._handle import JobHandle
-from ._job import Job
 from ._options import RECURRENCES, ScheduleOptions, TaskOptions, checked_name, fields_of
 from ._resources import Executions, Jobs, Submission
 from ._task import AsyncTask, BaseTask, NewJob, Task, TaskDecorator
@@ -18,11 +16,11 @@ from ._threads import REQUESTS
 from ._transport import Settings, Transport
 from ._wire import Duration, Json, present, seconds
 from ._worker.embedded import Worker
+from ._worker.invocation import Middleware
 from ._worker.manifest import Manifest
 
 P = ParamSpec("P")
 R = TypeVar("R")
-Middleware = Callable[[Job], AbstractContextManager[Any] | AbstractAsyncContextManager[Any]]
 M = TypeVar("M", bound=Middleware)
 F = TypeVar("F", bound=Callable[[], object])
 

@@ -2,10 +2,9 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
 
-if TYPE_CHECKING:
-    from ._handle import JobHandle
+from ._handle import JobHandle
 
 StopReason = Literal["cancelled", "replaced", "lease_lost", "timeout", "shutdown"]
 
@@ -43,7 +42,7 @@ class UnavailableError(ScheduledDbError):
 class BatchError(ScheduledDbError):
     """Some jobs of `enqueue_many` have failed. `results` has a handle or an error for each job, in order."""
 
-    def __init__(self, message: str, results: "Sequence[JobHandle[Any] | Exception]" = ()) -> None:
+    def __init__(self, message: str, results: Sequence[JobHandle[Any] | Exception] = ()) -> None:
         super().__init__(message)
         self.results = results
 

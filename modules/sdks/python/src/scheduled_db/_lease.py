@@ -4,13 +4,11 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any, Protocol, TypeVar
+from typing import Any, Protocol, TypeVar
 
 from ._errors import ApiError, JobStopped, ScheduledDbError, StopReason, is_lease_lost, is_temporary
+from ._task import TaskApp
 from ._wire import Json, printable
-
-if TYPE_CHECKING:
-    from ._app import App
 
 T = TypeVar("T")
 MAX_LOG_CHARACTERS = 16384
@@ -26,7 +24,7 @@ class Host(Protocol):
 
 
 class Lease:
-    def __init__(self, granted: Json, app: "App", host: Host) -> None:
+    def __init__(self, granted: Json, app: TaskApp, host: Host) -> None:
         self.granted = granted
         self.token: str = granted["token"]
         self.app = app

@@ -4,12 +4,10 @@ import difflib
 import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import TYPE_CHECKING, Any, Literal, TypedDict
+from typing import Any, Literal, TypedDict
 
+from ._handle import JobHandle
 from ._wire import Duration, Json, delay_text, duration_text, time_text
-
-if TYPE_CHECKING:
-    from ._handle import JobHandle
 
 
 class Retry(TypedDict, total=False):
@@ -78,7 +76,7 @@ class JobOptions(ScheduleOptions, total=False):
     max_delay: Duration
     timestamp: datetime | str
     cron_expression: str
-    after: "Sequence[str | JobHandle[Any]]"
+    after: Sequence[str | JobHandle[Any]]
     after_outcome: Literal["completed", "failed", "any", "upstream_failed"]
     unique_key: str
     unique_for: Duration

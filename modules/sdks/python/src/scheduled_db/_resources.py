@@ -4,10 +4,12 @@ import functools
 import itertools
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from typing import Any, TypeVar, cast
 
 from . import _hooks
+from ._client import Client
 from ._creates import Create
+from ._enqueued_job import EnqueuedJob
 from ._errors import BatchError, WaitTimeoutError
 from ._handle import JobHandle
 from ._options import checked_name
@@ -17,21 +19,20 @@ from ._transport import WAIT_SECONDS
 from ._values import encode
 from ._wire import Duration, Json, present, route, seconds
 
-if TYPE_CHECKING:
-    from ._app import App
-
 R = TypeVar("R")
 
 
 class Submission:
     """The jobs of one call. Those in a transaction are left to its commit."""
 
-    def __init__(self, app: "App", jobs: Iterable[NewJob[Any] | Mapping[str, Any]], put_id: str | None = None) -> None:
+    def __init__(self, app: Client, jobs: Iterable[NewJob[Any] | Mapping[str, Any]], put_id: str | None = None) -> None:
         self._creator = app._creator
         self._immediate: list[Create] = []
         own = {} if put_id is None else {"id": checked_name("id", put_id)}
         pairs = [(job, Create(app._transport, job.fields | own, replaces=bool(own))) for job in map(new_job, jobs)]
-        self._handles = {create: JobHandle[Any](app, create, create.handler, job.result_hint) for job, create in pairs}
+        self._handles = {
+            create: JobHandle[Any](EnqueuedJob(app, create, create.handler, job.result_hint)) for job, create in pairs
+        }
         self._pairs = pairs
         self._unchecked = self._creator.dry_runs.needed(
             job.fields | own for job, _ in pairs if job.session is not None or _hooks.framework.in_transaction()
@@ -90,7 +91,7 @@ def new_job(job: NewJob[R] | Mapping[str, Any]) -> NewJob[R]:
 
 
 class _Resource:
-    def __init__(self, app: "App") -> None:
+    def __init__(self, app: Client) -> None:
         self._app = app
 
     def _send(self, method: str, path: str, body: Json | None = None, *, once: bool = False) -> Json:

@@ -7,16 +7,15 @@ import sys
 from collections.abc import Callable, Coroutine
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Generic, ParamSpec, Protocol, Self, TypeVar, Unpack, cast, overload
+from typing import Any, Generic, ParamSpec, Protocol, Self, TypeVar, Unpack, cast, overload
 
+from ._client import Client, JobControl
+from ._enqueued_job import EnqueuedJob
 from ._errors import ConversionError
 from ._handle import JobHandle
 from ._options import RECURRENCES, JobOptions, checked_name, fields_of, merged
 from ._parameters import Parameters
 from ._wire import Json, dumps
-
-if TYPE_CHECKING:
-    from ._app import App
 
 P = ParamSpec("P")
 R = TypeVar("R", covariant=True)
@@ -33,10 +32,28 @@ class NewJob(Generic[R]):
     session: object = None
 
 
+class JobStore(JobControl, Protocol):
+    """The operations of `app.jobs` that a task and its handles use."""
+
+    def create(self, job: NewJob[T]) -> JobHandle[T]: ...
+
+    async def acreate(self, job: NewJob[T]) -> JobHandle[T]: ...
+
+
+class TaskApp(Client, Protocol):
+    """The part of an `App` that its tasks and their steps use."""
+
+    _tasks: "dict[str, BaseTask[..., Any]]"
+    _defined: "dict[str, BaseTask[..., Any]]"
+
+    @property
+    def jobs(self) -> JobStore: ...
+
+
 class BaseTask(Generic[P, R]):
     """What synchronous and asynchronous tasks have in common."""
 
-    def __init__(self, app: "App", function: Callable[..., Any], name: str | None, fields: Json) -> None:
+    def __init__(self, app: TaskApp, function: Callable[..., Any], name: str | None, fields: Json) -> None:
         if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
             raise TypeError(f"{function.__name__} is a generator; expected a function that returns its result")
         functools.update_wrapper(cast(Any, self), function, updated=())
@@ -90,7 +107,7 @@ class BaseTask(Generic[P, R]):
 
     def handle(self, job_id: str) -> JobHandle[R]:
         """Return the handle of a job that was enqueued earlier."""
-        return JobHandle(self._app, {"id": job_id}, self.name, self._parameters.result)
+        return JobHandle(EnqueuedJob(self._app, {"id": job_id}, self.name, self._parameters.result))
 
 
 class Task(BaseTask[P, R]):

@@ -3,8 +3,8 @@
 from collections.abc import AsyncIterator, Iterable, Iterator, Mapping
 from typing import Any, Generic, TypeAlias, TypeVar, cast
 
+from .._enqueued_job import read_result
 from .._errors import JobFailure, ScheduledDbError
-from .._handle import read_result
 from .._task import NewJob
 from .._threads import WORK
 from .._wire import Json, route

@@ -8,14 +8,13 @@ import asyncio
 import functools
 from collections import Counter
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
+from typing import Any, TypeVar, get_args, get_origin
 
+from .._enqueued_job import EnqueuedJob
 from .._errors import ConversionError
 from .._handle import JobHandle
+from .._task import TaskApp
 from .._values import TEXT_FORMS, decode, encode, result_hint
-
-if TYPE_CHECKING:
-    from .._app import App
 
 _TAG = "$type"
 _SCALARS = {kind.__name__: kind for kind in TEXT_FORMS}
@@ -42,7 +41,7 @@ def stored(value: object, hint: Any, subject: str) -> Any:
         raise ConversionError(f"{subject} contains itself, or is nested too deeply") from None
 
 
-def restored(data: Any, hint: Any, subject: str, app: "App") -> Any:
+def restored(data: Any, hint: Any, subject: str, app: TaskApp) -> Any:
     if hint is Any:
         return _untagged(data, subject, app)
     try:
@@ -66,7 +65,7 @@ def _tagged(value: Any, subject: str) -> Any:
     if type(value) in _CONTAINERS.values():
         return {_TAG: type(value).__name__, "value": _tagged(list(value), subject)}
     if isinstance(value, JobHandle):
-        return {_TAG: "job", "value": [value.id, value._handler, value.duplicate]}
+        return {_TAG: "job", "value": [value.id, value._job.handler, value.duplicate]}
     for name, kind in _SCALARS.items():
         if isinstance(value, kind):
             return {_TAG: name, "value": encode(value, kind, subject)}
@@ -76,7 +75,7 @@ def _tagged(value: Any, subject: str) -> Any:
     )
 
 
-def _untagged(data: Any, subject: str, app: "App") -> Any:
+def _untagged(data: Any, subject: str, app: TaskApp) -> Any:
     if isinstance(data, list):
         return [_untagged(item, subject, app) for item in data]
     if not isinstance(data, dict):
@@ -89,7 +88,6 @@ def _untagged(data: Any, subject: str, app: "App") -> Any:
     if tag == "job":
         job_id, handler, is_duplicate = data["value"]
         task = app._defined.get(handler)
-        return JobHandle(
-            app, {"id": job_id, "duplicate": is_duplicate}, handler, task._parameters.result if task else Any
-        )
+        hint = task._parameters.result if task else Any
+        return JobHandle(EnqueuedJob(app, {"id": job_id, "duplicate": is_duplicate}, handler, hint))
     return {key: _untagged(item, subject, app) for key, item in data.items()}

@@ -5,24 +5,32 @@ import threading
 from collections.abc import Callable, Sequence
 from concurrent.futures import Future, InvalidStateError
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, Self
+from typing import Any, Protocol, Self
 
 from .. import _hooks
 from .._errors import StopReason
 from .._lease import Lease
 from .._options import checked_name
+from .._task import TaskApp
 from .._threads import WORK, post
 from . import handlers
 from .attempt import Attempt
 from .dispatcher import Dispatcher
-from .invocation import Invocation
-
-if TYPE_CHECKING:
-    from .._app import App
+from .invocation import Invocation, Middleware
+from .manifest import Manifest
 
 # With this margin, one job stays below the limit of abandoned handlers even if it hangs in all slots at once.
 _ABANDONED_MARGIN = 10
 MAX_CONCURRENCY = 10_000
+
+
+class WorkerApp(TaskApp, handlers.ProcessHooks, Protocol):
+    """The part of an `App` that its workers use."""
+
+    _middleware: list[Middleware]
+    _workers: "set[Worker]"
+
+    def _manifest(self) -> Manifest: ...
 
 
 class LocalRunner:
@@ -32,7 +40,7 @@ class LocalRunner:
 
     def __init__(
         self,
-        app: "App",
+        app: WorkerApp,
         queues: Sequence[str],
         concurrency: int,
         stop_timeout: float,
@@ -82,7 +90,7 @@ class LocalRunner:
     def start(self, attempt: Attempt) -> None:
         lease = Lease(attempt.lease, self._app, self)
         self._leases[attempt.token] = attempt, lease
-        self._execute(Invocation(lease))
+        self._execute(Invocation(lease, self._app._middleware))
 
     def stop(self, attempt: Attempt, reason: StopReason) -> None:
         if found := self._leases.get(attempt.token):
@@ -107,7 +115,7 @@ class Worker:
     """
 
     def __init__(
-        self, app: "App", queues: Sequence[str], concurrency: int, shutdown_timeout: float, stop_timeout: float
+        self, app: WorkerApp, queues: Sequence[str], concurrency: int, shutdown_timeout: float, stop_timeout: float
     ) -> None:
         if not isinstance(concurrency, int) or not 1 <= concurrency <= MAX_CONCURRENCY:
             raise ValueError(f"concurrency is {concurrency!r}; expected an integer from 1 to {MAX_CONCURRENCY}")

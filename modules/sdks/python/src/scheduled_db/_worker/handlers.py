@@ -5,16 +5,13 @@ import contextvars
 import inspect
 import logging
 import threading
-from collections.abc import Coroutine
+from collections.abc import Callable, Coroutine
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 from .._job import running_job
 from .._threads import PerProcess, Threads, post
 from .invocation import Invocation
-
-if TYPE_CHECKING:
-    from .._app import App
 
 
 class AttemptLogHandler(logging.Handler):
@@ -45,19 +42,25 @@ def copy_logs() -> None:
     logging.root.addHandler(_LOG_HANDLER)
 
 
-def pending_process_hooks(app: "App") -> list[Any]:
+class ProcessHooks(Protocol):
+    """The part of an `App` that holds the functions of `on_process_start`."""
+
+    _process_hooks: list[Callable[[], object]]
+
+
+def pending_process_hooks(app: ProcessHooks) -> list[Any]:
     """Return the hooks that haven't run in this process, which the caller must run."""
     hooks, app._process_hooks = app._process_hooks, []
     return hooks
 
 
-async def arun_process_hooks(app: "App") -> None:
+async def arun_process_hooks(app: ProcessHooks) -> None:
     for hook in pending_process_hooks(app):
         if inspect.isawaitable(result := hook()):
             await result
 
 
-def run_process_hooks(app: "App", loop: "HandlerLoop") -> None:
+def run_process_hooks(app: ProcessHooks, loop: "HandlerLoop") -> None:
     for hook in pending_process_hooks(app):
         if inspect.iscoroutine(result := hook()):
             loop.run(result, contextvars.Context())

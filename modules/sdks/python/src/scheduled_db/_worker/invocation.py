@@ -8,8 +8,15 @@ import re
 import threading
 import time
 import traceback
-from collections.abc import Callable, Coroutine, Iterator
-from contextlib import AbstractContextManager, AsyncExitStack, ExitStack, contextmanager, suppress
+from collections.abc import Callable, Coroutine, Iterator, Sequence
+from contextlib import (
+    AbstractAsyncContextManager,
+    AbstractContextManager,
+    AsyncExitStack,
+    ExitStack,
+    contextmanager,
+    suppress,
+)
 from email.utils import parsedate_to_datetime
 from typing import Any
 
@@ -28,18 +35,18 @@ _MAX_RESULT_BYTES = 65536
 _MAX_TRACE_CHARACTERS = 8000
 # Runs a coroutine on the worker's event loop with the given context, and waits for it.
 RunAsync = Callable[[Coroutine[Any, Any, Any], contextvars.Context], Any]
+Middleware = Callable[[Job], AbstractContextManager[Any] | AbstractAsyncContextManager[Any]]
 
 
 class Invocation:
     """`run` and `arun` raise nothing, and end by sending the report. They need a new context."""
 
-    def __init__(self, lease: Lease) -> None:
-        app = lease.app
+    def __init__(self, lease: Lease, middleware: Sequence[Middleware]) -> None:
         self.lease = lease
         self._job = Job(lease)
-        self._task = app._tasks.get(self._job.handler)
+        self._task = lease.app._tasks.get(self._job.handler)
         self.is_async = isinstance(self._task, AsyncTask)
-        self._middleware = [*_hooks.framework.middleware(self.is_async), *app._middleware]
+        self._middleware = [*_hooks.framework.middleware(self.is_async), *middleware]
         self._result: Any = None
 
     def run(self, run_async: RunAsync) -> None:

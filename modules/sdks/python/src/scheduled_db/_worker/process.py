@@ -118,7 +118,7 @@ class _Host:
         self.notify("ready", "", [dataclasses.asdict(app._transport.settings), dataclasses.asdict(app._manifest())])
         self._work.settimeout(None)
         for line in self._work.makefile("rb"):
-            invocation = Invocation(self._register(Lease(json.loads(line), app, self)))
+            invocation = Invocation(self._register(Lease(json.loads(line), app, self)), app._middleware)
             if invocation.is_async or not self._is_single:
                 handlers.BACKGROUND_LOOP.start(invocation)
                 continue

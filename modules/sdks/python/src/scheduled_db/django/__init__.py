@@ -5,13 +5,10 @@ The setting `SCHEDULED_DB` has the arguments of `App`, in upper case. `Backend` 
 
 from typing import TYPE_CHECKING
 
-from django.conf import settings
-
-from .._app import App
+from ._app import app
 
 __all__ = ["Backend", "app"]
 
-app = App(**{name.lower(): value for name, value in getattr(settings, "SCHEDULED_DB", {}).items()})
 
 if TYPE_CHECKING:
     from ._backend import Backend

@@ -20,11 +20,11 @@ from django.utils import timezone
 from django.utils.json import normalize_json
 
 from .. import _hooks
+from .._enqueued_job import FINAL_STATUSES, read_result
 from .._errors import ApiError, ConversionError, JobFailure, message_of
-from .._handle import FINAL_STATUSES, read_result
 from .._job import current_job
 from .._wire import Json, route
-from . import app
+from ._app import app
 
 # Django validates a task when it is defined. A job can only name one of these, and never code to import.
 _declared: dict[str, Any] = {}

@@ -1,0 +1,28 @@
+"""The part of an `App` that sends requests, for the modules that `App` is built from."""
+
+from typing import Protocol
+
+from ._creates import Creator
+from ._transport import Transport
+from ._wire import Json
+
+
+class JobControl(Protocol):
+    """The operations of `app.jobs` that a handle uses."""
+
+    def cancel(self, job_id: str, reason: str | None) -> Json: ...
+
+    def send_event(self, job_id: str, name: str, value: object) -> bool: ...
+
+
+class Client(Protocol):
+    """An application's connection. It opens on first use, and the test fixture can replace it."""
+
+    @property
+    def jobs(self) -> JobControl: ...
+
+    @property
+    def _creator(self) -> Creator: ...
+
+    @property
+    def _transport(self) -> Transport: ...
