@@ -141,6 +141,11 @@ public final class Session implements AutoCloseable {
     return longValues;
   }
 
+  /// Returns the text of each cached statement, so that tests can check its query plan.
+  List<String> preparedTexts() {
+    return List.copyOf(statements.keySet());
+  }
+
   private SqlStatement prepared(String text) {
     SqlStatement statement = statements.get(text);
     if (statement == null) {

@@ -4,16 +4,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.storage.RawDatabase;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StoreSamples;
+import io.scheduleddb.storage.search.HistorySearch;
 import io.scheduleddb.storage.table.DigestLayout;
+import io.scheduleddb.storage.table.SlotTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,32 +74,53 @@ class SchemaTest {
   }
 
   @Test
-  void dueEntriesNeedNoSorting() throws SQLException {
-    String plan = plan("slot = 1 AND (at, job, due) > (1, 2, 3) ORDER BY at, job, due LIMIT 9");
-    assertFalse(plan.contains("TEMP B-TREE") || plan.contains("SCAN"), plan);
+  void dueEntriesNeedNoSorting() {
+    SlotEntry after = new SlotEntry(1, Instant.EPOCH, 2, Instant.EPOCH, 1);
+    assertSeeks(
+        "slot_entry USING PRIMARY KEY (slot=? AND (at,job,due)>(?,?,?))",
+        session -> new SlotTable(session).due(1, after, 9, 1_000));
+    assertSeeks(
+        "slot_entry USING PRIMARY KEY ((slot,at,job,due)>(?,?,?,?))",
+        session -> new SlotTable(session).upcomingEntries(after, 9, 1_000));
   }
 
   /// Successful executions must add no index cost, and a query must read only the rows that it
   /// returns.
   @Test
-  void finishedExecutionsAreReadInIndexOrder() throws SQLException {
-    String behind =
-        "(recorded_at, job, due) < (9, 9, 9) ORDER BY recorded_at DESC, job DESC, due DESC LIMIT 9";
-    for (String which :
-        new String[] {
-          "ledger_by_outcome WHERE outcome = 1 AND outcome <> 0 AND ",
-          "ledger_by_job_outcome WHERE outcome = 1 AND outcome <> 0 AND job = 3 AND ",
-          "ledger_by_age WHERE "
-        }) {
-      String plan =
-          RawDatabase.ask(
-              file, "EXPLAIN QUERY PLAN SELECT * FROM ledger INDEXED BY " + which + behind);
-      assertFalse(plan.contains("TEMP B-TREE") || plan.contains("SCAN"), plan);
+  void finishedExecutionsAreReadInIndexOrder() {
+    Job job = StoreSamples.once(1);
+    try (SqliteJobStore store = StoreSamples.open(file)) {
+      store.write(writer -> {
+        writer.insert(job, null);
+        return true;
+      });
     }
+    String range = "recorded_at>? AND (recorded_at,job,due)<(?,?,?))";
+    assertSeeks("ledger_by_age (" + range, search(Outcome.COMPLETED, null));
+    assertSeeks("ledger_by_outcome (outcome=? AND " + range, search(Outcome.FAILED, null));
+    assertSeeks(
+        "ledger_by_job_outcome (job=? AND outcome=? AND recorded_at>? AND ",
+        search(Outcome.FAILED, job.spec().id()));
   }
 
-  private String plan(String condition) throws SQLException {
-    return RawDatabase.ask(file, "EXPLAIN QUERY PLAN SELECT * FROM slot_entry WHERE " + condition);
+  private static Consumer<Session> search(Outcome outcome, @Nullable JobId job) {
+    var filter = new HistoryEntry.Filter(Set.of(outcome), job, Map.of(), null, null);
+    return session -> new HistorySearch(session, filter).page(null, 9, 1_000);
+  }
+
+  /// Asserts that the statements that `read` runs seek an index range, and neither scan nor sort.
+  private void assertSeeks(String range, Consumer<Session> read) {
+    try (Session session = Session.reader(file)) {
+      session.enter();
+      read.accept(session);
+      List<String> steps = new ArrayList<>();
+      for (String text : session.preparedTexts()) {
+        steps.addAll(session.sql("EXPLAIN QUERY PLAN " + text).all(row -> row.skip(3).text()));
+      }
+      String plan = String.join("\n", steps);
+      assertTrue(plan.contains(range), plan);
+      assertFalse(plan.contains("TEMP B-TREE") || plan.contains("SCAN"), plan);
+    }
   }
 
   /// A full check takes linear time only if it can read each index without looking up its rows.
