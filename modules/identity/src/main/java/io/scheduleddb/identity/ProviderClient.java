@@ -21,7 +21,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -34,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends HTTP requests to one identity provider. Thread-safe.
 final class ProviderClient {
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
   private final ProviderNetwork network;
@@ -108,14 +106,14 @@ final class ProviderClient {
     Future<HttpResponse<String>> pending =
         http.sendAsync(
             request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
+    long seconds = network.timeout().toSeconds();
     try {
-      HttpResponse<String> response = pending.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      HttpResponse<String> response = pending.get(seconds, TimeUnit.SECONDS);
       return new Response(address, response.statusCode(), response.body());
     } catch (ExecutionException e) {
       throw new IOException(address + ": " + reason(e.getCause()) + route(address), e);
     } catch (TimeoutException e) {
-      throw new IOException(
-          address + ": no response within " + TIMEOUT.toSeconds() + " s" + route(address), e);
+      throw new IOException(address + ": no response within " + seconds + " s" + route(address), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

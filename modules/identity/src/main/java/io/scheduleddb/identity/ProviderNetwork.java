@@ -2,6 +2,7 @@ package io.scheduleddb.identity;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,11 @@ public interface ProviderNetwork {
   ///
   /// @throws IllegalArgumentException if the configured proxy is not an HTTP proxy
   @Nullable HttpProxy proxy(URI url);
+
+  /// Returns how long to wait for a provider's complete response.
+  default Duration timeout() {
+    return Duration.ofSeconds(5);
+  }
 
   /// An HTTP proxy.
   ///

@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -146,6 +147,11 @@ final class FakeIssuer implements AutoCloseable {
     @Override
     public @Nullable HttpProxy proxy(URI url) {
       return through;
+    }
+
+    @Override
+    public Duration timeout() {
+      return Duration.ofMinutes(2);
     }
   }
 

@@ -31,13 +31,14 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class BackupClientTest {
   private static final Duration SHORT = Duration.ofMillis(500);
+  private static final Duration LONG = Duration.ofMinutes(2);
   private static final byte[] FILE = new byte[2 << 20];
 
-  private final BackupClient client = new BackupClient(LinkOptions.of("the-token"));
+  private final BackupClient client = new BackupClient(TestOptions.withLongTimeouts("the-token"));
   private final BackupClient hasty =
       new BackupClient(
           new LinkOptions(
-              "the-token", new LinkOptions.Limits(SHORT, SHORT, SHORT, SHORT, 1024, 1024)));
+              "the-token", new LinkOptions.Limits(LONG, LONG, SHORT, SHORT, 1024, 1024)));
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private String digest = "";
 

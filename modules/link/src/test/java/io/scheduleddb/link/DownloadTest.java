@@ -35,7 +35,8 @@ final class DownloadTest {
       new LinkOptions.Limits(SHORT, SHORT, SHORT, SHORT, 1024, 1024);
   private static final byte[] COPY = new byte[5 << 20];
 
-  private final HttpPeerLink link = new HttpPeerLink(LinkOptions.of(null), Telemetry.Link.NONE);
+  private final HttpPeerLink link =
+      new HttpPeerLink(TestOptions.withLongTimeouts(null), Telemetry.Link.NONE);
   private final HttpPeerLink hasty =
       new HttpPeerLink(new LinkOptions(null, SHORT_LIMITS), Telemetry.Link.NONE);
 

@@ -21,7 +21,7 @@ final class HealthClientTest {
       "trouble":"the log has failed","checks":{"store":true,"leader":false,"working":false}}\
       """;
 
-  private final HealthClient client = new HealthClient(LinkOptions.of(null));
+  private final HealthClient client = new HealthClient(TestOptions.withLongTimeouts(null));
 
   @AfterEach
   void close() {

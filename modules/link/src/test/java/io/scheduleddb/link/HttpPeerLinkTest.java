@@ -33,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,7 +48,7 @@ final class HttpPeerLinkTest {
   private final Map<RequestResult, Integer> reported = new ConcurrentHashMap<>();
   private final HttpPeerLink link =
       new HttpPeerLink(
-          LinkOptions.of("s3cret"),
+          TestOptions.withLongTimeouts("s3cret"),
           new Telemetry.Link() {
             @Override
             public void asked(RequestResult result) {
@@ -279,6 +280,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
+  @Tag("extended")
   void aConnectTimeoutMeansNothingWasSent() throws IOException {
     LinkOptions.Limits usual = LinkOptions.Limits.DEFAULT;
     LinkOptions.Limits shortLimits =

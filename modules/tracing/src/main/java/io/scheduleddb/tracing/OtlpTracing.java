@@ -20,6 +20,7 @@ import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.telemetry.AttemptTrace;
 import io.scheduleddb.api.telemetry.Tracing;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// collector loses spans but never slows the node.
 public final class OtlpTracing implements Tracing {
   private static final String SCOPE = "io.scheduleddb";
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
 
   private final Clock clock = Clock.getDefault();
   private final SpanQueue queue;
@@ -34,8 +36,9 @@ public final class OtlpTracing implements Tracing {
   private final Tracer tracer;
   private final Sampler sampler;
 
-  private OtlpTracing(TracingOptions options) {
-    queue = new SpanQueue(exporter(options), options.timeout());
+  /// @param flushTimeout how long [#close] waits for the remaining spans
+  OtlpTracing(TracingOptions options, Duration flushTimeout) {
+    queue = new SpanQueue(exporter(options), options.timeout(), flushTimeout);
     sampler = sampler(options.sampling());
     PresetSpans presets = new PresetSpans(sampler);
     provider =
@@ -51,7 +54,7 @@ public final class OtlpTracing implements Tracing {
 
   /// Starts the exporter without checking that the collector is reachable.
   public static OtlpTracing start(TracingOptions options) {
-    return new OtlpTracing(options);
+    return new OtlpTracing(options, FLUSH_TIMEOUT);
   }
 
   private static OtlpHttpSpanExporter exporter(TracingOptions options) {

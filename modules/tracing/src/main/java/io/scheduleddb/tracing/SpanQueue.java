@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Buffers finished spans in a bounded queue, from which the thread `traces` exports them in
 /// batches. A full queue drops new spans, and losses are logged once a minute. Only shutdown waits
-/// for the collector, for at most [#FLUSH].
+/// for the collector, for a limited time.
 ///
 /// OpenTelemetry's batch processor is similar, but reports dropped spans only as a metric, and
 /// delays shutdown even when the collector is down.
@@ -33,9 +33,6 @@ final class SpanQueue implements SpanProcessor {
 
   /// How long the export thread waits for more spans before it sends an incomplete batch.
   private static final Duration LINGER = Duration.ofSeconds(1);
-
-  /// How long shutdown waits for the remaining spans.
-  private static final Duration FLUSH = Duration.ofSeconds(2);
 
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
   private static final Logger LOG = Logger.getLogger("scheduled-db.tracing");
@@ -50,6 +47,7 @@ final class SpanQueue implements SpanProcessor {
 
   private final SpanExporter exporter;
   private final Duration timeout;
+  private final Duration flushTimeout;
   private final BlockingQueue<Object> queue = new ArrayBlockingQueue<>(CAPACITY);
   private final AtomicLong lost = new AtomicLong();
   private final Thread thread;
@@ -58,9 +56,11 @@ final class SpanQueue implements SpanProcessor {
   private volatile boolean lastExportFailed;
 
   /// @param timeout the exporter's time limit for one batch
-  SpanQueue(SpanExporter exporter, Duration timeout) {
+  /// @param flushTimeout how long shutdown waits for the remaining spans
+  SpanQueue(SpanExporter exporter, Duration timeout, Duration flushTimeout) {
     this.exporter = exporter;
     this.timeout = timeout;
+    this.flushTimeout = flushTimeout;
     EXPORTER.setFilter(_ -> false);
     thread = Thread.ofPlatform().name("traces").daemon().start(this::run);
   }
@@ -148,7 +148,7 @@ final class SpanQueue implements SpanProcessor {
     return "the collector can't be reached" + (cause == null ? "" : ": " + cause);
   }
 
-  /// Waits up to two seconds for the remaining spans to be exported. Doesn't wait if the last
+  /// Waits up to `flushTimeout` for the remaining spans to be exported. Doesn't wait if the last
   /// export failed.
   @Override
   public void close() {
@@ -156,7 +156,7 @@ final class SpanQueue implements SpanProcessor {
     var _ = queue.offer(END);
     try {
       if (!lastExportFailed) {
-        thread.join(FLUSH);
+        thread.join(flushTimeout);
       }
       thread.interrupt();
     } catch (InterruptedException e) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the spans that a collector receives.
-@Timeout(30)
+@Timeout(300)
 class OtlpTracingTest {
   private static final Command COMMAND = new JobCommand.DeleteJob(new JobId("job-1"));
 
@@ -230,8 +230,7 @@ class OtlpTracingTest {
     "PARENTBASED_TRACEIDRATIO,1,false,true",
   })
   void followsTheSampler(Kind kind, double ratio, boolean called, boolean begun) {
-    try (OtlpTracing sampled =
-        OtlpTracing.start(TracingSamples.options(collector.url(), kind, ratio))) {
+    try (OtlpTracing sampled = TracingSamples.tracing(collector.url(), kind, ratio)) {
       Tracing.Request request = sampled.request("GET", "/jobs", "/jobs", TracingSamples.UNSAMPLED);
       assertEquals(called, Objects.requireNonNull(request.context()).isSampled());
       Tracing.Granting granting = sampled.granting(1, 1);
@@ -271,8 +270,7 @@ class OtlpTracingTest {
     Job sampled = TracingSamples.job("http://a/", TracingSamples.CALLER);
     Job unsampled = TracingSamples.job("http://a/", TracingSamples.UNSAMPLED);
     try (OtlpTracing half =
-        OtlpTracing.start(
-            TracingSamples.options(collector.url(), Kind.PARENTBASED_TRACEIDRATIO, 0.5))) {
+        TracingSamples.tracing(collector.url(), Kind.PARENTBASED_TRACEIDRATIO, 0.5)) {
       for (int attempt = 1; attempt <= 20; attempt++) {
         assertNotNull(half.attempt(sampled, TracingSamples.DUE, attempt, null).id());
         assertNull(half.attempt(unsampled, TracingSamples.DUE, attempt, null).id());

@@ -35,19 +35,26 @@ final class TracingSamples {
   static final TraceContext UNSAMPLED =
       new TraceContext("4bf92f3577b34da6a3ce929d0e0e4736", "00f067aa0ba902b7", (byte) 0);
 
+  /// Long enough for an export on a busy machine.
+  static final Duration TIMEOUT = Duration.ofMinutes(2);
+
   private TracingSamples() {}
 
   static TracingOptions options(String endpoint, Kind kind, double ratio) {
     return new TracingOptions(
         URI.create(endpoint + "/v1/traces"),
         Map.of("Authorization", "Bearer secret"),
-        Duration.ofSeconds(1),
+        TIMEOUT,
         new Sampling(kind, ratio),
         Map.of("service.name", "scheduled-db", "service.instance.id", "n1"));
   }
 
   static OtlpTracing tracing(String endpoint) {
-    return OtlpTracing.start(options(endpoint, Kind.PARENTBASED_ALWAYS_ON, 1));
+    return tracing(endpoint, Kind.PARENTBASED_ALWAYS_ON, 1);
+  }
+
+  static OtlpTracing tracing(String endpoint, Kind kind, double ratio) {
+    return new OtlpTracing(options(endpoint, kind, ratio), TIMEOUT);
   }
 
   static Job job(String url, @Nullable TraceContext trace) {

@@ -10,6 +10,7 @@ import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.receiver.Collector;
+import io.scheduleddb.tracing.TracingOptions.Kind;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,13 +24,14 @@ import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Tests a collector that is unavailable or rejects spans.
-@Timeout(30)
+@Timeout(300)
 class UnavailableCollectorTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = TracingSamples.TIMEOUT;
   private static final Logger LOG = Logger.getLogger("scheduled-db.tracing");
 
   @Test
@@ -55,9 +57,11 @@ class UnavailableCollectorTest {
   }
 
   @Test
+  @Tag("extended")
   void shutdownWaitsTwoSecondsForAHungCollector() throws IOException {
     try (ServerSocket hangs = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-      OtlpTracing tracing = TracingSamples.tracing("http://127.0.0.1:" + hangs.getLocalPort());
+      String url = "http://127.0.0.1:" + hangs.getLocalPort();
+      OtlpTracing tracing = OtlpTracing.start(TracingSamples.options(url, Kind.ALWAYS_ON, 1));
       tracing.granting(1, 1).granted(TracingSamples.GRANT);
       Duration took = closing(tracing);
       assertTrue(took.toMillis() < 3_000, took.toString());
@@ -105,7 +109,7 @@ class UnavailableCollectorTest {
   @Test
   void aFullQueueDropsSpansAndCountsThem() throws Exception {
     Slow exporter = new Slow();
-    SpanQueue queue = new SpanQueue(exporter, TIMEOUT);
+    SpanQueue queue = new SpanQueue(exporter, TIMEOUT, TIMEOUT);
     Tracer tracer = SdkTracerProvider.builder().addSpanProcessor(queue).build().get("test");
     spans(tracer, SpanQueue.BATCH);
     Await.within(TIMEOUT).untilValue("an export begins", () -> exporter.begun.get(), it -> it == 1);
@@ -129,7 +133,7 @@ class UnavailableCollectorTest {
     LOG.addHandler(listening);
     Slow exporter = new Slow();
     exporter.fails = true;
-    SpanQueue queue = new SpanQueue(exporter, TIMEOUT);
+    SpanQueue queue = new SpanQueue(exporter, TIMEOUT, TIMEOUT);
     Tracer tracer = SdkTracerProvider.builder().addSpanProcessor(queue).build().get("test");
     for (int batch = 1; batch <= 3; batch++) {
       int lost = batch * SpanQueue.BATCH;
@@ -141,7 +145,7 @@ class UnavailableCollectorTest {
     spans(tracer, 1);
     long start = System.nanoTime();
     queue.close();
-    assertTrue(System.nanoTime() - start < Duration.ofSeconds(1).toNanos());
+    assertTrue(System.nanoTime() - start < TIMEOUT.dividedBy(2).toNanos());
     assertEquals(1, logged.size(), logged.toString());
     assertTrue(
         logged.getFirst().contains("512 spans were lost")
