@@ -40,7 +40,7 @@ public final class LogFormat {
   /// The format of release 1.2.
   public static final int VERSION_1_2 = 19;
 
-  /// The format of release 1.3, which can change until that is released.
+  /// The format of release 1.3.
   public static final int VERSION_1_3 = 20;
 
   /// The newest format that this version can read.

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,14 @@ class ReleasedDataIT {
   static List<String> releases() throws Exception {
     try (Stream<Path> all = Files.list(RELEASED)) {
       return all.filter(Files::isDirectory).map(Path::getFileName).map(Path::toString).toList();
+    }
+  }
+
+  @Test
+  void everyReleaseHasTestData() throws Exception {
+    for (Release release : Release.all()) {
+      assertTrue(
+          releases().contains(release.version()), "run scripts/keep-data " + release.version());
     }
   }
 

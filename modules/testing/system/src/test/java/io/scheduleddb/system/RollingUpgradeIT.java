@@ -20,15 +20,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Upgrades a cluster of the previous release under load, as in `docs/upgrading.md`. `scripts/test
-/// --all` builds that release, and `scripts/soak upgrade` runs the test for every release.
+/// --only upgrade` builds that release, and `scripts/soak upgrade` tests every release.
 @Timeout(1200)
 class RollingUpgradeIT {
   private final Network network = Network.loopback();
 
   @TempDir private Path folder;
 
-  static List<Release> releases() {
-    List<Release> all = List.of(Release.values());
+  static List<Release> releases() throws Exception {
+    List<Release> all = Release.all();
     return Boolean.getBoolean("soak.all.releases") ? all : List.of(all.getLast());
   }
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Secures a cluster after an upgrade, and tests both rollback procedures of `docs/upgrading.md`
 /// with each earlier release. It needs the builds of those releases, which `scripts/soak upgrade`
@@ -48,7 +48,8 @@ class UpgradeIT {
     tls.put("ADMIN_KEY_FILE", admin.toString());
     try (Receiver receiver = new Receiver()) {
       String key;
-      try (ServerCluster cluster = cluster(folder, network, Release.V0_1.image(), Map.of())) {
+      try (ServerCluster cluster =
+          cluster(folder, network, Release.all().getFirst().image(), Map.of())) {
         Clusters.create(cluster.form(WAIT_TIMEOUT), "old");
         try (Trial trial = trial(cluster)) {
           for (ServerProcess node : cluster.nodes()) {
@@ -86,7 +87,7 @@ class UpgradeIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("io.scheduleddb.system.Release#all")
   void rollsBackUnderLoadWhileOneNodeIsStillOld(Release release) throws Exception {
     try (ServerCluster cluster = cluster(folder, network, release.image(), optionalKeys(folder))) {
       OpenGraphs ofOldLeader = OpenGraphs.begin(release, cluster.form(WAIT_TIMEOUT), "old");
@@ -121,7 +122,7 @@ class UpgradeIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("io.scheduleddb.system.Release#all")
   void rollsBackFromABackupOnceAllNodesAreUpgraded(Release release) throws Exception {
     String backup = folder.resolve("backup.db").toString();
     try (ServerCluster cluster = cluster(folder, network, release.image(), Map.of())) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs a released outbox and the current one on one table. `outbox-1.1.jar` and `outbox-1.2.jar`
-/// hold the classes and resources of that module at the commits 8b1d8f01 and 1f93f4fc.
+/// hold the classes and resources of that module in those releases.
 class ReleasedRelayIT extends OutboxTestBase {
   private URLClassLoader loader;
   private Object released;

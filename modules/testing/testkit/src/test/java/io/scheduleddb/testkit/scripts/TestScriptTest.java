@@ -12,11 +12,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks what `scripts/test` runs and reports, in a copy of the scripts whose Maven only writes
 /// test reports.
+@Tag("extended")
 class TestScriptTest {
   private static final String MAVEN =
       """
@@ -105,13 +107,15 @@ class TestScriptTest {
         """
         Not run because of a failure:
           SDK tests
-          upgrade
-          TypeScript SDK
-          Python SDK
-          installation
-          planted faults
+          the stage integration
+          the stage upgrade
+          the stage typescript
+          the stage python
+          the stage installation
+          the stage faults
         Steps, which took TIME in total:
-          maven TIME, CPU TIME
+          unit TIME, CPU TIME
+          build TIME, CPU TIME
         Skipped tests:
             1 in PageTest: not installed: absent-tool
         Slowest classes:
@@ -122,11 +126,11 @@ class TestScriptTest {
         Failed tests:
           NodeIT.starts: expected: <1>
           NodeIT.stops: java.lang.NullPointerException
-        test: failed: maven
+        test: failed: unit, build
         """,
         output
             .substring(output.indexOf("Not run"))
-            .replaceAll("(took|maven|CPU) +\\d+:\\d\\d", "$1 TIME"));
+            .replaceAll("(took|unit|build|CPU) +\\d+:\\d\\d", "$1 TIME"));
   }
 
   @Test
