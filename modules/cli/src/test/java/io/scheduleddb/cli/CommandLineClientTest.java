@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,6 +137,7 @@ class CommandLineClientTest extends CommandLineTest {
 
   /// Jobs that the first attempt stored are not stored again.
   @Test
+  @Tag("extended")
   void retriesABatchWithUncertainResults(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("a.json"), "[{},{}]");
     first.put(
@@ -295,6 +297,7 @@ class CommandLineClientTest extends CommandLineTest {
   }
 
   @Test
+  @Tag("extended")
   void anInterruptedBulkActionReportsItsProgress() {
     responses.put("POST /jobs/bulk?label=a%3Ab", "{\"done\":1000,\"next_cursor\":\"c\"}");
     assertEquals(1, run("jobs", "move", "--by", "1h", "-l", "a=b"));

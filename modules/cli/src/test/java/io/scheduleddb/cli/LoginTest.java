@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -149,6 +150,7 @@ class LoginTest {
   /// Follows Google's guide for limited-input devices. The provider's name doesn't resolve, so it
   /// is reachable only through the proxy.
   @Test
+  @Tag("extended")
   void signsInWithGoogleThroughAProxy() {
     environment.put("http_proxy", server.url());
     server.set(
@@ -205,6 +207,7 @@ class LoginTest {
   }
 
   @Test
+  @Tag("extended")
   void reportsClockSkewWhenATokenIsRejected() {
     server.add("/session", 401, "{\"detail\":\"the token has expired\"}");
     Instant later = Instant.now().plusSeconds(3630);

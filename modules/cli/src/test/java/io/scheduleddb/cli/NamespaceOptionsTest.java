@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -177,6 +178,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   }
 
   @Test
+  @Tag("extended")
   void createsJobsAtTheRateThatTheNamespaceAllows() throws IOException {
     Path file = Files.writeString(folder.resolve("a.json"), "[{\"id\":\"a\"},{\"id\":\"b\"}]");
     String url = "POST /namespaces/billing/jobs/batch";

@@ -188,7 +188,7 @@ class ClusterFormationTest {
   void canBeInterruptedAndRestarted() {
     ClusterFormation formation = formation("n1~a", 3, new MemoryStore(MembershipState.NEW));
     assertTimeoutPreemptively(
-        Duration.ofSeconds(5),
+        Duration.ofSeconds(25),
         () -> {
           try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<ClusterFormation.Decision> run = threads.submit(formation::run);

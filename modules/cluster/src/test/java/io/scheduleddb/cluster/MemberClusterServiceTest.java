@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -182,6 +183,7 @@ class MemberClusterServiceTest {
   }
 
   @Test
+  @Tag("extended")
   void aRequestIsNotForwardedInALoop() {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     SimulatedMembers other = new SimulatedMembers().with(Role.FOLLOWER, "n2~b", "n1~a");

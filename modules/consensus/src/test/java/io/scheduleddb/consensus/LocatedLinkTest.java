@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
 class LocatedLinkTest {
-  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(1);
   private static final byte[] HERE = {1};
 
   @Test

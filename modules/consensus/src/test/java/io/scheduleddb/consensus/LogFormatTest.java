@@ -33,6 +33,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.EnumValueDesc
 import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.FieldDescriptor;
 import org.apache.ratis.thirdparty.com.google.protobuf.DynamicMessage;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that every new field of `log.proto` has a `since` marker that agrees with [LogFormat].
@@ -170,6 +171,7 @@ class LogFormatTest {
   }
 
   @Test
+  @Tag("extended")
   void aCommandRequiresTheFormatOfItsEncodedFields() throws IOException {
     Map<String, Integer> schema = needed();
     for (Map.Entry<String, Command> sample : LogSamples.all().entrySet()) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -48,6 +49,7 @@ class AddressTest {
   /// Tried sequentially, the dead addresses would exceed the call's timeout.
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("extended")
   void skipsDeadAddresses() throws Exception {
     List<AutoCloseable> open = new ArrayList<>();
     String[] all = {"127.0.0.2", "127.0.0.3", "127.0.0.4", "127.0.0.5", "127.0.0.6", "127.0.0.1"};

@@ -24,8 +24,7 @@ class KeepAliveTest {
 
   private static void assertDelivered(HttpCallSender callSender, RawReceiver receiver)
       throws Exception {
-    Attempt.Result result =
-        Calls.call(callSender, Calls.post(receiver.url("/"), "1", Duration.ofSeconds(3)));
+    Attempt.Result result = Calls.call(callSender, Calls.post(receiver.url("/"), "1", Calls.LONG));
     assertNull(result.errorType(), result.toString());
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -126,6 +127,7 @@ class OddResponseTest {
   }
 
   @Test
+  @Tag("extended")
   void aResponseWithoutALengthIsNotATimeout() throws Exception {
     CountDownLatch over = new CountDownLatch(1);
     try (RawReceiver receiver =

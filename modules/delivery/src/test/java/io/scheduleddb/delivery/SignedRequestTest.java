@@ -28,6 +28,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Verifies calls as receivers do, with the Standard Webhooks and JWT libraries.
@@ -136,6 +137,7 @@ class SignedRequestTest {
   }
 
   @Test
+  @Tag("extended")
   void aTokenNamesTheJobAndTheAudience() throws Exception {
     KeyPair pair = pair("RSA");
     Target.Proof proof = new Target.Proof(null, "https://a.test/\"hook");

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,6 +87,7 @@ class DnsDiscoveryTest {
   }
 
   @Test
+  @Tag("extended")
   void timesOutWhenNoNameServerResponds() throws IOException {
     try (NameServer server = new NameServer(NameServer.SILENT);
         Discovery discovery = asking(server, SRV)) {

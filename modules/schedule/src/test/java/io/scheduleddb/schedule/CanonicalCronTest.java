@@ -8,6 +8,7 @@ import io.scheduleddb.api.schedule.Schedule.Dialect;
 import io.scheduleddb.schedule.cron.CronDialect;
 import io.scheduleddb.schedule.cron.CronTimes;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ class CanonicalCronTest {
   }
 
   @Test
+  @Tag("extended")
   void neverChangesTheMeaning() {
     for (int seed = 0; seed < 5_000; seed++) {
       reads(Dialect.UNIX, RandomCron::unix, seed);

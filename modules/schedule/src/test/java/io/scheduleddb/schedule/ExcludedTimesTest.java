@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ExcludedTimesTest {
@@ -142,6 +143,7 @@ class ExcludedTimesTest {
 
   /// Compares with a minute-by-minute evaluation of the definition, across both DST transitions.
   @Test
+  @Tag("extended")
   void agreesWithAMinuteByMinuteEvaluation() {
     long seed = System.nanoTime();
     Random random = new Random(seed);

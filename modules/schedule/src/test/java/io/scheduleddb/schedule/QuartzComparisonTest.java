@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the `quartz` dialect with Quartz. Uses UTC, because our DST rules differ.
+@Tag("extended")
 class QuartzComparisonTest {
   private static final int EXPRESSIONS = 4_000;
   private static final int DUES = 8;

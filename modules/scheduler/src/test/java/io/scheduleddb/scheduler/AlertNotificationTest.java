@@ -40,10 +40,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Notifications to an alerting service, and the inheritance of destinations that have options.
+@Tag("extended")
 class AlertNotificationTest {
   private static final String URL = "http://pagerduty.test/v2/enqueue";
   private static final NamespaceName TEAM = new NamespaceName("team");

@@ -23,9 +23,11 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The at-most-once executions that a failover affects. The first leader is `n1`.
+@Tag("extended")
 class AtMostOnceFailoverTest {
   private static final Instant DUE = Simulation.START.plusSeconds(12);
   private static final int BURST = 400;

@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -129,6 +130,7 @@ class BackfillTest {
   }
 
   @Test
+  @Tag("extended")
   void splitsLargeBackfillsAndEnforcesTheLimit() {
     JobCommand.CreateJob job = JobSamples.every("s", Duration.ofSeconds(1), in(-20_000));
     simulation.apply(new JobCommand.CreateJob(job.spec(), in(3_600), null, null));

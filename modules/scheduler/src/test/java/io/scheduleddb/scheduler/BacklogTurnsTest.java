@@ -46,11 +46,13 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A backlog of the default namespace, which is more than one command handles, doesn't delay a
 /// team.
+@Tag("extended")
 class BacklogTurnsTest {
   private static final int BACKLOG = 300;
   private static final NamespaceName TEAM = new NamespaceName("team");

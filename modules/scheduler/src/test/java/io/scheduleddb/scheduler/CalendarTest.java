@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -226,6 +227,7 @@ class CalendarTest {
   }
 
   @Test
+  @Tag("extended")
   void manyJobsAreRescheduledPageByPage() {
     put(closed());
     for (int i = 0; i < 600; i++) {
@@ -380,6 +382,7 @@ class CalendarTest {
   }
 
   @Test
+  @Tag("extended")
   void aNewLeaderResumesRescheduling() {
     put(closed());
     for (int i = 0; i < 300; i++) {

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Catching up doesn't flood receivers, and on-time calls don't wait for the backlog. The outage
 /// lasts from 1 s to 601 s, and one job is due in each second from 2 s on.
+@Tag("extended")
 class CatchUpTest {
   private static final int LEFT = 400;
   private static final Policies SKIP =

@@ -25,10 +25,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the examples of user actions in `policy-cases.md`.
+@Tag("extended")
 class ControlsTableTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final JobId JOB = new JobId("job");

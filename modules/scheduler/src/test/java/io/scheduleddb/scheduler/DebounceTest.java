@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class DebounceTest {
 
   @ParameterizedTest
   @MethodSource("examples")
+  @Tag("extended")
   void theExamplesInTheManualHold(List<String> row) {
     job.set(JobSchema.DELAY, Duration.ofSeconds(Long.parseLong(row.get(1))));
     job.set(

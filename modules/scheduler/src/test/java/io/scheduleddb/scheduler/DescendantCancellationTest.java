@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Cancelling an execution reaches its open descendants, even if the jobs in between are gone.
+@Tag("extended")
 class DescendantCancellationTest {
   private static final JobId ROOT = new JobId("root");
   private static final Duration GROUP_TIMEOUT = Duration.ofHours(1);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class EventsTest {
   }
 
   @Test
+  @Tag("extended")
   void longRunningRetriesAreLoggedOnceAfterTheFirstAttempts() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       simulation.receiver = _ -> new Response(500, Duration.ofMillis(3));
@@ -62,6 +64,7 @@ class EventsTest {
   }
 
   @Test
+  @Tag("extended")
   void aDeadReceiverDoesNotFloodTheLog() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       simulation.receiver = _ -> new Response(404, Duration.ofMillis(3));
@@ -114,6 +117,7 @@ class EventsTest {
   }
 
   @Test
+  @Tag("extended")
   void aRetentionPurgeIsLoggedInOneLine() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       for (int i = 0; i < 1_500; i++) {

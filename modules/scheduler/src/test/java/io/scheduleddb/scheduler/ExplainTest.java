@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -178,6 +179,7 @@ class ExplainTest {
   }
 
   @Test
+  @Tag("extended")
   void explanationsMatchTheTable() throws IOException {
     List<String[]> rows =
         Files.readString(Path.of("src/test/resources/explain-cases.md"))

@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Memory holds two entries, and two calls may be in flight. A waiting entry must never prevent
 /// reading the entries that it waits for, or that are due before it.
+@Tag("extended")
 class FullMemoryTest {
   private static final int JOBS = 10;
 

@@ -19,11 +19,13 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Memory holds 2,000 entries, and 3,000 are due at a host that hangs. No other host is delayed,
 /// and no entry is lost.
+@Tag("extended")
 class HangingHostTest {
   private static final int WAITING = 3_000;
   private static final int BUFFERED = 2_000;

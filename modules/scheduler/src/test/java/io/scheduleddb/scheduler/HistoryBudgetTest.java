@@ -34,10 +34,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What early purging gives up, and in which order, on SQLite.
+@Tag("extended")
 class HistoryBudgetTest {
   @TempDir private Path directory;
   private Simulation simulation;

@@ -15,6 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A replacement that shortens a job's jitter applies to the pending execution.
+@Tag("extended")
 class JitterReplacementTest {
   /// Gives job "a" an offset of 28.315 s, which exceeds the misfire threshold.
   private static final Duration JITTER = Duration.ofSeconds(50);

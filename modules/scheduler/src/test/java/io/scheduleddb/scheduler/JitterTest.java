@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +98,7 @@ class JitterTest {
   }
 
   @Test
+  @Tag("extended")
   void jobsThatAreDueTogetherAreSpread() {
     for (int i = 0; i < 500; i++) {
       simulation.apply(spread(JobSamples.once("job-" + i, in(5))));

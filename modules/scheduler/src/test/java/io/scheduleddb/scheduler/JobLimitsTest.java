@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Finished jobs make room at `QUEUE_JOB_LIMIT` and `max_jobs`.
+@Tag("extended")
 class JobLimitsTest {
   @TempDir private Path directory;
   private Simulation simulation;

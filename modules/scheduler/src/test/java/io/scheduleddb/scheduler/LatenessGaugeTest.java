@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which entries count as late while a burst waits for a single host.
+@Tag("extended")
 class LatenessGaugeTest {
   private static final int JOBS = 1_000;
   private static final int PER_HOST = 4;

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Concurrency limits, as observed by receivers.
+@Tag("extended")
 class LimitsTest {
   @TempDir Path directory;
 
@@ -100,7 +101,6 @@ class LimitsTest {
     "9900, 9900, 9950, 10100", // at the end of the burst's slot
     "9900, 9900, 10000, 10100" // at the start of the next slot
   })
-  @Tag("extended")
   void aBurstDoesNotDelayLaterJobs(int firstBurst, int secondBurst, int later, int now) {
     try (Simulation simulation = new Simulation(directory, 1)) {
       for (int i = 0; i < 3_000; i++) {
@@ -139,7 +139,6 @@ class LimitsTest {
   }
 
   @Test
-  @Tag("extended")
   void jobsDueTogetherAreEachDeliveredOnce() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       Instant due = Simulation.START.plusSeconds(5);

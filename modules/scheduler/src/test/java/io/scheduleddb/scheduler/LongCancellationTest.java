@@ -19,10 +19,12 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One log entry cancels at most 128 children. The others must not start before their turn comes.
+@Tag("extended")
 class LongCancellationTest {
   private static final JobId PARENT = new JobId("parent");
   private static final int CHILDREN = 140;

@@ -8,10 +8,12 @@ import io.scheduleddb.api.step.StepLimits;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the work that an execution with many open waits causes.
+@Tag("extended")
 class ManyWaitsTest {
   @TempDir Path directory;
 

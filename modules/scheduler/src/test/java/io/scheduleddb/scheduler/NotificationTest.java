@@ -35,6 +35,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -308,6 +309,7 @@ class NotificationTest {
   }
 
   @Test
+  @Tag("extended")
   void aCrashLosesNoNotificationAndNotificationsCauseNoNotifications() {
     simulation.receiver = _ -> new Response(500, Duration.ofMillis(3));
     create(

@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The limits on resources in entries of release 1.0. A recorded log that reaches them would be too
 /// large.
+@Tag("extended")
 class OldLimitsTest {
   private static final int LIMIT = 10_000;
 

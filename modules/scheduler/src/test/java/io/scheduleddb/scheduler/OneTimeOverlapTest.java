@@ -24,6 +24,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A one-time job is due at second 1, and each of its calls takes 20 seconds. The tests start at
 /// second 2, during the first call.
+@Tag("extended")
 class OneTimeOverlapTest {
   private static final JobId ID = new JobId("once");
   private static final Precondition ANY = Precondition.none();

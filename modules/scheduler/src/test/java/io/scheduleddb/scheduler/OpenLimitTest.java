@@ -31,10 +31,12 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The limit on the open executions of one job.
+@Tag("extended")
 class OpenLimitTest {
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Executions that have begun can finish in a namespace that is at its quota.
+@Tag("extended")
 class OverdraftTest {
   private static final String KEY = "tenant";
 
@@ -85,7 +86,6 @@ class OverdraftTest {
   }
 
   @Test
-  @Tag("extended")
   void aBacklogWhoseStepsExceedTheQuotaManyTimesDrains() {
     StepBacklog backlog = new StepBacklog(parents, 12);
     limitBytes(100_000);

@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A job is due every minute, and its pause ends during an outage. Two scheduled times fall within
 /// the pause, and three more pass before the job is replaced or cancelled.
+@Tag("extended")
 class OverdueAfterPauseTest {
   private static final JobId ID = new JobId("job");
   private static final Instant PAUSE_END = in(150);

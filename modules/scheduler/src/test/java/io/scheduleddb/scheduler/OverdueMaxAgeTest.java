@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Replacing or cancelling an overdue job applies `misfire_max_age` and `jitter` as the dispatcher
 /// does.
+@Tag("extended")
 class OverdueMaxAgeTest {
   @TempDir Path directory;
   private Simulation simulation;

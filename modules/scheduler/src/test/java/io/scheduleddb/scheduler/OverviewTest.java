@@ -30,6 +30,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +142,7 @@ class OverviewTest {
   }
 
   @Test
+  @Tag("extended")
   void callsAreCountedByMinuteAndReceiver() {
     once("a", 5);
     once("b", 6);

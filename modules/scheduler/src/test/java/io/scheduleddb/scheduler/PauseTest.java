@@ -35,6 +35,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -170,6 +171,7 @@ class PauseTest {
   }
 
   @Test
+  @Tag("extended")
   void manyPausesEndTogether() {
     for (int i = 0; i < 1_500; i++) {
       simulation.post(JobSamples.once("a" + i, in(100)));

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// The rules of `docs/reference/phases.md` that involve several operations, recurring jobs or
 /// failovers.
+@Tag("extended")
 class PhaseRulesTest {
   @TempDir Path directory;
   private Simulation simulation;

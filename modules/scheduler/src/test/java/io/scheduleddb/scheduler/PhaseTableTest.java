@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Runs every cell of the table in `docs/reference/phases.md` for every target. The operation takes
 /// place in the first ten seconds. Left alone, an execution starts then or around second 35, a new
 /// time is around second 65, and a pause ends at second 90.
+@Tag("extended")
 class PhaseTableTest {
   enum Phase {
     SCHEDULED,

@@ -10,6 +10,7 @@ import io.scheduleddb.api.step.ResumableHandlers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class ProgressHistoryTest {
   }
 
   @Test
+  @Tag("extended")
   void itKeepsTheFirstAttemptAndAHundredBeforeTheLastProgress(@TempDir Path directory) {
     try (Simulation simulation = new Simulation(directory, 1)) {
       LeaseFixture workers = new LeaseFixture(simulation);

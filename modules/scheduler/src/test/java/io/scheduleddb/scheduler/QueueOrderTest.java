@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Fair queues, strict priorities, key rates, reported rate limits and turns under a quota. A job
 /// named `a-7` has the key `a`, and one named `none-7` has no key.
+@Tag("extended")
 class QueueOrderTest {
   private static final Queue.Order FAIR = new Queue.Order(true, false);
   private static final Queue.Order STRICT = new Queue.Order(false, true);
@@ -507,7 +508,6 @@ class QueueOrderTest {
     assertEquals(1, poll(0).size());
   }
 
-  @Tag("extended")
   @Test
   void aRaisedKeyLimitReachesAllKeysAfterARollingUpgrade() {
     simulation.format = LogFormat.VERSION_1_1;

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -165,6 +166,7 @@ class QueueTest {
   }
 
   @Test
+  @Tag("extended")
   void aPausedQueueDelaysNoOtherJobs() {
     pause(true);
     create(300, 10, mail());

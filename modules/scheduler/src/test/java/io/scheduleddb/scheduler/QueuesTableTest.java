@@ -22,10 +22,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the examples in `queue-cases.md`. Simulations begin at 12:00.
+@Tag("extended")
 class QueuesTableTest {
   private static final Path DOCUMENT = Path.of("src/test/resources/queue-cases.md");
   private static final Pattern JOB =

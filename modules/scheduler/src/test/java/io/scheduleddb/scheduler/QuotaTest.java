@@ -48,6 +48,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -201,6 +202,7 @@ class QuotaTest {
   }
 
   @Test
+  @Tag("extended")
   void theOldestHistoryIsPurgedToKeepRoomForNewJobs() {
     // Failures, because EarlyPurgeTest covers the successes, which are purged sooner.
     simulation.receiver = _ -> new Response(400, Duration.ofMillis(20));
@@ -256,6 +258,7 @@ class QuotaTest {
   }
 
   @Test
+  @Tag("extended")
   void atMaxJobsNotificationsAreDigested() {
     limit(new Quota(3, null, null, 0));
     createNotifyingJobs();
@@ -267,6 +270,7 @@ class QuotaTest {
   }
 
   @Test
+  @Tag("extended")
   void atTheCreateRateNotificationsAreDigested() {
     limit(new Quota(0, new Queue.Rate(3, Duration.ofHours(1)), null, 0));
     createNotifyingJobs();
@@ -274,6 +278,7 @@ class QuotaTest {
   }
 
   @Test
+  @Tag("extended")
   void atMaxBytesNotificationsAreDigested() {
     createNotifyingJobs();
     limitBytes(usage().total() + 300);
@@ -281,6 +286,7 @@ class QuotaTest {
   }
 
   @Test
+  @Tag("extended")
   void onAFullDiskHeldNotificationsAreMergedWhileTheirReceiverIsDown() {
     createNotifyingJobs();
     simulation.shortage = "the disk is full";

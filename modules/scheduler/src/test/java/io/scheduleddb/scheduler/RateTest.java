@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The receiver of a rate-limited queue never sees more calls in any window than the limit allows,
 /// despite delays in the log, in connecting and in the network.
+@Tag("extended")
 class RateTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -85,7 +86,6 @@ class RateTest {
   }
 
   @Test
-  @Tag("extended")
   void theRateLimitAppliesWithManyCallsPerPeriod() {
     Queue.Rate rate = new Queue.Rate(2_000, Duration.ofSeconds(10));
     play(rate, 3_000, true);

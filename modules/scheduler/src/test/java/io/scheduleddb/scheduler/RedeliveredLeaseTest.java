@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Reports that a worker repeats after their execution was redelivered.
+@Tag("extended")
 class RedeliveredLeaseTest {
   @TempDir Path directory;
   private Simulation simulation;

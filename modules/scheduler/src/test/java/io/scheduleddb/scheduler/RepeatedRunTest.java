@@ -17,12 +17,14 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A repeated run of a recurring graph ends, even if the graph has changed.
+@Tag("extended")
 class RepeatedRunTest {
   private static final JobId ROOT = new JobId("root");
 

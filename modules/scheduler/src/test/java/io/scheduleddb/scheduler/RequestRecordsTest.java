@@ -43,10 +43,12 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The lifetime and the quota of idempotency keys, purge marks and audit records, on SQLite.
+@Tag("extended")
 class RequestRecordsTest {
   private static final String GENERATED = "sdb-retry.10s.abc";
   private static final NamespaceName TEAM = new NamespaceName("team");

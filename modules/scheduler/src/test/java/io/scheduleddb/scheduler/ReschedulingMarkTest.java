@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class ReschedulingMarkTest {
   /// The number of deleted jobs exceeds the number of marks that the leader reads at once.
   @ParameterizedTest
   @ValueSource(ints = {LogFormat.VERSION_1_0, LogFormat.VERSION_1_1})
+  @Tag("extended")
   void deletedJobsDoNotPreventOthersFromBeingRescheduled(int format) {
     simulation.format = format;
     for (int i = 0; i < 300; i++) {

@@ -33,11 +33,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// How a restored cluster handles the backup's pending entries. The old cluster kept running until
 /// [#DISASTER], and the backup has no record of that time.
+@Tag("extended")
 class RestorationTest {
   private static final Instant BACKUP = in(15);
   private static final Instant DISASTER = in(65);

@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// At-most-once dependent jobs in a backup that is restored after 30 seconds.
+@Tag("extended")
 class RestoredDependentsTest {
   private static final Instant NOW = Simulation.in(30);
 

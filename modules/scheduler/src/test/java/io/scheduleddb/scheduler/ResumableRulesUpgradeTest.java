@@ -33,10 +33,12 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Until all nodes are upgraded, resumable executions and their children follow the rules of 1.2.
+@Tag("extended")
 class ResumableRulesUpgradeTest {
   private static final JobId PARENT = new JobId("parent");
   private static final Precondition ANY = Precondition.none();

@@ -31,10 +31,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// "Retry now", and how a job shows that it is retrying.
+@Tag("extended")
 class RetryNowTest {
   private static final Response FAILS =
       new Response(503, Duration.ofMillis(3), Duration.ofMinutes(30));

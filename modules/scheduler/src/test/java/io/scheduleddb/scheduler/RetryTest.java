@@ -68,6 +68,7 @@ class RetryTest {
   }
 
   @Test
+  @Tag("extended")
   void noExecutionIsLostWhileAReceiverIsDownForAnHour() {
     awayUntil(in(3_600));
     create(JobSamples.draft("a", in(5)));
@@ -116,6 +117,7 @@ class RetryTest {
   }
 
   @Test
+  @Tag("extended")
   void nothingIsSkippedWhileTheReceiverFailsAndHangs() {
     simulation.receiver =
         call ->
@@ -194,6 +196,7 @@ class RetryTest {
 
   /// No node is running when the next attempt and the next execution become due.
   @Test
+  @Tag("extended")
   void aLateRetryAfterAnOutageDoesNotSkipTheNextExecution() {
     for (int minutes : new int[] {0, 5}) {
       simulation.receiver =

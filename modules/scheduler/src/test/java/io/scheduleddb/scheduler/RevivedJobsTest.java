@@ -23,12 +23,14 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A finished one-time job that runs again is pending, and waits only for outcomes that can arrive.
+@Tag("extended")
 class RevivedJobsTest {
   @TempDir Path directory;
   private Simulation simulation;

@@ -27,10 +27,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the policy examples in `policy-cases.md`. Simulations begin at 12:00.
+@Tag("extended")
 class SchedulesTableTest {
   private static final Path DOCUMENT = Path.of("src/test/resources/policy-cases.md");
   static final DateTimeFormatter TIME =

@@ -5,9 +5,11 @@ import io.scheduleddb.testkit.fuzzing.HistoryKind;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs a few seeds of every kind of history on the SQLite store. The other simulation tests use an
@@ -29,8 +31,16 @@ class SqliteHistoryTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("histories")
+  @Tag("extended")
   void keepsEveryPromise(HistoryKind kind, long seed) {
     kind.run(seed, new TestSchedulers(), this::store, null);
+  }
+
+  /// The everyday suite's sample of the simulation.
+  @ParameterizedTest
+  @EnumSource(names = {"MAIN", "FAILOVERS", "RESUMABLE"})
+  void keepsEveryPromiseInASample(HistoryKind kind) {
+    keepsEveryPromise(kind, 4);
   }
 
   private JobStore store(String node) {

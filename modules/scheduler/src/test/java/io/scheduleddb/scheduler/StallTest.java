@@ -18,10 +18,12 @@ import io.scheduleddb.testkit.simulation.SimulatedCallSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Recovery after the process, the log or a receiver has stalled or refused work.
+@Tag("extended")
 class StallTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Simulation.LogBehavior REFUSED =

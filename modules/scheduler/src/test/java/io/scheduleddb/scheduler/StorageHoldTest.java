@@ -53,6 +53,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the attempts and the stored output as a voter's headroom shrinks.
+@Tag("extended")
 class StorageHoldTest {
   private static final Headroom AMPLE = headroom(150);
   private static final Headroom LOW = headroom(100);
@@ -364,7 +365,6 @@ class StorageHoldTest {
   }
 
   @Test
-  @Tag("extended")
   void aBacklogWhoseStepsExceedTheHeadroomDrains() {
     StepBacklog backlog = new StepBacklog(parents, 20);
     long room = 1_100_000; // Enough for one step of each execution.

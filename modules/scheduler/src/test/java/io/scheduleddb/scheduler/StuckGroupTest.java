@@ -20,11 +20,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The default group timeout ends a group only after a day in which none of its children was
 /// active.
+@Tag("extended")
 class StuckGroupTest {
   private static final Queue OTHER = Queue.unlimited("other");
 

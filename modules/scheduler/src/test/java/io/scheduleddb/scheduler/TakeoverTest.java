@@ -44,10 +44,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Deliveries during a failover. The first leader is `n1`.
+@Tag("extended")
 class TakeoverTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration SLOT = Duration.ofSeconds(10);

@@ -18,12 +18,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests an execution that is suspended during the upgrade from release 1.2.
+@Tag("extended")
 class UpgradedWaitsTest {
   private static final LeaseRequest POLL =
       new LeaseRequest("work", ResumableHandlers.offered(List.of("run")), "w1", 1, null);

@@ -29,12 +29,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Workers that shut down, are absent or are busy.
+@Tag("extended")
 class WorkerAvailabilityTest {
   private static final LeaseReport.Fail SHUTDOWN =
       new LeaseReport.Fail("stopped", false, null, null, "7", true);

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +101,7 @@ class ZoneImpactTest {
   }
 
   @Test
+  @Tag("extended")
   void reschedulesJobsOnRequest() {
     MovingZone.set(3);
     simulation.advance(Duration.ofSeconds(60));
@@ -124,6 +126,7 @@ class ZoneImpactTest {
   }
 
   @Test
+  @Tag("extended")
   void listsJobsWithAnUnknownZoneWithoutChangingThem() {
     MovingZone.forget();
     ZoneImpact applied = simulation.askServices(services -> services.insight().applyZones(0, 10));

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks that a complete node, with log and store, rejects invalid jobs with an error that names
 /// the field, and stores nothing.
+@Tag("extended")
 class BadInputTest {
   private static final String CALL = "\"webhook_url\":\"http://localhost:9/\"";
 

@@ -49,6 +49,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -199,6 +200,7 @@ class SimulateTest {
   }
 
   @Test
+  @Tag("extended")
   void appliesQueueLimitsAndSkipsTheTimeSpentWaiting() {
     MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
     Queue.Rate weekly = new Queue.Rate(1, Duration.ofDays(7));
@@ -239,6 +241,7 @@ class SimulateTest {
   }
 
   @Test
+  @Tag("extended")
   void endsAtItsLimits() {
     JobSimulation many = play(Duration.ofSeconds(1), script(Duration.ofDays(1), WELL));
     assertEquals(End.MOST_EXECUTIONS, many.end());

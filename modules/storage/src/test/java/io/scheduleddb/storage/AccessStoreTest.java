@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The store contract for API keys and the audit log.
@@ -77,6 +78,7 @@ class AccessStoreTest extends StoreContract {
   }
 
   @Test
+  @Tag("extended")
   void aPurgeKeepsTheNewestAuditRecord() {
     write(writer -> {
       writer.audit().add(at(1), audited("a", "x"));

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests valid and invalid backup files.
 @Timeout(60)
+@Tag("extended")
 class BackupFormatTest {
   private static final LogPosition POSITION = new LogPosition(3, 30);
   private static final BackupLabel LABEL =
@@ -199,7 +200,6 @@ class BackupFormatTest {
   }
 
   @Test
-  @Tag("extended")
   void theHashAloneDetectsAFlippedBitInAnyPage() throws Exception {
     BackupFormat.verifyDownload(backup);
     byte[] intact = Files.readAllBytes(backup);

@@ -37,6 +37,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Open executions, error filters, rollups and past specs.
@@ -193,6 +194,7 @@ final class ExecutionStoreTest extends StoreContract {
   }
 
   @Test
+  @Tag("extended")
   void theSlotsOfALargeNamespaceExcludeTheEntriesOfOthers() {
     Job team = StoreSamples.inTeam((1L << 40) + 1);
     insert(once(1), team);

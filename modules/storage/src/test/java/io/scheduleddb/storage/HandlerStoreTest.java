@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Scans by handler and payload, the backlog of a queue, and the rollups of handlers.
@@ -82,6 +83,7 @@ final class HandlerStoreTest extends StoreContract {
   }
 
   @Test
+  @Tag("extended")
   void scansInStepsFindEveryMatchOnceAndRevealNoOtherJob() {
     List<Job> all = IntStream.rangeClosed(1, JOBS).mapToObj(HandlerStoreTest::job).toList();
     insert(all.toArray(Job[]::new));
@@ -166,6 +168,7 @@ final class HandlerStoreTest extends StoreContract {
   }
 
   @Test
+  @Tag("extended")
   void aPeriodCountsALimitedNumberOfHandlers() {
     write(writer -> count(writer, 600));
     write(writer -> count(writer, 600));

@@ -18,6 +18,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The store contract for attempts and outcomes.
@@ -102,6 +103,7 @@ class HistoryStoreTest extends StoreContract {
   }
 
   @Test
+  @Tag("extended")
   void aLongHistoryIsPurgedInStepsWithoutMissingALateAttempt() {
     insert(StoreSamples.hourly(1));
     write(writer -> {

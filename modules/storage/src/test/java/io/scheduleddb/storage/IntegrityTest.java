@@ -31,11 +31,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Row checksums, and the repair of a store that has no other copy.
+@Tag("extended")
 class IntegrityTest {
   private static final String PAYLOAD = "{\"amount\":1000}";
 

@@ -271,6 +271,10 @@ class JobStoreTest extends StoreContract {
 
   @Test
   void reportsItsSize() {
+    store.write(writer -> {
+      writer.insert(StoreSamples.once(1), null);
+      return true;
+    });
     JobStore.Size size = store.reader().size();
     assertTrue(size.database() > 0 && size.log() > 0, size.toString());
     assertEquals(size.database() + size.log(), size.total());

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The migration from the layout of release 1.2, in which all values are in their rows.
+@Tag("extended")
 class LongValueMigrationTest {
   private static final int JOBS = 3;
 
@@ -51,7 +52,6 @@ class LongValueMigrationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  @Tag("extended")
   void replicasAgreeWhereverTheyMigrate(long seed) throws Exception {
     Path upgraded = directory.resolve("upgraded.db");
     Random random = new Random(seed);
@@ -167,7 +167,6 @@ class LongValueMigrationTest {
   }
 
   @Test
-  @Tag("extended")
   void resumesAfterTheProcessIsKilledAndNeedsLittleRoom() throws Exception {
     Path file = oldStore(1_000, 1_500, ValueKind.RESULT, ValueKind.REPEATED_TRACE);
     assertEquals("wal\n", RawDatabase.ask(file, "PRAGMA journal_mode = WAL"));

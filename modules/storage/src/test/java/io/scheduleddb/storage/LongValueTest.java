@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The values that are stored outside of their rows: their limits, damage and repair.
+@Tag("extended")
 class LongValueTest {
   private static final String FIRST = "a".repeat(1_000);
   private static final String SECOND = "b".repeat(1_000);

@@ -27,11 +27,13 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a database with schema 1. `schema-001.db` holds a job `old` and the outcomes of its first
 /// two executions, at position (3, 17).
+@Tag("extended")
 class OlderSchemaTest {
   @TempDir Path directory;
   private Path old;

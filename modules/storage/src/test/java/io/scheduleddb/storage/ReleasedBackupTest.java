@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Verifies the backup that each release wrote (`scripts/keep-data`), intact and altered.
+@Tag("extended")
 class ReleasedBackupTest {
   private static final Path RELEASED = Path.of("../testing/system/src/test/resources/released");
   private static final String WRONG_DIGEST = "doesn't match its digest";
@@ -73,7 +74,6 @@ class ReleasedBackupTest {
   /// are checked before the digest.
   @ParameterizedTest
   @MethodSource("releases")
-  @Tag("extended")
   void missingRowsOfAnyTableAreRefused(String release) throws Exception {
     String tables =
         "SELECT name FROM sqlite_schema WHERE type = 'table' AND name <> 'backup_label'";

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The migration from the row layouts of release 1.1.
+@Tag("extended")
 class RowMigrationTest {
   private static final int MANY = 13_000;
 
@@ -34,7 +35,6 @@ class RowMigrationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  @Tag("extended")
   void replicasAgreeWhereverTheyMigrate(long seed) throws Exception {
     Path upgraded = directory.resolve("upgraded.db");
     Path current = directory.resolve("current.db");
@@ -105,7 +105,6 @@ class RowMigrationTest {
   }
 
   @Test
-  @Tag("extended")
   void resumesAfterTheProcessIsKilledAndReusesTheOldSpace() throws Exception {
     Path file = directory.resolve("killed.db");
     writeOldStore(file, MANY);

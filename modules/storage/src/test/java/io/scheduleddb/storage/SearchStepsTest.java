@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class SearchStepsTest {
   }
 
   @Test
+  @Tag("extended")
   void unselectiveFiltersTakeSeveralStepsAndMissNothing() {
     List<Job> all = IntStream.rangeClosed(1, JOBS).mapToObj(SearchStepsTest::job).toList();
     try (SqliteJobStore store = StoreSamples.open(directory.resolve("a.db"))) {

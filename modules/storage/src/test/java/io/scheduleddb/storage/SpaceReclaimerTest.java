@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("extended")
 class SpaceReclaimerTest {
   private static final int JOBS = 60;
   private static final String PAYLOAD = '"' + "x".repeat(200_000) + '"';
@@ -97,7 +98,6 @@ class SpaceReclaimerTest {
   }
 
   @Test
-  @Tag("extended")
   void aStoreWithoutAutoVacuumIsRewrittenAndCanShrinkFromThenOn() throws Exception {
     open().close();
     RawDatabase.run(directory.resolve("a.db"), "PRAGMA auto_vacuum = NONE; VACUUM");

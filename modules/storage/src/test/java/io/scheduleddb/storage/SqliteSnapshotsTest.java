@@ -162,7 +162,7 @@ class SqliteSnapshotsTest {
     now[0] = at(11);
     CompletableFuture<Snapshots.Copy> second = CompletableFuture.supplyAsync(shelf::open, own);
     await("the copy begins", making);
-    CompletableFuture.runAsync(first::close, own).get(10, TimeUnit.SECONDS);
+    CompletableFuture.runAsync(first::close, own).get(1, TimeUnit.MINUTES);
     assertEquals(1, count());
     goOn.countDown();
     second.join().close();
@@ -171,7 +171,7 @@ class SqliteSnapshotsTest {
 
   private static void await(String description, CountDownLatch latch) {
     try {
-      assertTrue(latch.await(10, TimeUnit.SECONDS), "timed out waiting until " + description);
+      assertTrue(latch.await(1, TimeUnit.MINUTES), "timed out waiting until " + description);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -18,11 +18,13 @@ import io.scheduleddb.api.store.JobStore.Writer;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs random operations, and checks that they are deterministic and that the counters match the
 /// stored rows.
+@Tag("extended")
 class StoreHistoryTest {
   private static final int TRANSACTIONS = 150;
 

@@ -21,6 +21,7 @@ import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.testkit.store.StoreTemplate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,11 +44,15 @@ public final class StoreSamples {
 
   static final String TRACEPARENT = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
 
+  private static final StoreTemplate<SqliteJobStore> TEMPLATE =
+      new StoreTemplate<>(
+          file -> SqliteJobStore.open(StorageOptions.of(file), NO_FAILURE, Telemetry.Store.NONE));
+
   private StoreSamples() {}
 
   /// Opens a store with the default options. A failure of the store fails the test.
   public static SqliteJobStore open(Path file) {
-    return SqliteJobStore.open(StorageOptions.of(file), NO_FAILURE, Telemetry.Store.NONE);
+    return TEMPLATE.open(file);
   }
 
   static Target target(String payload) {

@@ -26,12 +26,14 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Copies of a store whose disk has no room for a second database file.
 @Timeout(120)
+@Tag("extended")
 class StreamedCopyTest {
   @TempDir Path directory;
   private SqliteJobStore store;

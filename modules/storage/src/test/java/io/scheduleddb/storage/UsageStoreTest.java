@@ -42,10 +42,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The usage counters of SQLite always equal a recount of the content.
+@Tag("extended")
 class UsageStoreTest {
   private static final List<NamespaceName> NAMES =
       List.of(NamespaceName.DEFAULT, new NamespaceName("a"), new NamespaceName("b"));

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The pages that stored values take in a real database.
+@Tag("extended")
 class ValueSizeTest {
   /// Includes the sizes just beyond each limit of SQLite's pages and of the store's own layout.
   private static final int[] SIZES = {
@@ -48,7 +49,6 @@ class ValueSizeTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("extended")
   void aValueTakesAtMostThirtyPercentMoreThanItsSize(ValueKind kind) {
     long constant = kind.name().startsWith("REPEATED") ? 2 * JOB_BYTES : JOB_BYTES;
     List<String> tooLarge = new ArrayList<>();

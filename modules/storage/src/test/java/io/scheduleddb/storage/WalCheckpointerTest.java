@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests which thread checkpoints the write-ahead log, and how large the log grows.
+@Tag("extended")
 final class WalCheckpointerTest {
   private static final int LOG_PAGES = 4 * WalCheckpointer.SHORT;
   private static final String LARGE =

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests what an attempt of a worker keeps, and what callers and dependents get of its result.
+@Tag("extended")
 final class AttemptDetailsTest {
   private static final String LINES =
       IntStream.rangeClosed(1, 5_000)

@@ -224,6 +224,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
+  @Tag("extended")
   void acceptsLargerBodiesThanASingleJob() {
     String payload = "\"payload\":\"" + "x".repeat(200_000) + "\",";
     String jobs =

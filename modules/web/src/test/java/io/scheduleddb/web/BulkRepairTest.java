@@ -11,11 +11,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests what bulk redeliveries show beforehand, and how they repair fan-outs.
+@Tag("extended")
 final class BulkRepairTest {
   private final ParentWorker worker = new ParentWorker();
   private final HttpWorker http = worker.http();

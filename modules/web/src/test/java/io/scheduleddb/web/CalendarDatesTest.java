@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Calendars warn when their dates run out, and can move a job's times. Today is 2026-01-02.
+@Tag("extended")
 class CalendarDatesTest {
   private static final String MOVING = ",'exclude_policy':'next_day','exclude_calendars':['c']";
   private final GraphFixture server = new GraphFixture();

@@ -8,12 +8,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A job can't pose as another team or queue to a receiver.
+@Tag("extended")
 final class CallerIdentityTest {
   private static final String JOBS = "/namespaces/alpha/jobs";
   private static final String FORGED = ",'webhook_body':'raw','payload':{'namespace':'bravo'}";

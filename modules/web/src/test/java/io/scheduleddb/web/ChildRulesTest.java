@@ -9,12 +9,14 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests what children inherit, and what a cancellation or a restart of their parent does to them.
+@Tag("extended")
 final class ChildRulesTest {
   private static final String CHILD = ",'queue':'q','handler':'h'";
   private static final String LIMITED = "{'rate_limited':true,'retry_after':'30s'%s}";

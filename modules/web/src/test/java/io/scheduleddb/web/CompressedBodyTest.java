@@ -11,16 +11,19 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /// Tests `Content-Encoding`, and the resources that incomplete bodies hold.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class CompressedBodyTest {
   private static final String JOB = "{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}";
 
   private final RunningServer server = RunningServer.serving();
 
-  @AfterEach
+  @AfterAll
   void stop() {
     server.close();
   }
@@ -53,6 +56,7 @@ final class CompressedBodyTest {
   }
 
   @Test
+  @Tag("extended")
   void limitsTheDecompressedSize() throws IOException {
     byte[] blanks = new byte[50 << 20];
     Arrays.fill(blanks, (byte) ' ');
@@ -95,7 +99,8 @@ final class CompressedBodyTest {
         // The server is now waiting for the body.
         assertTrue(RawHttp.head(stalled).startsWith("HTTP/1.1 100"));
       }
-      assertEquals(200, server.post("/jobs/batch", "[" + JOB + "]").statusCode());
+      String batch = "[" + JOB.replace("\"a\"", "\"b\"") + "]";
+      assertEquals(200, server.post("/jobs/batch", batch).statusCode());
     }
   }
 }

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the order of steps, several waits at once, numbered names and the retry budget.
+@Tag("extended")
 final class ConcurrentWaitsTest {
   private static final String TWO_ATTEMPTS =
       ",'retry':{'max_attempts':2,'initial_backoff':'10s','multiplier':10,'jitter':'none'}";

@@ -13,11 +13,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests clients that compare, copy or repeat a stored job.
+@Tag("extended")
 final class CopiedJobsTest {
   /// The read-only fields that the CLI of release 1.0 removes from a job.
   private static final List<String> KNOWN_READ_ONLY =

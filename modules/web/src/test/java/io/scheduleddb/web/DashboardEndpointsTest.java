@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /// Tests how the dashboard's files are served and how users sign in. The image's integration tests
 /// exercise the dashboard in a real browser.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DashboardEndpointsTest {
   private static final String ADMIN = "the-key, of the administrator;".replace(" ", "-");
   private static final Path FILES = Path.of("target/classes/META-INF/ui");
@@ -35,7 +37,7 @@ final class DashboardEndpointsTest {
               () -> List.of(ADMIN),
               null));
 
-  @AfterEach
+  @AfterAll
   void stop() {
     server.close();
   }

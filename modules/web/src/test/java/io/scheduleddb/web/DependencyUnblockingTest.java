@@ -13,9 +13,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests when dependent jobs run, and what they receive.
+@Tag("extended")
 final class DependencyUnblockingTest {
   private static final List<String> ALL = List.of("export", "report", "t1", "t2");
 

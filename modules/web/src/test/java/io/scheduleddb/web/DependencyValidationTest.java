@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which dependencies are accepted.
+@Tag("extended")
 final class DependencyValidationTest {
   private final GraphFixture jobs = new GraphFixture();
   private final KeyedClient admin = jobs.admin;

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests what changes to a job do to the events that its execution has received before it started.
+@Tag("extended")
 final class EarlyEventsTest {
   private static final String EVENT = "{'name':'approval','value':7}";
   private final HttpWorker worker = new HttpWorker(KeyedClient.administrator());

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -20,6 +21,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /// Checks that the OpenAPI file avoids constructs that break client generators.
 /// `scripts/generated-clients` generates and runs real clients; this test takes only milliseconds.
+@Tag("extended")
 class GeneratedClientsTest {
   private static final Map<?, ?> FILE =
       new Yaml(new SafeConstructor(new LoaderOptions())).load(OpenApiEndpoint.text());

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import jakarta.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which of several groups a redelivery with `failed_children` repairs.
+@Tag("extended")
 final class GroupRepairTest {
   private static final String BOTH = "{'waits':[{'children':'a'},{'children':'b'}]}";
   private final HttpWorker worker = new HttpWorker(KeyedClient.administrator());

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Searches and statistics by handler and payload, and what restricted keys see of them.
+@Tag("extended")
 final class HandlerFiltersTest {
   private final ShopFixture shop = new ShopFixture();
   private final KeyedClient admin = shop.admin();

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import jakarta.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests `hold_key`, and the lending of keys to descendants.
+@Tag("extended")
 final class HeldKeyTest {
   private static final String KEY = ",'concurrency_key':'k'";
   private static final String HOLD = KEY + ",'hold_key':true";

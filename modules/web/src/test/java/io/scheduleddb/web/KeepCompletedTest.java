@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.time.Duration;
 import java.util.Collections;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the effect of a queue's `keep_completed`.
+@Tag("extended")
 final class KeepCompletedTest {
   private static final String CALL = "'webhook_url':'http://a.test/','queue':'q'";
   private final KeyedClient admin = KeyedClient.administrator();

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import jakarta.json.JsonObject;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which payload and handler an execution has after its job was replaced.
+@Tag("extended")
 final class KeptPayloadTest {
   private static final String STEP = "{'name':'upload'}";
   private static final String LATER = "{'delay':'1h','payload':'v2'}";

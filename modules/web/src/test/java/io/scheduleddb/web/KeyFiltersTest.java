@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import jakarta.json.JsonObject;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests finding and selecting the work of one tenant or worker.
+@Tag("extended")
 final class KeyFiltersTest {
   private final ParentWorker worker = new ParentWorker();
   private final HttpWorker http = worker.http();

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.scheduleddb.testkit.cluster.Await;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A key grants nothing after its deletion or expiry, neither directly nor through other keys.
+@Tag("extended")
 final class KeyLifetimeTest {
   private static final String EXPIRY = "'expires_at':'2027-01-01T00:00:00";
 

@@ -16,9 +16,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests pages that are streamed because they are too large to hold in memory.
+@Tag("extended")
 final class LargePageTest {
   private static final String PATH = "/jobs?limit=4&status=pending";
 

@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests polls that wait for work.
+@Tag("extended")
 final class LongPollTest {
   private static final String POLL = "/queues/q/leases";
   private static final String BODY = "{\"handlers\":[\"h\"],\"wait\":\"50s\"}";

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -274,6 +275,7 @@ final class MetricsTest {
   }
 
   @Test
+  @Tag("extended")
   void aThousandPathsAndJobsMakeNoMoreSeriesThanOne() {
     for (String path : List.of("/odd/", "/jobs/job-", "/odd?x=", "/cluster/nodes/", "/a/b/c/d/")) {
       server.get(path + 0);

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -141,6 +142,7 @@ final class OpenApiEndpointTest {
   }
 
   @Test
+  @Tag("extended")
   void examplesMatchTheirSchemas() {
     assertEquals(List.of(), new OpenApiValidator(OpenApiEndpoint.text()).wrongExamples());
   }

@@ -21,11 +21,13 @@ import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Calls every endpoint with each scope and compares the results with the table in
 /// `docs/reference/permissions.md`. After a change, `scripts/test -Dgolden.update` regenerates the
 /// table.
+@Tag("extended")
 final class PermissionsPageTest {
   private static final Path PAGE = Path.of("../../docs/reference/permissions.md");
   private static final String ADMIN = "the-key-of-the-administrator";

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,7 @@ class PolicyPatchTest {
         "'max_age':'48h'",
         "'initial_backoff':'10m'"
       })
+  @Tag("extended")
   void retriesStillStopAtTheNextExecution(String field) {
     server.scheduler.receiver.respondWith(503, null);
     server.create("a", HOURLY + DEFAULT_RETRY);

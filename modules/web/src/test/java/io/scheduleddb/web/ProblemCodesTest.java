@@ -18,11 +18,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Causes each problem that has its own code.
+@Tag("extended")
 class ProblemCodesTest {
   /// The libraries and the CLI of releases 1.0 to 1.2 know no codes, and look for these phrases in
   /// `detail`. Never change them.

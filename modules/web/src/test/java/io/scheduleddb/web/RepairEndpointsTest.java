@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Error groups, stuck queues and the bulk actions that repair them.
+@Tag("extended")
 final class RepairEndpointsTest {
   private static final String LONG_BACKOFF =
       ",'retry':{'initial_backoff':'1h','max_backoff':'1h','jitter':'none'}";

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Requests that succeed without having the intended effect say so, and others don't warn.
+@Tag("extended")
 final class RequestWarningsTest {
   private static final String TARGET = "'queue':'mail','handler':'h'";
   private static final String CRON = "{'cron_expression':'0 2 * * *'," + TARGET + "}";

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests steps, waits and children through the HTTP API.
+@Tag("extended")
 final class ResumableExecutionsTest {
   private static final String GROUP = "{'children':'g'}";
   private final HttpWorker worker = new HttpWorker(KeyedClient.administrator());

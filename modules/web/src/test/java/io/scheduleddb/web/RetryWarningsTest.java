@@ -7,15 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.net.http.HttpResponse;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
 /// Responses describe a retry policy, and warn only if it won't do what it suggests.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RetryWarningsTest {
   private static final String ONCE = "'delay':'1h'";
   private final GraphFixture server = new GraphFixture();
 
-  @AfterEach
+  @AfterAll
   void close() {
     server.close();
   }
@@ -91,12 +93,13 @@ class RetryWarningsTest {
 
   @Test
   void defaultsThatAPatchSpellsOutDoNotWarn() {
-    server.create("a", HOURLY + ",'retry':{'max_attempts':14,'multiplier':3,'max_backoff':'24h'}");
+    server.create(
+        "patched", HOURLY + ",'retry':{'max_attempts':14,'multiplier':3,'max_backoff':'24h'}");
     for (String attempts : List.of("13", "3", "1")) {
       String patch = "{'retry':{'max_attempts':" + attempts + "}}";
       assertEquals(
           List.of(),
-          server.admin.expect(200, "PATCH", "/jobs/a", patch).headers().allValues("Warning"));
+          server.admin.expect(200, "PATCH", "/jobs/patched", patch).headers().allValues("Warning"));
     }
   }
 }

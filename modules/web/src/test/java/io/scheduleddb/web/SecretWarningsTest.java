@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Responses warn about secrets that are missing, unfit to sign, or deleted while in use.
+@Tag("extended")
 final class SecretWarningsTest {
   private static final String JOB = "{'id':'j','delay':'1h','webhook_url':'http://a.test/'%s}";
   private static final String HEADER = ",'webhook_headers':{'X':'{secret:crm}'}";

@@ -10,9 +10,11 @@ import jakarta.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests how lists, counts, statistics and metrics show resumable executions.
+@Tag("extended")
 final class SleepingExecutionsTest {
   private final ParentWorker worker = new ParentWorker();
   private final HttpWorker http = worker.http();

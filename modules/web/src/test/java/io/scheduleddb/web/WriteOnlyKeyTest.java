@@ -3,11 +3,13 @@ package io.scheduleddb.web;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A key without the scope `read` can't obtain the credentials in a job's headers.
+@Tag("extended")
 final class WriteOnlyKeyTest {
   private static final String JOB =
       "{'id':'j','delay':'1h','labels':{'team':'a'},'webhook_url':'http://a.test/hook'}";

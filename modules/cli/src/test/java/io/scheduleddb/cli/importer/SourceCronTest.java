@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TimeZone;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import org.quartz.CronExpression;
 
 /// Compares the importers' cron rules with the original schedulers, and their translations with the
 /// server's implementation.
+@Tag("extended")
 class SourceCronTest {
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
   private static final ZoneId UTC = ZoneId.of("UTC");

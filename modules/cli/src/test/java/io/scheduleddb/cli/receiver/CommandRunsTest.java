@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,7 @@ class CommandRunsTest {
 
   @Test
   @Timeout(60)
+  @Tag("extended")
   void aBackgroundProcessDoesNotDelayTheResultAndCanStillWrite(@TempDir Path directory)
       throws Exception {
     String where = "directory: '" + directory + "', ";

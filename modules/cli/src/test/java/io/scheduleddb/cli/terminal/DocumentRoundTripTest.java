@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks properties of reading and writing on seeded random documents.
+@Tag("extended")
 class DocumentRoundTripTest {
   private static final int SEEDS = Integer.getInteger("seeds", 1_500);
   private static final Listing JOBS = new Listing("jobs", "id", List.of());
@@ -104,7 +105,6 @@ class DocumentRoundTripTest {
   }
 
   @Test
-  @Tag("extended")
   void printedDocumentsAreSafeForATerminalAndAreReadBackExactly() {
     for (int seed = 0; seed < SEEDS; seed++) {
       Random random = new Random(seed);

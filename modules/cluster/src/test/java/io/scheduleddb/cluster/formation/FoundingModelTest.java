@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks every state that up to four nodes can reach. Five nodes (`-Dmodel.nodes=5`) take four
 /// minutes.
+@Tag("extended")
 class FoundingModelTest {
   private static List<String> ids(int nodes) {
     return IntStream.rangeClosed(1, nodes).mapToObj(n -> "n" + n).toList();
@@ -30,7 +31,6 @@ class FoundingModelTest {
 
   @ParameterizedTest(name = "{0} nodes, {1} expected")
   @MethodSource("sizes")
-  @Tag("extended")
   void everyStateHasAtMostOneClusterAndCanConverge(int nodes, int expect) {
     FoundingModel model = new FoundingModel(ids(nodes), expect, FoundingRules::new);
     for (FoundingModel.State state : model.explore()) {

@@ -160,6 +160,7 @@ class EntryCodecTest {
   }
 
   @Test
+  @Tag("extended")
   void rejectsATruncatedEntry() {
     for (byte[] bytes : sampleEntries()) {
       for (int length = 10; length < bytes.length; length++) {

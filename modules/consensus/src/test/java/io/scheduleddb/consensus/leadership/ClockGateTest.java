@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.consensus.CountingStateMachine;
 import io.scheduleddb.consensus.config.ClusterClock.Standing;
 import io.scheduleddb.testkit.cluster.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,6 +28,7 @@ class ClockGateTest {
   }
 
   @Test
+  @Tag("extended")
   void opensAfterATimeoutWhenTooFewVotersReport() throws Exception {
     Leadership leadership = new Leadership(new CountingStateMachine());
     leadership.win(3);
@@ -35,6 +37,7 @@ class ClockGateTest {
   }
 
   @Test
+  @Tag("extended")
   void staysClosedAfterSkewUntilTheClockAgrees() throws Exception {
     gate.compared(3, Standing.AGREES);
     gate.compared(3, Standing.SKEWED);

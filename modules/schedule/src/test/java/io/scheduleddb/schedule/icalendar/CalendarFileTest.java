@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CalendarFileTest {
@@ -94,6 +95,7 @@ class CalendarFileTest {
   }
 
   @Test
+  @Tag("extended")
   void dropsPastEventsBeyondTheCalendarLimits() {
     assertEquals(10_000, days(10_000, "").dates().size());
     assertEquals(LocalDate.of(2026, 12, 17), days(10_001, "").dates().first());

@@ -7,9 +7,11 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.schedule.ExcludedTimes;
 import java.time.Instant;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares random calendars with a plain list of their instances.
+@Tag("extended")
 class RandomCalendarTest {
   private static final int FILES = 200;
   private static final int CORRUPTED = 1_000;

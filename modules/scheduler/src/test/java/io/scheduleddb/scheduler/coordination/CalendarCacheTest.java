@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("extended")
 class CalendarCacheTest {
   private static final LocalDate FIRST = LocalDate.of(2026, 1, 1);
   private static final Instant EXCLUDED = Instant.parse("2027-01-01T00:00:00Z");

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -78,6 +79,7 @@ class NotificationRequestsTest {
 
   @ParameterizedTest
   @EnumSource(value = NotificationFormat.class, mode = EXCLUDE, names = "CLOUDEVENTS")
+  @Tag("extended")
   void anyTextFitsTheLimitsAndStaysOnOneLine(NotificationFormat format) {
     Random random = new Random(format.text().hashCode());
     String longestId = "n".repeat(NamespaceName.MAX_LENGTH) + "/" + "j".repeat(128);

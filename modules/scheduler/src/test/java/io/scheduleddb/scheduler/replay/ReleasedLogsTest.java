@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Today's state machine gives the logs of each release the same results as that release did.
 /// Otherwise, replicas would diverge during a rolling upgrade. If this fails, put the change behind
 /// a [LogFeature]; never change the recorded results.
+@Tag("extended")
 class ReleasedLogsTest {
   static List<Path> files() {
     return LogFiles.list(LogFiles.RELEASED);
@@ -54,14 +55,12 @@ class ReleasedLogsTest {
 
   @ParameterizedTest
   @MethodSource("largeFiles")
-  @Tag("extended")
   void replaysLargeFilesOnSqlite(Path file, @TempDir Path directory) {
     replaysOnSqlite(file, directory);
   }
 
   @ParameterizedTest
   @MethodSource("files")
-  @Tag("extended")
   void replaysInMemoryWithTheSameStateAfterEveryEntry(Path file) {
     assertReplays(file, Replica::inMemory, 1);
   }

@@ -16,10 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles the Javadoc examples for Java 17. */
+@Tag("extended")
 class ClientExamplesTest {
   private static final Pattern EXAMPLE =
       Pattern.compile("(?s)<pre>\\{@code\\n(.*?)\\n *\\* }</pre>");

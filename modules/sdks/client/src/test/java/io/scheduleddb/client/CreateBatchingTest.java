@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -165,6 +166,7 @@ class CreateBatchingTest {
   }
 
   @Test
+  @Tag("extended")
   void aServerThatRejectsBatchesGetsSingleRequestsWithTheSameKeys() throws Exception {
     AsyncJobs jobs = busyClient(_ -> ScriptedNode.response(400, "{\"detail\":\"unknown\"}"));
     assertOwnResults(createAll(jobs, "j"));

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -310,6 +311,7 @@ class JavaWorkerFaultsTest {
   }
 
   @Test
+  @Tag("extended")
   void abandonedHandlersAreBoundedAndReturnTheirSlotsOnce() throws Exception {
     Semaphore finish = new Semaphore(0);
     IntStream.range(0, 12).forEach(i -> offer("job" + i, 0, SHORT_TIMEOUT));
@@ -441,6 +443,7 @@ class JavaWorkerFaultsTest {
   }
 
   @Test
+  @Tag("extended")
   void keepsPollingAfterARejectionAndExposesIt() throws Exception {
     CompletableFuture<RuntimeException> failure = new CompletableFuture<>();
     pollResponses.add(ScriptedNode.response(403, "{\"detail\":\"the key lacks the scope\"}"));

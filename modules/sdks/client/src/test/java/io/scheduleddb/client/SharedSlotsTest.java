@@ -3,6 +3,7 @@ package io.scheduleddb.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -52,6 +53,7 @@ class SharedSlotsTest {
   }
 
   @Test
+  @Tag("extended")
   void aLaneDoesNotHoldItsSlotLongerForReleasingDifferentExecutions() throws Exception {
     assertEquals(3, lease(jobs) + lease(jobs));
     assertEquals(0, lease(other));

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Checks that migrating an earlier schema preserves every spec. `schema-015.db` has the specs of
 /// [SpecSamples], at position (4, 99).
 @Timeout(120)
+@Tag("extended")
 class OldSpecMigrationTest {
   private static final Path RELEASED = Path.of("../testing/system/src/test/resources/released");
 
@@ -192,7 +193,6 @@ class OldSpecMigrationTest {
   }
 
   @Test
-  @Tag("extended")
   void resumesAfterTheProcessIsKilled() throws Exception {
     Path file = old("killed.db");
     enlarge(file);

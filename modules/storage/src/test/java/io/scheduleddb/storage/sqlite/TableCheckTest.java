@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,7 @@ class TableCheckTest {
   }
 
   @Test
+  @Tag("extended")
   void everyFlippedBitThatSqliteFindsIsFound() throws Exception {
     Random random = new Random(1);
     byte[] intact = Files.readAllBytes(file);

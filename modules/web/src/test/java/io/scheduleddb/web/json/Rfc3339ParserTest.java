@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ class Rfc3339ParserTest {
 
   /// Uses valid date-times, most of them with a few random mutations.
   @Test
+  @Tag("extended")
   void agreesWithTheGeneralParser() {
     SplittableRandom random = new SplittableRandom(SEED);
     int read = 0;

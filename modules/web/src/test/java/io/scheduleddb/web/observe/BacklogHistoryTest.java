@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which periods have a backlog, and which have a gap.
@@ -36,6 +37,7 @@ final class BacklogHistoryTest {
   }
 
   @Test
+  @Tag("extended")
   void aForgottenQueueHasAGap() {
     IntStream.range(0, 600).forEach(i -> history.add(minute(i / 100), Map.of("q" + i, 1), true));
     assertEquals(List.of(-1), minutes("q0", 0));

@@ -14,12 +14,14 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Micrometer holds the state of some meters weakly. No meter may stop at a garbage collection.
 @Timeout(60)
+@Tag("extended")
 final class MeterRetentionTest {
   private static final String CPU_WAIT = "process_cpu_wait_seconds";
 

@@ -6,9 +6,11 @@ import io.scheduleddb.web.json.InvalidFieldException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The fast path for plain URLs gives the same results as `java.net.URI`.
+@Tag("extended")
 class PlainUrlTest {
   private static final long SEED = 20_261_224;
 

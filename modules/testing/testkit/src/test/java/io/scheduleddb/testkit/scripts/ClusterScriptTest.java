@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Checks how `scripts/cluster` keeps track of its nodes. Scripts replace the launcher and `curl`,
 /// so that the test starts no node and opens no port.
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
+@Tag("extended")
 class ClusterScriptTest {
   private ScriptProject project;
 

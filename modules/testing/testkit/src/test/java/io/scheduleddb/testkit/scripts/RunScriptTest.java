@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks what `scripts/run` builds, and the settings that it gives a node. A launcher that prints
 /// them replaces the node, so that the test never listens on a public address.
+@Tag("extended")
 class RunScriptTest {
   private static final String MAVEN =
       """
@@ -149,7 +150,6 @@ class RunScriptTest {
   }
 
   @Test
-  @Tag("extended")
   void mavenTrustsTheCertificatesOfTheSystemAndOfTheJdk() throws Exception {
     project.environment.put("JAVA_HOME", System.getProperty("java.home"));
     project.environment.put("SSL_CERT_FILE", "ca.pem");

@@ -13,9 +13,11 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the requests and responses of explain and simulate.
+@Tag("extended")
 final class InsightEndpointsTest {
   private final RunningServer server = RunningServer.serving();
 

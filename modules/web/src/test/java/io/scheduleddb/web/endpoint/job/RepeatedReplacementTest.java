@@ -10,11 +10,13 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests `Idempotency-Key` on `PUT` and `PATCH /jobs/{id}`.
+@Tag("extended")
 final class RepeatedReplacementTest {
   private static final String SOON = "{\"delay\":\"1s\",\"webhook_url\":\"http://h/x\"}";
   private static final String LATER = "{\"delay\":\"1h\",\"webhook_url\":\"http://h/later\"}";
