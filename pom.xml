@@ -49,6 +49,7 @@
     <output.folder>${project.basedir}/target</output.folder>
     <image.directory>${maven.multiModuleProjectDirectory}/target/scheduled-db</image.directory>
     <image.compression>zip-6</image.compression>
+    <image.zones.phase>package</image.zones.phase>
     <image.training.phase>pre-integration-test</image.training.phase>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed timestamp makes builds reproducible. -->
@@ -91,6 +92,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <error-prone.version>2.52.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
@@ -105,13 +107,15 @@
     <test.opens/>
     <!-- Most tests finish too soon to benefit from the C2 compiler. Modules with CPU-heavy tests override this. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
+    <!-- scripts/coverage sets this to the option that loads JaCoCo. -->
+    <test.agent/>
     <!-- The number of JVMs that run a module's unit tests. -->
     <test.forks>1</test.forks>
     <!-- Maven's default order depends on the file system, and so differs between clones. -->
     <test.order>alphabetical</test.order>
     <!-- The program sets this locale when it starts, which tests of its parts skip. With the default sizes, loading and
          compiling classes causes full collections. -->
-    <test.common>-Duser.language=en -Duser.country=US -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m</test.common>
+    <test.common>-Duser.language=en -Duser.country=US -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=400m ${test.agent}</test.common>
     <!-- Most nodes that tests start do little work, so they also compile later. Load tests set their own options. -->
     <test.node.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.node.jvm>
     <!-- Use -Dtest.logging=<file> for more verbose Ratis and Helidon logs. -->
@@ -443,6 +447,31 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.9.0</version>
+          <executions>
+            <execution>
+              <!-- Only scripts/coverage runs this. -->
+              <id>jacoco</id>
+              <inherited>false</inherited>
+              <configuration>
+                <artifactItems>
+                  <artifactItem>
+                    <groupId>org.jacoco</groupId>
+                    <artifactId>org.jacoco.agent</artifactId>
+                    <version>${jacoco.version}</version>
+                    <classifier>runtime</classifier>
+                  </artifactItem>
+                  <artifactItem>
+                    <groupId>org.jacoco</groupId>
+                    <artifactId>org.jacoco.cli</artifactId>
+                    <version>${jacoco.version}</version>
+                    <classifier>nodeps</classifier>
+                  </artifactItem>
+                </artifactItems>
+                <outputDirectory>${project.build.directory}/jacoco</outputDirectory>
+                <stripVersion>true</stripVersion>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
@@ -619,10 +648,11 @@
       <properties>
         <test.unit.tags>!extended</test.unit.tags>
         <test.system.tags>everyday</test.system.tags>
-        <!-- This suite starts too few nodes to repay compressing and training the image. Its image has a directory of
-             its own, so that no script packages or measures it. -->
+        <!-- This suite starts too few nodes to repay compressing and training the image, and the JDK's time zone data
+             suffices. Its image has a directory of its own, so that no script packages or measures it. -->
         <image.directory>${maven.multiModuleProjectDirectory}/target/everyday-image</image.directory>
         <image.compression>zip-0</image.compression>
+        <image.zones.phase>none</image.zones.phase>
         <image.training.phase>none</image.training.phase>
         <cyclonedx.skip>true</cyclonedx.skip>
       </properties>

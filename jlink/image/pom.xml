@@ -447,7 +447,7 @@
           </execution>
           <execution>
             <id>time-zones</id>
-            <phase>package</phase>
+            <phase>${image.zones.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
