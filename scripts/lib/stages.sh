@@ -20,8 +20,8 @@ require_stage() {
 # Runs the *IT classes with the given Maven options, after a build. Maven must keep the classes and the image as they
 # are, or it would compile the tests again.
 test_integration() {
-  maven verify "$@" -Dmaven.main.skip -Dmaven.clean.skip -Dexec.skip -Dmaven.antrun.skip -Dcyclonedx.skip -Dtest=None \
-    -Dsurefire.failIfNoSpecifiedTests=false
+  maven verify -Dmaven.main.skip -Dmaven.clean.skip -Dexec.skip -Dmaven.antrun.skip -Dcyclonedx.skip -Dtest=None \
+    -Dsurefire.failIfNoSpecifiedTests=false "$@"
 }
 
 # Upgrades a cluster of the previous release to the image that has just been built. Needs releases.sh and tools.sh.

@@ -88,7 +88,8 @@ class AffectedScriptTest {
     project.run(0, "scripts/test --changed");
     String ran = Files.readString(project.path("ran"));
     assertTrue(
-        ran.matches("check -pl modules/web -am\nmvnw .* -Dtest.affected -pl modules/web -am\n"),
+        ran.matches(
+            "check -pl modules/web -am\n(mvnw .* -Dtest.affected -pl modules/web -am\n){2}"),
         ran);
     assertTrue(Files.exists(project.path("modules/web/target/affected")));
     assertFalse(Files.exists(project.path("modules/api/target/affected")));
