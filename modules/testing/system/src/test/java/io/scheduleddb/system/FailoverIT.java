@@ -24,8 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs a worker job and a webhook on three nodes, and kills the leader between them.
 @Tag("everyday")
-@Timeout(300)
+@Timeout(900)
 class FailoverIT {
+  /// On an overloaded machine, a node without an AOT cache takes more than a minute to start.
+  private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(5);
+
   private final AtomicInteger runs = new AtomicInteger();
   private final CountDownLatch leaderKilled = new CountDownLatch(1);
   private final WorkHandler export =
@@ -44,8 +47,18 @@ class FailoverIT {
       ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       var followers = cluster.others(leader);
       var client =
-          ScheduledDbClient.of(leader.url(), followers.getFirst().url(), followers.getLast().url());
-      client.jobs().create(NewJob.in(Duration.ZERO).id("export").queue("q").handler("export"));
+          ScheduledDbClient.builder(
+                  leader.url(), followers.getFirst().url(), followers.getLast().url())
+              .timeLimit(WAIT_TIMEOUT)
+              .build();
+      client
+          .jobs()
+          .create(
+              NewJob.in(Duration.ZERO)
+                  .id("export")
+                  .queue("q")
+                  .handler("export")
+                  .heartbeatTimeout(WAIT_TIMEOUT));
       client.jobs().create(NewJob.after("export").id("report").webhookUrl(receiver.url("/report")));
 
       try (var _ = client.worker("q").handle("export", export).start()) {

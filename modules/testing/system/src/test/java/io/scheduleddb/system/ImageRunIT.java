@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ImageRunIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
   private static final Path DOCS = Path.of("../../../docs/reference/metrics.md");
-  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(5);
 
   private static final String LIMITS = "{\"concurrency\":1}";
   private static final long MEBI = 1L << 20;
@@ -34,14 +34,14 @@ class ImageRunIT {
 
   @Test
   @Tag("everyday")
-  @Timeout(180)
+  @Timeout(900)
   void acceptsAJobDeliversItAndShutsDownOnRequest() throws Exception {
     Path loaded = folder.resolve("classes.log");
     Map<String, String> settings =
         Map.of("SLOT_GAP", "1s", "SCHEDULED_DB_JVM_OPTIONS", "-Xlog:class+load:file=" + loaded);
     try (Receiver receiver = new Receiver();
         ServerProcess node = ServerProcess.started(IMAGE, folder, settings);
-        ApiClient api = new ApiClient(node.awaitHealthy(WAIT_TIMEOUT).url())) {
+        ApiClient api = new ApiClient(node.awaitHealthy(WAIT_TIMEOUT).url(), WAIT_TIMEOUT)) {
       String job = "{\"delay\":\"1s\",\"webhook_url\":\"" + receiver.url("/hook") + "\"}";
       ApiClient.Response created = api.post("/jobs", job);
       assertEquals(201, created.status(), created.body());
