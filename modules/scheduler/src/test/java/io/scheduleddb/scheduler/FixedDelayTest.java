@@ -164,4 +164,13 @@ class FixedDelayTest {
         new JobCommand.ReplaceJob(other, Simulation.in(31), List.of(), withdrawn, List.of()));
     assertEquals(1, simulation.store().reader().entries(simulation.job("poll").number()).size());
   }
+
+  @Test
+  void aStartDateThatIsSetDuringAnExecutionPostponesTheNextOne() {
+    put();
+    callsUntil(5);
+    job.set(JobSchema.START_DATE, Simulation.in(100));
+    put();
+    assertEquals(List.of(0L, 100L, 130L), callsUntil(140));
+  }
 }

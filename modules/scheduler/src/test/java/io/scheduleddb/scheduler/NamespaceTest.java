@@ -389,4 +389,15 @@ class NamespaceTest {
     assertEquals(List.of(), notifications.recipients(9));
     assertEquals(0, simulation.store().reader().counts().get(JobStatus.PENDING));
   }
+
+  @Test
+  void aNewQuotaDoesNotReviveANamespaceThatIsBeingDeleted() {
+    createMany(1_200, 600);
+    simulation.askServices(services -> services.namespaces().delete(BILLING, true));
+    ProblemException refusal =
+        assertThrows(ProblemException.class, () -> limit(BILLING, Quota.NONE));
+    assertEquals(Problem.Kind.CONFLICT, refusal.problem().kind());
+    simulation.advance(Duration.ofSeconds(5));
+    assertNull(simulation.store().reader().namespaces().namespace(BILLING));
+  }
 }

@@ -193,4 +193,15 @@ final class NamespaceEndpointsTest {
         shown);
     assertEquals(200, ask("PUT", "/namespaces/billing", shown).statusCode());
   }
+
+  @Test
+  void aNewNamespaceDoesNotInheritTheSecretsOfADeletedOne() {
+    try (KeyedClient admin = KeyedClient.administrator()) {
+      admin.expect(201, "PUT", "/namespaces/reused", "{}");
+      admin.expect(201, "PUT", "/namespaces/reused/secrets/crm", "{'value':'confidential'}");
+      admin.expect(204, "DELETE", "/namespaces/reused?force=true", "");
+      admin.expect(201, "PUT", "/namespaces/reused", "{}");
+      admin.expect(200, "GET", "/namespaces/reused/secrets", "", "'secrets':[]");
+    }
+  }
 }
