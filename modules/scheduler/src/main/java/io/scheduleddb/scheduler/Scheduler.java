@@ -33,6 +33,7 @@ import io.scheduleddb.scheduler.dispatch.FailureReporter;
 import io.scheduleddb.scheduler.dispatch.SecretCallSender;
 import io.scheduleddb.scheduler.explain.ExecutionExplainer;
 import io.scheduleddb.scheduler.explain.Explainer;
+import io.scheduleddb.scheduler.health.HealthWatch;
 import io.scheduleddb.scheduler.leader.BudgetPlanner;
 import io.scheduleddb.scheduler.leader.CalendarRescheduler;
 import io.scheduleddb.scheduler.leader.CommandSender;
@@ -307,6 +308,7 @@ public final class Scheduler {
             new NotificationSender(context, capacity),
             processor,
             new CalendarRescheduler(context),
+            new HealthWatch(context),
             new QueuePurger(reader, commandSender),
             new EarlyPurger(options, reader, replicator, capacity),
             new Housekeeper(context, capacity));
@@ -387,6 +389,11 @@ public final class Scheduler {
     /// Makes the next step read the earliest lease deadline again, which may have moved or gone.
     public void refreshLeaseDeadline(Instant now) {
       inbox.put(new Inbox.Message.LeaseDeadline(now, now));
+    }
+
+    /// See [LeaderTask#allowJump].
+    public Instant allowJump(Instant now, Instant target) {
+      return dispatcher.allowJump(now, target);
     }
 
     /// See [Dispatcher#next].

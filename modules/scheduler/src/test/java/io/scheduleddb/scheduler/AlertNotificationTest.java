@@ -26,6 +26,7 @@ import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.notification.NotificationJobFactory;
 import io.scheduleddb.scheduler.notification.NotificationOrigin;
 import io.scheduleddb.testkit.cluster.Json;
@@ -236,8 +237,9 @@ class AlertNotificationTest {
     NotificationJobFactory jobs =
         new NotificationJobFactory(
             simulation.store().reader(),
+            new JobLocks(),
             NotificationOrigin.of(SchedulerOptions.Notifications.NONE),
-            false);
+            null);
     String url = String.valueOf(pagerDuty("key").destination().text());
     Notification failure =
         new Notification(

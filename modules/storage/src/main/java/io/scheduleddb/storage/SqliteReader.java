@@ -20,6 +20,7 @@ import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.Front;
+import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.api.store.JobScan;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
@@ -103,6 +104,11 @@ record SqliteReader(SqliteJobStore store) implements JobStore.Reader {
   @Override
   public OpenExecutionStore openExecutions() {
     return new ExecutionReader(store);
+  }
+
+  @Override
+  public HealthStore.Reader health() {
+    return new HealthReader(store);
   }
 
   @Override

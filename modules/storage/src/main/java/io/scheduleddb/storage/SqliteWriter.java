@@ -16,6 +16,7 @@ import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
@@ -47,6 +48,7 @@ import io.scheduleddb.storage.table.GrantTable;
 import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.HistoryTable;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
+import io.scheduleddb.storage.table.IncidentTable;
 import io.scheduleddb.storage.table.JobCache;
 import io.scheduleddb.storage.table.JobTable;
 import io.scheduleddb.storage.table.LeaseTable;
@@ -233,6 +235,11 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public PastSpecStore.Writer pastSpecs() {
     return pastSpecs;
+  }
+
+  @Override
+  public HealthStore.Writer health() {
+    return new IncidentTable(session);
   }
 
   @Override

@@ -93,6 +93,9 @@ public record ExecutionNote(String key) {
   /// It is a child whose work a restart of one of its ancestors does again.
   public static final ExecutionNote REPLACED = new ExecutionNote("!replaced");
 
+  /// It belongs to a one-time job, and has been reported as overdue.
+  public static final ExecutionNote OVERDUE = new ExecutionNote("!overdue");
+
   /// Begins the keys of the notes that a job has, at the epoch, while descendants of its executions
   /// are being cancelled. The history of a deleted job stays until they are gone.
   public static final String CANCELLATION_PREFIX = "!cancelling:";
@@ -113,6 +116,7 @@ public record ExecutionNote(String key) {
           ABANDONED,
           AWAITS_ROOM,
           SUSPENDED_LOG,
+          OVERDUE,
           CHECKPOINT);
 
   /// Returns the note for the failure of a predecessor, or of a job upstream of it.

@@ -7,16 +7,23 @@ import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.Outcome;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/// A pending notification about the outcome of an execution.
+/// A pending notification about an execution.
 ///
 /// @param place its position among the pending notifications
 /// @param failures the job's consecutive failures; for [Kind#RECOVERED], the number before the
-///   recovery
+///   recovery; for [Kind#MERGED] and [Kind#BACKLOG], a count
+/// @param outcome null if the execution is still open
 /// @param at when the event happened
-public record Notification(Place place, Kind kind, Outcome outcome, int failures, Instant at) {
+public record Notification(
+    Place place, Kind kind, @Nullable Outcome outcome, int failures, Instant at) {
   private static final String OVERFLOW_JOB = "notice-overflow";
+
+  public static final int MAX_OVERFLOW_JOBS = 16;
 
   /// The header in which a notification job stores PagerDuty's routing key. Using a header lets the
   /// key be masked and refer to a stored secret. The key is moved into the body before the call.
@@ -36,10 +43,40 @@ public record Notification(Place place, Kind kind, Outcome outcome, int failures
     return place.isAboutFailures() ? name : name + "-ok";
   }
 
-  /// Returns the ID of the overflow job: the single job that delivers a namespace's notifications
-  /// while the namespace is at a limit.
+  /// Returns the IDs of the overflow jobs, which deliver a namespace's notifications while it is at
+  /// a limit. Each destination uses one at a time.
+  public static List<JobId> overflowJobs(NamespaceName namespace) {
+    return IntStream.range(0, MAX_OVERFLOW_JOBS)
+        .mapToObj(i ->
+            i == 0
+                ? overflowJob(namespace)
+                : new JobId(namespace.qualify("notice-0-" + i + "-0000000000000")))
+        .toList();
+  }
+
+  /// Returns the first of the [#overflowJobs], which is the only one before log format 21.
   public static JobId overflowJob(NamespaceName namespace) {
     return new JobId(namespace.qualify(OVERFLOW_JOB));
+  }
+
+  /// Returns a copy with another log index and time.
+  public Notification logged(long index, Instant time) {
+    return new Notification(
+        new Place(place.url, place.alarm, index, place.job, place.due),
+        kind,
+        outcome,
+        failures,
+        time);
+  }
+
+  /// Returns a copy for the recipient of another place.
+  public Notification to(Place other) {
+    return new Notification(
+        new Place(other.url, other.alarm, place.index, place.job, place.due),
+        kind,
+        outcome,
+        failures,
+        at);
   }
 
   /// Returns the number of notifications that this notification represents.
@@ -60,7 +97,13 @@ public record Notification(Place place, Kind kind, Outcome outcome, int failures
     /// An execution completed.
     COMPLETED,
     /// Several notifications were merged while a limit delayed them. `failures` holds their number.
-    MERGED;
+    MERGED,
+    /// An execution should have ended by now.
+    OVERDUE,
+    /// Several executions of a queue are overdue. The place names the oldest.
+    BACKLOG,
+    /// The job of an open alert was deleted or cancelled. Only alerting services are told.
+    CLOSED;
 
     /// Returns the name used in the API.
     public String text() {

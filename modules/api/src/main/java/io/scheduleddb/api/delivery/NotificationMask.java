@@ -96,7 +96,8 @@ public final class NotificationMask {
     return new NotificationRule(
         rule.after(),
         new NotificationDestination(
-            url(to.url()), to.format(), headers(to.headers()), routingKey, to.includeOutput()));
+            url(to.url()), to.format(), headers(to.headers()), routingKey, to.includeOutput()),
+        rule.overdueAfter());
   }
 
   private static Target of(Target.Http target) {

@@ -32,7 +32,38 @@ public record Job(
     @Nullable String reason,
     @Nullable TraceContext trace,
     @Nullable Pause pause,
-    Streak streak) {
+    Streak streak,
+    HealthRecord healthRecord) {
+
+  /// Creates a job without a record of its health.
+  public Job(
+      long number,
+      JobSpec spec,
+      JobStatus status,
+      @Nullable Instant nextDue,
+      long executions,
+      Instant createdAt,
+      Instant updatedAt,
+      long revision,
+      @Nullable String reason,
+      @Nullable TraceContext trace,
+      @Nullable Pause pause,
+      Streak streak) {
+    this(
+        number,
+        spec,
+        status,
+        nextDue,
+        executions,
+        createdAt,
+        updatedAt,
+        revision,
+        reason,
+        trace,
+        pause,
+        streak,
+        HealthRecord.NONE);
+  }
 
   public JobId id() {
     return spec.id();
@@ -88,6 +119,11 @@ public record Job(
     return copy(it -> it.streak = streak);
   }
 
+  /// Returns a copy with the given record and, as in [#withStreak], the same revision.
+  public Job withHealth(HealthRecord healthRecord) {
+    return copy(it -> it.healthRecord = healthRecord);
+  }
+
   /// Returns the outcome of the last execution that was neither skipped nor cancelled, or null if
   /// there is no such execution or its outcome isn't known. For a one-time job, the outcome is
   /// derived from the job's status.
@@ -137,6 +173,7 @@ public record Job(
     @Nullable String reason = Job.this.reason;
     @Nullable Pause pause = Job.this.pause;
     Streak streak = Job.this.streak;
+    HealthRecord healthRecord = Job.this.healthRecord;
   }
 
   /// Returns a copy with the fields that `change` assigns. All other fields keep their values.
@@ -155,6 +192,7 @@ public record Job(
         it.reason,
         trace,
         it.pause,
-        it.streak);
+        it.streak,
+        it.healthRecord);
   }
 }

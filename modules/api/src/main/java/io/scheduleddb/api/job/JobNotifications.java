@@ -1,5 +1,6 @@
 package io.scheduleddb.api.job;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +35,18 @@ public record JobNotifications(
 
   private static @Nullable NotificationRule within(
       @Nullable NotificationRule own, @Nullable NotificationRule outer) {
-    if (own == null || own.url() != null) {
+    if (own == null || outer == null) {
       return own == null ? outer : own;
     }
-    return outer == null ? null : new NotificationRule(own.after(), outer.destination());
+    return new NotificationRule(
+        own.after() == NotificationRule.INHERITED ? outer.after() : own.after(),
+        own.destination() == null ? outer.destination() : own.destination(),
+        own.overdueAfter() == null ? outer.overdueAfter() : own.overdueAfter());
+  }
+
+  /// Returns the `overdue_after` of these rules, or null if they don't set it.
+  public @Nullable Duration overdueAfter() {
+    return onFailure == null ? null : onFailure.overdueAfter();
   }
 
   /// Returns the destinations that are set explicitly in these rules, not inherited ones.

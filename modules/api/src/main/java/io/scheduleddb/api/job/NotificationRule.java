@@ -1,14 +1,27 @@
 package io.scheduleddb.api.job;
 
 import io.scheduleddb.api.Invariant;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Defines where and when notifications are sent.
 ///
-/// @param after the number of consecutive failures of a recurring job before a notification is sent
+/// @param after the number of consecutive failures of a recurring job before a notification is
+///   sent, or [#INHERITED] in a rule that sets only `overdueAfter`
 /// @param destination the recipient, or null to inherit the recipient. A URL of [#NOBODY] disables
 ///   notifications
-public record NotificationRule(int after, @Nullable NotificationDestination destination) {
+/// @param overdueAfter how long an execution may go without an outcome, [#NEVER_OVERDUE], or null
+///   to inherit that
+public record NotificationRule(
+    int after, @Nullable NotificationDestination destination, @Nullable Duration overdueAfter) {
+  public static final int INHERITED = 0;
+
+  /// The value `none` of `overdue_after`, which turns off the event `overdue`.
+  public static final Duration NEVER_OVERDUE = Duration.ZERO;
+
+  public static final Duration MIN_OVERDUE_AFTER = Duration.ofMinutes(1);
+  public static final Duration MAX_OVERDUE_AFTER = Duration.ofDays(30);
+
   /// The URL value that disables notifications.
   public static final String NOBODY = "none";
 
@@ -16,7 +29,13 @@ public record NotificationRule(int after, @Nullable NotificationDestination dest
   public static final int MOST_FAILURES = 1_000;
 
   public NotificationRule {
-    Invariant.check(after >= 1 && after <= MOST_FAILURES, "failures before a notice", after);
+    int least = destination == null && overdueAfter != null ? INHERITED : 1;
+    Invariant.check(after >= least && after <= MOST_FAILURES, "failures before a notice", after);
+  }
+
+  /// Creates a rule that inherits `overdueAfter`.
+  public NotificationRule(int after, @Nullable NotificationDestination destination) {
+    this(after, destination, null);
   }
 
   /// Creates a rule with a plain destination, or with an inherited one if `url` is null.
@@ -41,14 +60,17 @@ public record NotificationRule(int after, @Nullable NotificationDestination dest
 
   /// Returns the single-line form that [#parse] reads.
   public String text() {
-    return destination == null ? Integer.toString(after) : after + " " + destination.text();
+    String limits = after + (overdueAfter == null ? "" : ";" + overdueAfter.toMillis());
+    return destination == null ? limits : limits + " " + destination.text();
   }
 
   public static NotificationRule parse(String text) {
     String[] parts = text.split(" ", 2);
+    String[] limits = parts[0].split(";", 2);
     return new NotificationRule(
-        Integer.parseInt(parts[0]),
-        parts.length == 1 ? null : NotificationDestination.parse(parts[1]));
+        Integer.parseInt(limits[0]),
+        parts.length == 1 ? null : NotificationDestination.parse(parts[1]),
+        limits.length == 1 ? null : Duration.ofMillis(Long.parseLong(limits[1])));
   }
 
   /// Like [#parse], but returns null if `text` is null.

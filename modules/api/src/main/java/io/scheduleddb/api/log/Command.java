@@ -21,6 +21,7 @@ public sealed interface Command
         NamespaceCommand,
         CredentialCommand,
         NotificationCommand,
+        IncidentCommand,
         HistoryCommand {
   /// The maximum encoded size of a command. A command shares a log entry with up to 1 MB of other
   /// commands, and an entry must stay below 4 MB.

@@ -24,6 +24,7 @@ final class CommandTypes {
     add(NamespaceCommand.Types.ALL);
     add(CredentialCommand.Types.ALL);
     add(NotificationCommand.Types.ALL);
+    add(IncidentCommand.Types.ALL);
     add(HistoryCommand.Types.ALL);
   }
 

@@ -5,6 +5,7 @@ import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_2;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_3;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_4;
 
 /// A change to the effect of existing commands. It applies only to entries whose [LogFormat] has
 /// it, so that old and new nodes compute the same state during a rolling upgrade.
@@ -133,7 +134,10 @@ public enum LogFeature {
   QUOTA_OVERDRAFT(VERSION_1_3),
 
   /// A lease that ends in a suspension is recorded and counted, and attempts have diagnostics.
-  PASSES(VERSION_1_3);
+  PASSES(VERSION_1_3),
+  /// Jobs have a health, which is reported until the destination has received it. Retries that the
+  /// next scheduled time ends have failed, and a namespace has several overflow jobs.
+  JOB_HEALTH(VERSION_1_4);
 
   private final int since;
 

@@ -43,8 +43,11 @@ public final class LogFormat {
   /// The format of release 1.3.
   public static final int VERSION_1_3 = 20;
 
+  /// The format of release 1.4.
+  public static final int VERSION_1_4 = 21;
+
   /// The newest format that this version can read.
-  public static final int NEWEST = VERSION_1_3;
+  public static final int NEWEST = VERSION_1_4;
 
   private LogFormat() {}
 
@@ -88,7 +91,7 @@ public final class LogFormat {
   static int of(JobNotifications notifications) {
     return notifications.destinations().stream()
         .mapToInt(LogFormat::of)
-        .reduce(VERSION_1_0, Math::max);
+        .reduce(notifications.overdueAfter() == null ? VERSION_1_0 : VERSION_1_4, Math::max);
   }
 
   static int of(NotificationDestination destination) {
@@ -111,7 +114,9 @@ public final class LogFormat {
             && spec.target() instanceof Target.Http http
             && !hasSecrets(http);
     int target =
-        !spec.notifications().isPlain() || spec.retry().on().namesLeaseError()
+        !spec.notifications().isPlain()
+                || spec.notifications().overdueAfter() != null
+                || spec.retry().on().namesLeaseError()
             ? Math.max(VERSION_1_1, of(spec.notifications()))
             : plain ? FIRST : VERSION_1_0;
     int overlap =

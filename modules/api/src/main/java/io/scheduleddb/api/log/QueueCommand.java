@@ -169,7 +169,7 @@ public sealed interface QueueCommand extends Command {
 
     private static int format(Queue queue) {
       if (queue.isNewerThanRelease11()) {
-        return LogFormat.VERSION_1_2;
+        return Math.max(LogFormat.VERSION_1_2, LogFormat.of(queue.notifications()));
       }
       if (queue.oauth() != null) {
         return Math.max(VERSION_1_1, LogFormat.of(queue.notifications()));

@@ -78,6 +78,8 @@ public interface JobStore extends AutoCloseable {
 
     NotificationStore.Writer notifications();
 
+    HealthStore.Writer health();
+
     EarlyPurgeStore.Writer earlyPurge();
 
     UniqueKeyStore.Writer uniqueKeys();
@@ -230,6 +232,8 @@ public interface JobStore extends AutoCloseable {
     AuditStore.Reader audit();
 
     NotificationStore.Reader notifications();
+
+    HealthStore.Reader health();
 
     EarlyPurgeStore.Reader earlyPurge();
 

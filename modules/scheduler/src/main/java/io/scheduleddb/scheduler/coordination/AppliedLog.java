@@ -36,6 +36,10 @@ public final class AppliedLog {
     return feature.isIn(format);
   }
 
+  public boolean tracksHealth() {
+    return has(LogFeature.JOB_HEALTH);
+  }
+
   /// Returns whether the last entry lacked `feature`. It is false until an entry has been applied.
   public boolean isKnownToLack(LogFeature feature) {
     return format != LogFormat.FIRST && !has(feature);

@@ -146,6 +146,15 @@ public final class Dispatcher {
     return next;
   }
 
+  /// See [LeaderTask#allowJump].
+  public Instant allowJump(Instant now, Instant target) {
+    Instant stop = target;
+    for (LeaderTask task : tasks) {
+      stop = task.allowJump(now, stop);
+    }
+    return stop;
+  }
+
   private @Nullable Instant deliver(Instant now) {
     boolean paused = deliveryPause.isPaused();
     if (role != Role.DELIVERING) {

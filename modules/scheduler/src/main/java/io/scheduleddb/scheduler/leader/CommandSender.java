@@ -9,6 +9,7 @@ import io.scheduleddb.api.log.DependencyCommand;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
@@ -158,6 +159,7 @@ public final class CommandSender {
           NamespaceCommand _,
           CredentialCommand _,
           NotificationCommand _,
+          IncidentCommand _,
           HistoryCommand _,
           Envelope _ -> {}
     }

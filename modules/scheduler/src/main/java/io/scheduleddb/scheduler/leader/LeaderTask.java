@@ -37,4 +37,11 @@ public interface LeaderTask {
   default boolean isPeriodic() {
     return false;
   }
+
+  /// Announces that a test clock is about to jump to `target`, and that this is no outage.
+  ///
+  /// @return how far the clock may jump; `now` if the task has sent commands that come first
+  default Instant allowJump(Instant now, Instant target) {
+    return target;
+  }
 }

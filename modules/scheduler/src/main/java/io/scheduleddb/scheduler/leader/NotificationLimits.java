@@ -3,23 +3,23 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NamespaceStore;
-import io.scheduleddb.api.store.NotificationStore.Recipient;
+import io.scheduleddb.scheduler.coordination.AppliedLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Tracks which namespaces have no room for notification jobs, and when each namespace can use its
+/// Tracks which namespaces have no room for notification jobs, and when each namespace can use an
 /// overflow job again. Runs on the leader. The state machine makes the final check of quotas. The
 /// job limit and the storage limit are node settings, so they are checked only here.
 final class NotificationLimits {
@@ -27,21 +27,20 @@ final class NotificationLimits {
   static final Duration OVERFLOW_INTERVAL = Duration.ofSeconds(10);
 
   private final JobStore.Reader reader;
+  private final AppliedLog log;
   private final Capacity capacity;
   private final long jobLimit;
   private final Map<NamespaceName, Instant> refusedAt = new HashMap<>();
   private final Map<NamespaceName, Instant> overflowedAt = new HashMap<>();
 
-  /// The recipients with pending notifications whose last overflow job didn't complete.
-  private final Set<Recipient> unreachable = new HashSet<>();
-
   /// Caches lookups during one pass over the recipients.
   private final Map<NamespaceName, Boolean> full = new HashMap<>();
 
-  private final Map<NamespaceName, Optional<Job>> overflowJobs = new HashMap<>();
+  private final Map<NamespaceName, List<Job>> overflowJobs = new HashMap<>();
   private long sentJobs;
 
-  NotificationLimits(JobStore.Reader reader, Capacity capacity, long jobLimit) {
+  NotificationLimits(JobStore.Reader reader, AppliedLog log, Capacity capacity, long jobLimit) {
+    this.log = log;
     this.reader = reader;
     this.capacity = capacity;
     this.jobLimit = jobLimit;
@@ -54,11 +53,6 @@ final class NotificationLimits {
     sentJobs = 0;
     refusedAt.values().removeIf(at -> hasExpired(at, now));
     overflowedAt.values().removeIf(at -> hasExpired(at, now));
-  }
-
-  /// Ends a pass in which `pending` had notifications.
-  void endPass(Set<Recipient> pending) {
-    unreachable.retainAll(pending);
   }
 
   private static boolean hasExpired(Instant at, Instant now) {
@@ -96,31 +90,31 @@ final class NotificationLimits {
     refusedAt.put(name, now);
   }
 
-  /// Returns whether a namespace can have a new overflow job for a notification, and notes how the
-  /// previous one ended if it called the same URL.
-  boolean mayOverflow(NamespaceName name, Notification.Place place) {
-    Job job =
-        overflowJobs
-            .computeIfAbsent(
-                name, _ -> Optional.ofNullable(reader.job(Notification.overflowJob(name))))
+  /// Returns the ID for a new overflow job with a notification, or null if that has to wait. A URL
+  /// has one unfinished job at a time, so one that is down leaves the other IDs to the others.
+  @Nullable JobId freeOverflowJob(NamespaceName name, Notification.Place place) {
+    if (overflowedAt.containsKey(name) && !place.isRecurringAlert()) {
+      return null;
+    }
+    List<JobId> ids =
+        log.tracksHealth()
+            ? Notification.overflowJobs(name)
+            : List.of(Notification.overflowJob(name));
+    List<Job> unfinished =
+        overflowJobs.computeIfAbsent(
+            name,
+            _ ->
+                ids.stream()
+                    .flatMap(id -> Stream.ofNullable(reader.job(id)))
+                    .filter(job -> !job.status().isFinal())
+                    .toList());
+    String url = place.destination().url();
+    return unfinished.stream().anyMatch(job -> url.equals(job.spec().target().url()))
+        ? null
+        : ids.stream()
+            .filter(id -> unfinished.stream().noneMatch(job -> job.id().equals(id)))
+            .findFirst()
             .orElse(null);
-    if (job != null && !job.status().isFinal()) {
-      return false;
-    }
-    if (job != null
-        && job.spec().target() instanceof Target.Http target
-        && target.url().equals(place.destination().url())) {
-      if (job.status() == JobStatus.COMPLETED) {
-        unreachable.remove(Recipient.of(place));
-      } else {
-        unreachable.add(Recipient.of(place));
-      }
-    }
-    return !overflowedAt.containsKey(name) || (place.isRecurringAlert() && !isUnreachable(place));
-  }
-
-  boolean isUnreachable(Notification.Place place) {
-    return unreachable.contains(Recipient.of(place));
   }
 
   /// Notes a new overflow job, and returns whether it is the first of its interval.

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.NotificationCommand;
@@ -31,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// [#MAX_INDIVIDUAL] failure notifications of a minute individually, and the rest as one digest at
 /// the end of that minute. Completion notifications, and the alerts of recurring jobs, are always
 /// sent individually. However, if a namespace has reached a quota or a storage limit, all of its
-/// notifications go through one overflow job ([NotificationLimits]): those alerts one by one, and
-/// the rest as a digest per recipient.
+/// notifications go through overflow jobs ([NotificationLimits]): those alerts one by one, and the
+/// rest as a digest per recipient.
 public final class NotificationSender implements LeaderTask {
   static final int MAX_INDIVIDUAL = 10;
   static final Duration WINDOW = Duration.ofMinutes(1);
@@ -52,13 +53,15 @@ public final class NotificationSender implements LeaderTask {
   private final CommandSender commandSender;
   private final SchedulerOptions.Notifications options;
   private final NotificationJobFactory jobs;
-  private final NotificationJobFactory overflowJobs;
   private final NotificationLimits limits;
   private final Map<Recipient, Window> windows = new HashMap<>();
 
   /// For each recipient, the first notification of the latest command. The command is in flight for
   /// as long as that notification is the oldest pending one.
   private final Map<Recipient, Notification.Place> sent = new HashMap<>();
+
+  /// When each recipient with pending notifications last had an overflow job.
+  private final Map<Recipient, Instant> overflowedAt = new HashMap<>();
 
   /// The state of the current pass over all recipients.
   private final Set<Recipient> seen = new HashSet<>();
@@ -81,10 +84,11 @@ public final class NotificationSender implements LeaderTask {
     this.reader = context.reader();
     this.commandSender = context.commandSender();
     this.options = options.defaults().notifications();
-    this.jobs = new NotificationJobFactory(reader, NotificationOrigin.of(this.options), false);
-    this.overflowJobs =
-        new NotificationJobFactory(reader, NotificationOrigin.of(this.options), true);
-    this.limits = new NotificationLimits(reader, capacity, options.jobLimit());
+    this.jobs =
+        new NotificationJobFactory(
+            reader, context.jobLocks(), NotificationOrigin.of(this.options), null);
+    this.limits =
+        new NotificationLimits(reader, context.fence().log(), capacity, options.jobLimit());
   }
 
   @Override
@@ -159,14 +163,14 @@ public final class NotificationSender implements LeaderTask {
     oldestHeld.clear();
     cursor = Recipient.BEFORE_ALL;
     sent.keySet().retainAll(seen);
-    limits.endPass(seen);
+    overflowedAt.keySet().retainAll(seen);
     windows.values().removeIf(window -> window.isOver(now));
   }
 
   /// Makes a recipient a candidate for its namespace's overflow job. At the end of the pass, the
   /// overflow job is used for the one that [#firstInLine] prefers.
   private Instant hold(Recipient recipient, NamespaceName owner, Instant now) {
-    if (limits.mayOverflow(owner, place(recipient))) {
+    if (limits.freeOverflowJob(owner, place(recipient)) != null) {
       for (Notification first : unsent(recipient, 1)) {
         oldestHeld.merge(owner, first, this::firstInLine);
       }
@@ -174,21 +178,23 @@ public final class NotificationSender implements LeaderTask {
     return now.plus(LIMIT_POLL);
   }
 
-  /// Prefers the older notification, unless only its recipient is unreachable. Otherwise the
-  /// retries of each of that recipient's alerts would delay all other recipients.
+  /// Prefers the recipient that has waited longer for its turn.
   private Notification firstInLine(Notification a, Notification b) {
-    boolean aIsUnreachable = limits.isUnreachable(a.place());
-    if (aIsUnreachable != limits.isUnreachable(b.place())) {
-      return aIsUnreachable ? b : a;
-    }
-    return a.at().isAfter(b.at()) ? b : a;
+    return waitingSince(a).isAfter(waitingSince(b)) ? b : a;
+  }
+
+  private Instant waitingSince(Notification oldest) {
+    return overflowedAt.getOrDefault(Recipient.of(oldest.place()), oldest.at());
   }
 
   private void overflow(NamespaceName owner, Recipient recipient, Instant now) {
     List<Notification> notifications = unsent(recipient, MAX_INDIVIDUAL);
-    if (notifications.isEmpty()) {
+    JobId id = limits.freeOverflowJob(owner, place(recipient));
+    if (notifications.isEmpty() || id == null) {
       return;
     }
+    overflowedAt.put(recipient, now);
+    NotificationJobFactory overflowJobs = jobs.forOverflow(id);
     Waiting all = summarized(notifications.getFirst());
     JobCommand.CreateJob job =
         all.count() == 1

@@ -3,7 +3,9 @@ package io.scheduleddb.scheduler.notification;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
@@ -23,6 +25,8 @@ import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NotificationStore.Waiting;
+import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.policy.ProgressRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -34,10 +38,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates the jobs that deliver notifications.
 ///
-/// @param overflow whether to create overflow jobs. All overflow jobs of a namespace use the same
-///   ID
+/// @param overflow the ID of the overflow job to create, or null for ordinary jobs
 public record NotificationJobFactory(
-    JobStore.Reader reader, NotificationOrigin origin, boolean overflow) {
+    JobStore.Reader reader,
+    JobLocks jobLocks,
+    NotificationOrigin origin,
+    @Nullable JobId overflow) {
   /// The label that links a notification job to the job that it reports on.
   public static final String LABEL = "notice_of";
 
@@ -49,7 +55,7 @@ public record NotificationJobFactory(
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /// Retries end after two hours, because a failure notification is useless days later.
+  /// Retries end after two hours. An `Incident` then continues with the current state.
   private static final RetryPolicy RETRIES =
       new RetryPolicy(
           20, Duration.ofSeconds(1), 2, Duration.ofMinutes(10), true, Duration.ofHours(2));
@@ -58,21 +64,60 @@ public record NotificationJobFactory(
   private static final int MAX_OUTPUT_LINES = 10;
   private static final int MAX_OUTPUT_LINE_BYTES = 300;
 
+  /// Returns a factory for an overflow job.
+  public NotificationJobFactory forOverflow(JobId id) {
+    return new NotificationJobFactory(reader, jobLocks, origin, id);
+  }
+
   /// Returns the job for one notification, or null if the job that the notification is about no
   /// longer exists.
   public JobCommand.@Nullable CreateJob create(Notification notification, Instant now) {
+    if (notification.kind() == Notification.Kind.CLOSED) {
+      return closed(notification, now);
+    }
     Job job = reader.job(notification.place().job());
     if (job == null) {
       return null;
     }
     Execution execution = reader.execution(job.number(), notification.place().due());
-    NotificationText text = NotificationText.of(notification, job, execution);
+    SlotEntry entry =
+        notification.outcome() == null
+            ? reader.openExecutions().entry(job.number(), notification.place().due())
+            : null;
+    OpenState open =
+        entry == null
+            ? null
+            : OpenState.of(job, entry, new ProgressRules(now, false, true, jobLocks, reader));
+    NotificationText text = NotificationText.of(notification, job, execution, open);
     NotificationMessage message =
         new NotificationMessageFactory(origin)
-            .of(notification, job, execution, text.text(), output(notification, execution), now);
+            .of(
+                notification,
+                job,
+                execution,
+                open,
+                text.text(),
+                output(notification, execution),
+                now);
     boolean isOwn = owner(notification).equals(job.id().namespace());
     String signingSecret = isOwn ? job.spec().target().proof().secret() : null;
     return job(notification, message, text.title(), signingSecret, now);
+  }
+
+  private JobCommand.@Nullable CreateJob closed(Notification notification, Instant now) {
+    List<Incident> incidents =
+        reader.health().queuedIncidents(notification.place(), notification.place());
+    if (incidents.isEmpty()) {
+      return null;
+    }
+    JobId id = incidents.getFirst().job();
+    NotificationText text = NotificationText.closed(id);
+    return job(
+        notification,
+        new NotificationMessageFactory(origin).closed(notification, id, text.text()),
+        text.title(),
+        null,
+        now);
   }
 
   /// Returns the last lines that a failed attempt logged, if the destination asks for them.
@@ -129,12 +174,17 @@ public record NotificationJobFactory(
     if (message.job() != null) {
       labels.put(LABEL, message.job().name());
     }
-    boolean ordered = message.job() != null && destination.format().opensAlerts();
+    // With a key, a former destination that is down would delay the current one.
+    boolean ordered =
+        message.job() != null
+            && destination.format().opensAlerts()
+            && reader.health().incidents(message.job()).size() <= 1;
     // The key goes to the earliest due time, and unlike the clock, the log's time never decreases.
-    Instant due = ordered && !overflow && !notification.place().alarm() ? notification.at() : now;
+    Instant due =
+        ordered && overflow == null && !notification.place().alarm() ? notification.at() : now;
     JobSpec spec =
         new JobSpec(
-            overflow ? Notification.overflowJob(owner) : new JobId(owner.qualify(message.id())),
+            overflow != null ? overflow : new JobId(owner.qualify(message.id())),
             new Schedule.Once(due),
             Bounds.NONE,
             new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),
@@ -148,9 +198,9 @@ public record NotificationJobFactory(
     return new JobCommand.CreateJob(spec, due, null, null);
   }
 
-  /// Gives the notifications about one job the same concurrency key. Otherwise a failure
-  /// notification that is being retried could arrive after the recovery notification and reopen the
-  /// alert.
+  /// Gives the notifications about one job the same concurrency key, so that one that is being
+  /// retried can't arrive after a later one. An incident does that too, but not for one-time jobs
+  /// or for the notifications of release 1.3.
   private static QueuePlacement inOrder(Notification notification, NamespaceName owner) {
     return new QueuePlacement(
         owner.isDefault() ? null : owner.qualify(""),

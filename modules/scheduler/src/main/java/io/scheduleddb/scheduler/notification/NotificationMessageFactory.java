@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -21,9 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates the message for an event, a digest or a test.
 record NotificationMessageFactory(NotificationOrigin origin) {
-  /// How long the alert for a recurring job stays open after the job's next due time. A failure is
-  /// reported only once, so the alert must stay open until the recovery, but not forever if the job
-  /// is deleted.
+  /// How long the alert for a recurring job stays open after the job's next due time, if it isn't
+  /// refreshed, for example during a pause.
   private static final Duration RECURRING_ALERT = Duration.ofDays(30);
 
   /// The lifetime of an alert for a one-time job or a digest, which no recovery notification
@@ -40,6 +40,7 @@ record NotificationMessageFactory(NotificationOrigin origin) {
       Notification notification,
       Job job,
       @Nullable Execution execution,
+      @Nullable OpenState open,
       String summary,
       List<String> output,
       Instant now) {
@@ -48,7 +49,9 @@ record NotificationMessageFactory(NotificationOrigin origin) {
             ? summary
             : summary + ". Last output: " + ErrorLine.of(String.join("\n", output));
     NamespaceName namespace = job.id().namespace();
-    String event = notification.kind().text();
+    boolean isBacklog = notification.kind() == Notification.Kind.BACKLOG;
+    String event = isBacklog ? "digest" : notification.kind().text();
+    Outcome outcome = notification.outcome();
     String link = origin.link(namespace, page(notification, job, execution));
     JsonText details =
         new JsonText()
@@ -58,9 +61,11 @@ record NotificationMessageFactory(NotificationOrigin origin) {
             .with("namespace", namespace.isDefault() ? null : namespace.value())
             .with("name", job.spec().name())
             .with("scheduled_at", notification.place().due())
-            .with("outcome", notification.outcome().text())
+            .with("outcome", outcome == null ? null : outcome.text())
+            .with("state", open == null ? null : open.progress().state())
+            .with("waiting_for", open == null ? null : open.waitingFor())
             .with(
-                "consecutive_failures",
+                isBacklog ? "count" : "consecutive_failures",
                 notification.failures() == 0 ? null : notification.failures());
     addExecution(execution, details);
     details
@@ -71,6 +76,7 @@ record NotificationMessageFactory(NotificationOrigin origin) {
             job.spec().target() instanceof Target.Worker worker ? worker.handler() : null)
         .with("queue", queue(job.spec().placement()))
         .with("labels", job.spec().labels().isEmpty() ? null : JsonText.of(job.spec().labels()))
+        .with("from", isBacklog ? notification.place().due() : null)
         .with("link", link);
     Instant expiresAt =
         notification.kind() == Notification.Kind.RECOVERED ? null : expiry(job, now);
@@ -85,6 +91,20 @@ record NotificationMessageFactory(NotificationOrigin origin) {
         details,
         link,
         alert);
+  }
+
+  /// Creates the message that resolves the alert of a job that may no longer exist.
+  NotificationMessage closed(Notification notification, JobId job, String text) {
+    return new NotificationMessage(
+        notification.jobName(),
+        notification.kind().text(),
+        job.namespace(),
+        job,
+        notification.at(),
+        text,
+        new JsonText(),
+        null,
+        new Alert(Alert.Kind.JOB, job.value(), null));
   }
 
   /// Returns the page of an unsuccessful execution, and otherwise that of the job, because

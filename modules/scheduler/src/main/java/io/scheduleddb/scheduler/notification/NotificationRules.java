@@ -1,12 +1,18 @@
 package io.scheduleddb.scheduler.notification;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.store.JobStore;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which notification rule applies to a job. The state machine depends on the result.
@@ -30,6 +36,45 @@ public record NotificationRules(
     return new NotificationRules(namespace, List.of(job, ofQueue, ofNamespace), cluster);
   }
 
+  /// Reads the rules for a job.
+  public static NotificationRules of(Job job, JobStore.Reader reader) {
+    String queue = job.spec().placement().queue();
+    NamespaceName namespace = job.id().namespace();
+    return of(
+        namespace,
+        job.spec().notifications(),
+        queue == null ? null : reader.queues().queue(queue),
+        reader.namespaces().namespace(namespace),
+        reader.notifications().defaults());
+  }
+
+  /// Returns the effective `overdue_after`, or null if no level sets it.
+  public @Nullable Duration overdueAfter() {
+    NotificationRule rule = rule(true);
+    return rule == null ? null : rule.overdueAfter();
+  }
+
+  /// Returns the effective `after`.
+  public int after() {
+    NotificationRule rule = rule(true);
+    return rule == null ? 1 : Math.max(1, rule.after());
+  }
+
+  /// Returns the place of a notification about an execution, or null if there is no recipient.
+  ///
+  /// The alerts of recurring jobs aren't alarms, because a digest can't open or resolve the alert
+  /// of a single job.
+  public Notification.@Nullable Place place(boolean failures, Job job, Instant due, long index) {
+    String address = address(failures);
+    if (address == null) {
+      return null;
+    }
+    Notification.Place single = new Notification.Place(address, false, index, job.number(), due);
+    return !failures || (job.spec().schedule().recurring() && single.isRecurringAlert())
+        ? single
+        : new Notification.Place(address, true, index, job.number(), due);
+  }
+
   /// Returns the effective `on_failure` or `on_success`, or null if no level sets it.
   public @Nullable NotificationRule rule(boolean failures) {
     JobNotifications effective = cluster;
@@ -51,8 +96,15 @@ public record NotificationRules(
     // wrong for a destination with options, because a team's PagerDuty rule can equal the cluster's
     // rule and still refer to the team's own secret.
     boolean isOfCluster =
-        destination.isPlain() ? rule.equals(select(cluster, failures)) : isInherited(failures);
+        destination.isPlain() ? isSameAsCluster(rule, failures) : isInherited(failures);
     return isOfCluster ? destination.text() : namespace.qualify(destination.text());
+  }
+
+  private boolean isSameAsCluster(NotificationRule rule, boolean failures) {
+    NotificationRule other = select(cluster, failures);
+    return other != null
+        && other.after() == rule.after()
+        && Objects.equals(other.destination(), rule.destination());
   }
 
   private boolean isInherited(boolean failures) {

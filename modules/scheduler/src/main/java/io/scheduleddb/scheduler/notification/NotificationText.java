@@ -7,6 +7,8 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.job.Target;
 import java.time.Instant;
 import java.util.Collection;
@@ -28,7 +30,8 @@ record NotificationText(String title, String text) {
     }
   }
 
-  static NotificationText of(Notification notification, Job job, @Nullable Execution execution) {
+  static NotificationText of(
+      Notification notification, Job job, @Nullable Execution execution, @Nullable OpenState open) {
     String name = Objects.requireNonNullElse(job.spec().name(), job.id().name());
     String subject = name + handler(job);
     int failures = notification.failures();
@@ -49,16 +52,43 @@ record NotificationText(String title, String text) {
       case PAUSED ->
           new NotificationText(
               name + " is paused",
-              subject + " is paused: it failed" + inARow(failures) + why(execution));
+              subject
+                  + " is paused: "
+                  + (notification.outcome() == null
+                      ? job.reason()
+                      : "it failed" + inARow(failures) + why(execution)));
+      case OVERDUE ->
+          new NotificationText(
+              name + " is overdue", subject + " is overdue: " + overdue(notification, job, open));
+      case BACKLOG ->
+          new NotificationText(
+              failures + " executions are overdue",
+              "%d executions are overdue. The oldest is that of %s: %s"
+                  .formatted(failures, subject, overdue(notification, job, open)));
+      case CLOSED -> closed(job.id());
       case RECOVERED ->
           new NotificationText(
               name + " works again",
               name
                   + " works again, after "
-                  + (failures == 1 ? "a failure" : failures + " failures"));
+                  + (failures == 0
+                      ? "a delay"
+                      : failures == 1 ? "a failure" : failures + " failures"));
       case MERGED -> digest(notification.count(), notification.at(), List.of(name));
       case COMPLETED -> new NotificationText(name + " is done", name + " is done");
     };
+  }
+
+  static NotificationText closed(JobId job) {
+    return new NotificationText(job.name() + " has ended", job.name() + " is no longer scheduled");
+  }
+
+  private static String overdue(Notification notification, Job job, @Nullable OpenState open) {
+    Stall stall = job.healthRecord().stall();
+    return stall != null
+        ? stall.detail()
+        : OpenState.detail(
+            notification.place().due(), open == null ? "ended late" : open.activity());
   }
 
   /// Returns the text for a digest of `count` notifications.
@@ -94,9 +124,12 @@ record NotificationText(String title, String text) {
   }
 
   private static String error(Attempt last) {
+    return cause(last) + (last.number() > 1 ? ", after " + last.number() + " attempts" : "");
+  }
+
+  static String cause(Attempt last) {
     String error = last.result().errorMessage();
     int status = last.result().httpStatus();
-    String cause = error != null ? error : status != 0 ? "HTTP " + status : "no answer";
-    return cause + (last.number() > 1 ? ", after " + last.number() + " attempts" : "");
+    return error != null ? error : status != 0 ? "HTTP " + status : "no answer";
   }
 }

@@ -19,6 +19,7 @@ import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.OpenExecutionStore.LeaseSelection;
 import io.scheduleddb.api.store.OpenExecutionStore.Match;
 import io.scheduleddb.scheduler.config.Slots;
+import io.scheduleddb.scheduler.policy.ProgressRules;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,6 +7,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.scheduler.policy.ProgressRules;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;

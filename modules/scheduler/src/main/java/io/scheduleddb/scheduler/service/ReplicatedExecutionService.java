@@ -37,6 +37,7 @@ import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.policy.ProgressRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.tracing.AttemptTraces;

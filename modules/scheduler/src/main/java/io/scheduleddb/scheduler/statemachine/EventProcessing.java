@@ -15,6 +15,7 @@ final class EventProcessing {
       List.of(
           RedeliveryPacing::ended,
           NotificationTransitions::ended,
+          HealthTransitions::dependentSkipped,
           DependencyTransitions::ended,
           StepTransitions::ended);
 

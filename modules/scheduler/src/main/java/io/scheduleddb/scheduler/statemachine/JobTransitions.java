@@ -72,6 +72,7 @@ final class JobTransitions {
     settlePassed(job, reason, passed, context);
     Job after = job.moved(JobStatus.CANCELLED, null, context.now()).because(reason);
     context.writer().update(job, after);
+    IncidentTransitions.jobEnded(job, context);
     return new Reply.Cancelled(after, open);
   }
 
@@ -109,6 +110,7 @@ final class JobTransitions {
     DependencyTransitions.deleting(job, context);
     CalendarTransitions.unmark(job, context);
     context.writer().delete(job);
+    IncidentTransitions.jobEnded(job, context);
     return new Reply.Deleted();
   }
 }

@@ -2,7 +2,6 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
@@ -48,8 +47,8 @@ public final class NamespaceLimits {
     }
     Quota quota = namespace.quota();
     long jobs = quota.maxJobs() == 0 ? 0 : context.writer().namespaces().jobs(name);
-    if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs() && hasOverflowJob(name, context)) {
-      jobs--; // The overflow job is in addition to the quota.
+    if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs()) {
+      jobs -= overflowJobs(name, context); // They are in addition to the quota.
     }
     if (quota.maxJobs() > 0 && jobs + more > context.granted(overdraft).jobs(quota.maxJobs())) {
       context.effects().add(new Inbox.Message.RoomWanted(name, more));
@@ -88,8 +87,9 @@ public final class NamespaceLimits {
     return new Reply.Refused(problem);
   }
 
-  static boolean hasOverflowJob(NamespaceName name, ApplyContext context) {
+  private static long overflowJobs(NamespaceName name, ApplyContext context) {
     return context.has(LogFeature.STORAGE_QUOTAS)
-        && context.writer().job(Notification.overflowJob(name)) != null;
+        ? context.overflowJobs(name).stream().filter(id -> context.writer().job(id) != null).count()
+        : 0;
   }
 }

@@ -1,37 +1,30 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.Notification.Kind;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.NotificationDestination;
-import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
-import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.store.NotificationStore.Recipient;
-import io.scheduleddb.scheduler.coordination.Inbox;
-import io.scheduleddb.scheduler.notification.NotificationRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks the failure streaks of jobs and stores their notifications.
+/// Reports outcomes. Since log format 21, [HealthTransitions] does that for recurring jobs.
 ///
 /// A notification is stored in the same transaction as the outcome that it reports, so none is
 /// lost. The leader then creates a job that delivers the notification, with the same retries,
@@ -42,15 +35,22 @@ final class NotificationTransitions {
   /// Reports a concluded execution. Its job has already advanced.
   static void ended(ExecutionEvents.Ended event, ApplyContext context) {
     Outcome outcome = event.outcome();
-    boolean counts = event.concluded() && context.has(LogFeature.NOTIFICATIONS);
+    boolean counts =
+        (event.concluded() || HealthTransitions.isSuperseded(event))
+            && context.has(LogFeature.NOTIFICATIONS);
     Job job = counts ? context.writer().job(event.job()) : null;
     if (job == null || isExpectedMiss(job, outcome, event.reason(), context)) {
       return;
     }
     if (job.id().isNotification()) {
       context.telemetry().notified(outcome);
+      IncidentTransitions.carrierEnded(job, context);
     }
     boolean recurring = job.spec().schedule().recurring();
+    if (recurring && context.tracksHealth()) {
+      HealthTransitions.concluded(job, event, context);
+      return;
+    }
     // Release 1.0 reads a streak that has no outcome as empty, even if a notification was sent for
     // it.
     boolean hasStreak =
@@ -78,26 +78,19 @@ final class NotificationTransitions {
   }
 
   private static void completed(Job job, Instant due, Streak before, ApplyContext context) {
-    NotificationRules rules = rules(job, context);
-    Outcome outcome = Outcome.COMPLETED;
+    PendingNotifications pending = new PendingNotifications(job, context);
     if (before.notified()) {
-      JobEvent recovery = new JobEvent(Kind.RECOVERED, job, due, outcome, before.failures());
-      add(rules, recovery, context);
+      pending.add(Kind.RECOVERED, due, Outcome.COMPLETED, before.failures());
     }
-    add(rules, new JobEvent(Kind.COMPLETED, job, due, outcome, 0), context);
+    pending.add(Kind.COMPLETED, due, Outcome.COMPLETED, 0);
   }
 
   /// Stores a failure notification if the rules call for one; returns whether it did.
   private static boolean failed(Job job, Instant due, Streak streak, ApplyContext context) {
-    NotificationRules rules = rules(job, context);
-    NotificationRule rule = rules.rule(true);
-    boolean recurring = job.spec().schedule().recurring();
-    if (rule == null || (recurring && streak.failures() < rule.after())) {
-      return false;
-    }
-    Outcome outcome = Objects.requireNonNull(streak.last());
-    Kind kind = outcome == Outcome.MISSED ? Kind.MISSED : Kind.FAILED;
-    return add(rules, new JobEvent(kind, job, due, outcome, streak.failures()), context);
+    PendingNotifications pending = new PendingNotifications(job, context);
+    Kind kind = streak.last() == Outcome.MISSED ? Kind.MISSED : Kind.FAILED;
+    return (!job.spec().schedule().recurring() || streak.failures() >= pending.rules().after())
+        && pending.add(kind, due, streak.last(), streak.failures());
   }
 
   /// Called when this execution's outcome has paused its job. The notification about the pause also
@@ -105,8 +98,11 @@ final class NotificationTransitions {
   static void paused(Job job, Instant due, ApplyContext context) {
     Streak streak = job.streak();
     Outcome outcome = Objects.requireNonNullElse(streak.last(), Outcome.FAILED);
-    JobEvent pause = new JobEvent(Kind.PAUSED, job, due, outcome, streak.failures());
-    if (add(rules(job, context), pause, context) && !streak.notified()) {
+    if (job.spec().schedule().recurring() && context.tracksHealth()) {
+      HealthTransitions.pausedByServer(job, due, outcome, context);
+    } else if (new PendingNotifications(job, context)
+            .add(Kind.PAUSED, due, outcome, streak.failures())
+        && !streak.notified()) {
       context.writer().update(job, job.withStreak(streak.asNotified()));
     }
   }
@@ -116,54 +112,11 @@ final class NotificationTransitions {
     int most = job.spec().policies().pauseAfterFailures();
     Streak after = job.streak().then(outcome, entry.cause().origin().isRedeliveryOrBackfill());
     return most > 0
-        && after.failures() >= most
+        && after.failures() - job.healthRecord().supersededFailures() >= most
         && after.failures() > job.streak().failures()
         && job.spec().schedule().recurring()
         && job.status() != JobStatus.PAUSED
         && !job.status().isFinal();
-  }
-
-  private static NotificationRules rules(Job job, ApplyContext context) {
-    String name = job.spec().placement().queue();
-    Queue queue = name == null ? null : context.queues().settings(name);
-    JobNotifications all = context.writer().notifications().defaults();
-    NamespaceName namespaceName = job.id().namespace();
-    Namespace namespace = context.writer().namespaces().namespace(namespaceName);
-    return NotificationRules.of(namespaceName, job.spec().notifications(), queue, namespace, all);
-  }
-
-  /// An event that may cause a notification.
-  private record JobEvent(Kind kind, Job job, Instant due, Outcome outcome, int failures) {}
-
-  /// Stores a notification; returns false if the rule has no recipient.
-  private static boolean add(NotificationRules rules, JobEvent event, ApplyContext context) {
-    String address = rules.address(event.kind != Kind.COMPLETED);
-    if (address == null) {
-      return false;
-    }
-    long index = context.position().index();
-    Notification.Place place =
-        new Notification.Place(
-            address, mayBeSummarized(rules, event), index, event.job.number(), event.due);
-    context
-        .writer()
-        .notifications()
-        .add(new Notification(place, event.kind, event.outcome, event.failures, context.now()));
-    NotificationOverflow.bound(place, context);
-    context.effects().add(new Inbox.Message.NotificationsPending());
-    return true;
-  }
-
-  /// Returns whether the notification may be included in a digest. The alerts of recurring jobs may
-  /// not, because a digest can't open or resolve the alert of a single job. They also need no
-  /// digest, because a recurring job reports each failure streak only once.
-  private static boolean mayBeSummarized(NotificationRules rules, JobEvent event) {
-    if (event.kind == Kind.COMPLETED) {
-      return false;
-    }
-    NotificationDestination destination = Objects.requireNonNull(rules.rule(true)).destination();
-    return !event.job.spec().schedule().recurring()
-        || !Objects.requireNonNull(destination).format().opensAlerts();
   }
 
   static Reply send(NotificationCommand.SendNotifications send, ApplyContext context) {
@@ -173,14 +126,18 @@ final class NotificationTransitions {
     if (!NotificationOverflow.admit(send, context)) {
       return Refusals.refused(Problem.Kind.LIMITED, "the namespace has no room for notifications");
     }
-    context.writer().notifications().remove(send.last());
+    List<Job> stored = new ArrayList<>();
     for (JobCommand.CreateJob job : send.jobs()) {
       // Don't overwrite a job that has this ID, and don't notify a deleted namespace.
       JobId id = job.spec().id();
       if (context.writer().job(id) == null && NamespaceLimits.exists(id.namespace(), context)) {
-        NewJobs.store(job, context);
+        stored.add(NewJobs.store(job, context).job());
       }
     }
+    if (context.tracksHealth()) {
+      IncidentTransitions.sending(send, stored, context);
+    }
+    context.writer().notifications().remove(send.last());
     return new Reply.Done();
   }
 

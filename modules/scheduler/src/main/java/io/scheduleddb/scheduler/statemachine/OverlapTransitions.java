@@ -14,6 +14,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.GrantTransitions;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
@@ -22,6 +23,7 @@ import io.scheduleddb.scheduler.statemachine.core.ParkedExecutions;
 import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Handles executions that become due while an earlier execution of their job is open. A waiting
@@ -72,9 +74,23 @@ final class OverlapTransitions {
       // Leave the job's newest execution alone. The job hasn't advanced past it, so ending it here
       // would leave the job without a next execution.
       boolean newest = open.due().equals(job.nextDue());
-      if (newest && context.isSuspended(open)) {
+      boolean isSuperseded = !newest && isSuperseded(job, open, replace, context);
+      if (!newest && !isSuperseded) {
+        job = HealthTransitions.replacing(job, open, context);
+      }
+      if (isSuperseded) {
+        QueueTickets.inherit(open, entry, context);
+        StepOperations.cancelChildrenOf(job, open, context);
+        context
+            .executions()
+            .drop(
+                open,
+                Outcome.FAILED,
+                "not retried, because the next execution was due at " + entry.due());
+      } else if (newest && context.isSuspended(open)) {
         context.executions().remove(open);
         ExecutionTransitions.end(job, open, Outcome.CANCELLED, replace.reason(), context);
+        job = Objects.requireNonNull(context.writer().job(job.number()));
       } else if (open.state() == LEASED && !context.isSuspended(open)) {
         Leases.replace(open, context);
         StepOperations.cancelChildrenOf(job, open, context);
@@ -87,6 +103,18 @@ final class OverlapTransitions {
       }
     }
     return new Reply.Done();
+  }
+
+  /// Returns whether an execution only waits for a retry, and its policy ends the retries at the
+  /// scheduled time that replaces it.
+  private static boolean isSuperseded(
+      Job job, SlotEntry open, ExecutionCommand.ReplaceExecutions replace, ApplyContext context) {
+    return job.spec().schedule().recurring()
+        && job.spec().retry().stopsAtNextExecution()
+        && replace.entry().cause().origin() == SlotEntry.Origin.SCHEDULED
+        && context.tracksHealth()
+        && ExecutionPhase.of(job, open, replace.inFlight(), context)
+            instanceof ExecutionPhase.InBackoff;
   }
 
   private static List<SlotEntry> replacedBy(SlotEntry entry, Job job, ApplyContext context) {

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
+import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -54,14 +55,28 @@ final class PauseTransitions {
         PausedWaits.hold(job, context);
       }
     }
+    HealthRecord health = job.healthRecord().restarted();
     if (!wasRunning && Objects.equals(job.pause(), pause.pause())) {
-      return new Reply.Changed(job);
+      // With this, a user acknowledges a pause by the server.
+      boolean isAcknowledged =
+          job.healthRecord().stall() != null && !UnknownZones.isAutomatic(pause);
+      if (isAcknowledged) {
+        context.writer().update(job, job.withHealth(health));
+      }
+      return new Reply.Changed(isAcknowledged ? job.withHealth(health) : job);
     }
     Job after =
         job.moved(JobStatus.PAUSED, job.nextDue(), context.now())
             .because(pause.reason())
-            .with(pause.pause());
+            .with(pause.pause())
+            .withHealth(health);
     context.writer().update(job, after);
+    if (UnknownZones.isAutomatic(pause)
+        && job.spec().schedule().recurring()
+        && context.tracksHealth()) {
+      HealthTransitions.pausedByServer(
+          after, Objects.requireNonNullElse(job.nextDue(), context.now()), null, context);
+    }
     if (isLegacy) {
       LegacyPauses.paused(after, context);
     }
@@ -90,7 +105,8 @@ final class PauseTransitions {
     Instant until = context.now().minus(job.spec().offset());
     boolean missed = next != null && !open && !next.isAfter(until);
     Job after =
-        job.moved(resumedStatus(job, context), next, context.now())
+        HealthTransitions.resumed(job, context)
+            .moved(resumedStatus(job, context), next, context.now())
             .because(end.reason())
             .with(missed ? new Pause(until, misfire(job, end)) : null);
     context.writer().update(job, after);
@@ -164,7 +180,11 @@ final class PauseTransitions {
             && job.spec().schedule().hasInstants()
             && !context.hasOpen(job.number());
     JobStatus status = over ? JobStatus.COMPLETED : JobStatus.PENDING;
-    Job after = job.moved(status, next, context.now()).because(null).with(null);
+    Job after =
+        HealthTransitions.resumed(job, context)
+            .moved(status, next, context.now())
+            .because(null)
+            .with(null);
     context.writer().update(job, after);
     if (next != null && context.entry(job, next) == null) {
       context.executions().resume(after, next);

@@ -12,6 +12,7 @@ import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.LogEntry;
@@ -339,6 +340,10 @@ public final class SchedulerStateMachine implements StateMachine {
           NotificationTransitions.send(send, context);
       case NotificationCommand.SetDefaultNotifications set ->
           NotificationTransitions.defaults(set, context);
+      case IncidentCommand.ReportStalls report -> OverdueTransitions.stalls(report, context);
+      case IncidentCommand.ReportBacklog report -> OverdueTransitions.backlog(report, context);
+      case IncidentCommand.ReconcileIncidents reconcile ->
+          IncidentTransitions.reconcile(reconcile, context);
       case HistoryCommand.CheckContent _ -> new Reply.Done();
       case HistoryCommand.RequestRoom(int jobs) -> {
         context.effects().add(new Inbox.Message.RoomWanted(null, jobs));

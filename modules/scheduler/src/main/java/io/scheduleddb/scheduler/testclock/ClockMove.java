@@ -55,6 +55,10 @@ final class ClockMove {
     stops++;
   }
 
+  boolean isOutage() {
+    return wanted.outage();
+  }
+
   /// Returns the time at which the clock stops next, given that the next work is due at `due`.
   Instant stop(Instant due) {
     return wanted.outage() || to.isBefore(due) ? to : due;

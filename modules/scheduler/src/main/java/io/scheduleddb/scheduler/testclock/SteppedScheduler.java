@@ -186,11 +186,16 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
         return;
       }
       Instant due = next();
+      Instant wanted = activeMove.stop(due);
+      Instant next =
+          activeMove.isOutage() || !wanted.isAfter(now) ? wanted : scheduler.allowJump(now, wanted);
+      if (next.isBefore(wanted) && !next.isAfter(now)) {
+        continue;
+      }
       // The stops at which the lease timer only watches a deadline are bounded by the leases.
       if (!hasLeaseDeadline || (nextAttempt != null && !nextAttempt.entry().at().isAfter(due))) {
         activeMove.countStop();
       }
-      Instant next = activeMove.stop(due);
       now = next.isAfter(now) ? next : now;
       visible = next;
     }

@@ -128,8 +128,11 @@ public final class Row {
   }
 
   public byte[] bytes() {
-    byte[] value = isFetched() ? (byte[]) verified[consumed++] : statement.readBytes(read++);
-    return Objects.requireNonNull(value, "NULL in a NOT NULL column");
+    return Objects.requireNonNull(bytesOrNull(), "NULL in a NOT NULL column");
+  }
+
+  public byte @Nullable [] bytesOrNull() {
+    return isFetched() ? (byte[]) verified[consumed++] : statement.readBytes(read++);
   }
 
   public int code() {

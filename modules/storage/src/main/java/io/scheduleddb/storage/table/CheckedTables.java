@@ -27,7 +27,7 @@ public final class CheckedTables {
               "number",
               "number, status, next_due, occurrences, created_at, updated_at, revision, reason,"
                   + " pause_until, pause_misfire, last_outcome, failures, told")
-          .searchedBy("id, recurring");
+          .searchedBy("id, recurring, health, stall, overdue_after_ms");
   public static final CheckedTable SPEC =
       CheckedTable.of("spec", "number", "number, trace, body, url, handler")
           .searchedBy("size, fingerprint, zone, queue, name")
@@ -125,6 +125,11 @@ public final class CheckedTables {
           "url, alarm, idx, job, due, kind, outcome, failures, at");
   public static final CheckedTable NOTIFICATION_DEFAULT =
       CheckedTable.of("notice_default", "one", "one, on_failure, on_success");
+  public static final CheckedTable INCIDENT =
+      CheckedTable.of(
+          "incident", "id, recipient", "id, recipient, queued, number, carrier, over_in, body");
+  public static final CheckedTable BACKLOG_REPORT =
+      CheckedTable.of("backlog_report", "queue, limit_ms", "queue, limit_ms, until");
   public static final CheckedTable IDEMPOTENCY_KEY =
       CheckedTable.of("idempotency_key", "key", "key, job, due, fingerprint, used_at");
   public static final CheckedTable UNIQUE_KEY =
@@ -207,6 +212,8 @@ public final class CheckedTables {
           API_KEY,
           NOTIFICATION,
           NOTIFICATION_DEFAULT,
+          INCIDENT,
+          BACKLOG_REPORT,
           IDEMPOTENCY_KEY,
           UNIQUE_KEY,
           DELIVERY_STATE,

@@ -79,6 +79,9 @@ public final class EnumCodes<E extends Enum<E>> {
                 case RECOVERED -> 3;
                 case PAUSED -> 4;
                 case MERGED -> 5;
+                case OVERDUE -> 6;
+                case BACKLOG -> 7;
+                case CLOSED -> 8;
               });
 
   static final EnumCodes<WriteBudget.Stage> BUDGET_STAGE =

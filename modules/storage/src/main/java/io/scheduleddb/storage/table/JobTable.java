@@ -3,6 +3,7 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
@@ -10,13 +11,16 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.job.Streak;
+import io.scheduleddb.api.schema.HealthCodec;
 import io.scheduleddb.api.schema.SplitSpec;
 import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.JobStore.PauseEnd;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +49,8 @@ public final class JobTable {
   private static final String INSERT =
       """
       INSERT INTO job (number, id, status, recurring, next_due, occurrences,
-        created_at, updated_at, revision, reason, zone_data, checksum)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
+        created_at, updated_at, revision, reason, zone_data, health, stall, overdue_after_ms, checksum)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
       """;
   private static final String INSERT_LABEL = "INSERT " + CheckedTables.JOB_LABEL.into();
 
@@ -55,14 +59,14 @@ public final class JobTable {
   private static final String TOUCH =
       """
       UPDATE job SET next_due = ?, occurrences = ?, updated_at = ?, revision = ?, reason = ?,
-        zone_data = coalesce(?, zone_data), checksum = ?
+        zone_data = coalesce(?, zone_data), health = ?, stall = ?, checksum = ?
       WHERE number = ?\
       """;
 
   private static final String MOVE =
       """
       UPDATE job SET next_due = ?, occurrences = ?, updated_at = ?, revision = ?, reason = ?,
-        zone_data = coalesce(?, zone_data), checksum = ?, status = ?
+        zone_data = coalesce(?, zone_data), health = ?, stall = ?, checksum = ?, status = ?
       WHERE number = ?\
       """;
 
@@ -182,6 +186,8 @@ public final class JobTable {
         .number(job.revision())
         .text(job.reason())
         .text(zoneData)
+        .values(health(job), 0, 2)
+        .millis(job.spec().notifications().overdueAfter())
         .number(checksum(job, job))
         .run();
     TraceContext trace = job.trace();
@@ -240,6 +246,7 @@ public final class JobTable {
             .number(after.revision())
             .text(after.reason())
             .text(Objects.equals(before.nextDue(), after.nextDue()) ? null : zoneData)
+            .values(health(after), 0, 2)
             .number(checksum(before, after));
     if (moves) {
       update.number(EnumCodes.STATUS.of(after.status()));
@@ -275,6 +282,8 @@ public final class JobTable {
     Pause pause = job.pause();
     Misfire misfire = pause == null ? null : pause.misfire();
     Outcome last = job.streak().last();
+    @Nullable Object[] health = health(job);
+    Duration overdueAfter = inserted.spec().notifications().overdueAfter();
     @Nullable Object[] values = {
       job.number(),
       (long) EnumCodes.STATUS.of(job.status()),
@@ -290,9 +299,20 @@ public final class JobTable {
       (long) job.streak().failures(),
       job.streak().notified() ? 1L : 0L,
       inserted.id().value(),
-      inserted.spec().schedule().recurring() ? 1L : 0L
+      inserted.spec().schedule().recurring() ? 1L : 0L,
+      health[0],
+      health[1],
+      overdueAfter == null ? null : overdueAfter.toMillis()
     };
     return CheckedTables.JOB.checksum(values);
+  }
+
+  /// Returns the values of the columns `health` and `stall`.
+  private static @Nullable Object[] health(Job job) {
+    Stall stall = job.healthRecord().stall();
+    return new @Nullable Object[] {
+      HealthCodec.toBytes(job.healthRecord()), stall == null ? null : stall.reason().name()
+    };
   }
 
   static Job read(Row row) {
@@ -307,6 +327,7 @@ public final class JobTable {
     Pause pause = readPause(row);
     Streak streak = readStreak(row);
     String id = row.text();
+    HealthRecord health = HealthCodec.fromBytes(row.skip(1).bytesOrNull());
     String trace = row.verify(CheckedTables.SPEC).skip(1).textOrNull();
     JobSpec spec = SplitSpec.join(id, row.bytes(), row.textOrNull(), row.textOrNull());
     return new Job(
@@ -321,7 +342,8 @@ public final class JobTable {
         reason,
         trace == null ? null : TraceContext.parse(trace),
         pause,
-        streak);
+        streak,
+        health);
   }
 
   private static Streak readStreak(Row row) {

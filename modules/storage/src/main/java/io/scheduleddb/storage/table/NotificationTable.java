@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.Notification.Place;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.NotificationRule;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -41,6 +42,8 @@ public final class NotificationTable implements NotificationStore.Reader, Notifi
   private static final String SET_DEFAULTS =
       "INSERT OR REPLACE " + CheckedTables.NOTIFICATION_DEFAULT.into();
 
+  private static final int NO_OUTCOME = -1;
+
   private final Session session;
 
   /// Cached, because every outcome needs it. Null if not loaded.
@@ -64,7 +67,7 @@ public final class NotificationTable implements NotificationStore.Reader, Notifi
   public void add(Notification notification) {
     place(session.sql(ADD), notification.place())
         .number(EnumCodes.NOTIFICATION.of(notification.kind()))
-        .number(EnumCodes.OUTCOME.of(notification.outcome()))
+        .number(outcomeCode(notification.outcome()))
         .number(notification.failures())
         .instant(notification.at())
         .checksum(CheckedTables.NOTIFICATION)
@@ -128,13 +131,21 @@ public final class NotificationTable implements NotificationStore.Reader, Notifi
         Objects.requireNonNull(count).intValue(), Objects.requireNonNull(last).place());
   }
 
+  static int outcomeCode(@Nullable Outcome outcome) {
+    return outcome == null ? NO_OUTCOME : EnumCodes.OUTCOME.of(outcome);
+  }
+
+  static @Nullable Outcome outcome(int code) {
+    return code == NO_OUTCOME ? null : EnumCodes.OUTCOME.word(code);
+  }
+
   private static Notification readNotification(Row row) {
     row.verify(CheckedTables.NOTIFICATION);
     Place place = new Place(row.text(), row.flag(), row.number(), row.number(), row.instant());
     return new Notification(
         place,
         EnumCodes.NOTIFICATION.word(row.code()),
-        EnumCodes.OUTCOME.word(row.code()),
+        outcome(row.code()),
         row.code(),
         row.instant());
   }

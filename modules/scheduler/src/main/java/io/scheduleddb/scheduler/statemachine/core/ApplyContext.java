@@ -2,9 +2,11 @@ package io.scheduleddb.scheduler.statemachine.core;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFeature;
@@ -54,6 +56,18 @@ public record ApplyContext(
   /// Returns whether the entry is applied with `feature`, which depends on its log format.
   public boolean has(LogFeature feature) {
     return feature.isIn(entry.format());
+  }
+
+  /// Returns whether the entry is applied with [LogFeature#JOB_HEALTH].
+  public boolean tracksHealth() {
+    return has(LogFeature.JOB_HEALTH);
+  }
+
+  /// Returns the IDs that the overflow jobs of a namespace can have.
+  public List<JobId> overflowJobs(NamespaceName namespace) {
+    return tracksHealth()
+        ? Notification.overflowJobs(namespace)
+        : List.of(Notification.overflowJob(namespace));
   }
 
   public ExecutionCounts counts() {

@@ -24,6 +24,7 @@ import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.Front;
+import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
@@ -101,6 +102,11 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public OpenExecutionStore openExecutions() {
     return new MemoryOpenExecutions(store);
+  }
+
+  @Override
+  public HealthStore.Reader health() {
+    return new MemoryHealth(store);
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.scheduleddb.api.store.ApiKeyStore;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NamespaceStore;
@@ -103,6 +104,11 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public MemoryPastSpecs pastSpecs() {
     return new MemoryPastSpecs(tables(), this);
+  }
+
+  @Override
+  public HealthStore.Writer health() {
+    return new MemoryIncidents(tables(), this);
   }
 
   @Override

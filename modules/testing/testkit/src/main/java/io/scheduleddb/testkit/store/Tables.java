@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.Grant;
+import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -84,6 +85,8 @@ final class Tables {
   final NavigableMap<Notification.Place, Notification> notifications =
       new TreeMap<>(MemoryNotifications.ORDER);
   final NavigableMap<String, JobNotifications> notificationDefaults = new TreeMap<>();
+  final NavigableMap<String, Incident> incidents = new TreeMap<>();
+  final NavigableMap<String, Instant> backlogReports = new TreeMap<>();
   final NavigableMap<String, Boolean> newCluster = new TreeMap<>();
   final NavigableMap<String, MemoryEarlyPurge.RetryMark> retryMarks = new TreeMap<>();
   final NavigableMap<String, Long> uniqueKeys = new TreeMap<>();
@@ -198,6 +201,8 @@ final class Tables {
         waitDeadlines,
         notifications,
         notificationDefaults,
+        incidents,
+        backlogReports,
         newCluster,
         purgeMarks,
         retryMarks,

@@ -1,4 +1,4 @@
-package io.scheduleddb.scheduler.service;
+package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState;
@@ -16,7 +16,6 @@ import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.coordination.JobLocks;
-import io.scheduleddb.scheduler.policy.OverlapRules;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.List;
@@ -27,13 +26,13 @@ import java.util.stream.Stream;
 /// nodes report both as running.
 ///
 /// @param leads whether this node is the leader
-record ProgressRules(
+public record ProgressRules(
     Instant now,
     boolean deliveriesPaused,
     boolean leads,
     JobLocks jobLocks,
     JobStore.Reader store) {
-  ExecutionProgress of(SlotEntry entry, JobId id, JobStatus status) {
+  public ExecutionProgress of(SlotEntry entry, JobId id, JobStatus status) {
     return switch (entry.state()) {
       case ExecutionState.Timed(Instant at) when at.isAfter(now) ->
           entry.isFirst() ? new ExecutionProgress.NotDue(at) : new ExecutionProgress.Retrying(at);
@@ -49,7 +48,7 @@ record ProgressRules(
 
   /// Narrows a wait to one for a worker or an earlier execution, if nothing else can be the cause.
   /// This reads the store, so [#of] leaves it out for the entries that a search only examines.
-  static ExecutionProgress refined(
+  public static ExecutionProgress refined(
       ExecutionProgress progress, SlotEntry entry, JobStore.Reader reader) {
     QueueStore.Reader queues = reader.queues();
     if (progress.equals(new Waiting(Obstacle.CAPACITY))

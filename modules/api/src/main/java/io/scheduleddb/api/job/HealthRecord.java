@@ -1,0 +1,104 @@
+package io.scheduleddb.api.job;
+
+import java.time.Instant;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// What is stored about a job's [JobHealth], in addition to its [Streak]. A one-time job has only
+/// `resumedAt`. A success clears `unhealthySince` and all later components.
+///
+/// @param recoveredAt when a success last made the job healthy again
+/// @param resumedAt when its last pause ended
+/// @param failedDue the scheduled time of the last execution that failed
+/// @param supersededFailures how many of the streak's failures were retries that the next scheduled
+///   time ended. They don't count toward `pause_after_failures`
+/// @param lostTimes the number of executions that were skipped or replaced because of another
+/// @param replacedSince the start of the first of the executions that have replaced each other
+/// @param failingSince since when the attempts of those executions have failed without progress
+public record HealthRecord(
+    @Nullable Instant lastSuccess,
+    @Nullable Instant recoveredAt,
+    @Nullable Instant resumedAt,
+    @Nullable Instant unhealthySince,
+    @Nullable Stall stall,
+    @Nullable Instant failedDue,
+    int supersededFailures,
+    int lostTimes,
+    @Nullable Instant replacedSince,
+    @Nullable Instant failingSince) {
+  public static final HealthRecord NONE =
+      new HealthRecord(null, null, null, null, null, null, 0, 0, null, null);
+
+  /// Returns the record after a success.
+  public HealthRecord succeeded(Instant now) {
+    return NONE.copy(it -> {
+      it.lastSuccess = now;
+      it.recoveredAt = unhealthySince == null ? recoveredAt : now;
+      it.resumedAt = resumedAt;
+    });
+  }
+
+  /// Returns the record after an execution has failed.
+  public HealthRecord failed(Instant due, boolean isSuperseded, Instant now) {
+    return copy(it -> {
+      it.unhealthySince = unhealthySince == null ? now : unhealthySince;
+      it.stall = stall != null && stall.reason() == JobHealth.Reason.PAUSED ? stall : null;
+      it.failedDue = due;
+      it.supersededFailures += isSuperseded ? 1 : 0;
+      it.replacedSince = null;
+      it.failingSince = null;
+    });
+  }
+
+  /// Returns the record with a stall that began at `since`.
+  public HealthRecord stalled(Stall found, Instant since) {
+    return copy(it -> {
+      it.unhealthySince = unhealthySince == null ? since : unhealthySince;
+      it.stall = found;
+    });
+  }
+
+  /// Returns the record after a pause or resume, which keeps only what outcomes have shown.
+  public HealthRecord restarted() {
+    return copy(it -> {
+      it.unhealthySince = failedDue == null ? null : unhealthySince;
+      it.stall = null;
+      it.lostTimes = 0;
+      it.replacedSince = null;
+      it.failingSince = null;
+    });
+  }
+
+  /// The mutable fields of a copy; see [#copy].
+  public final class Changes {
+    public @Nullable Instant lastSuccess = HealthRecord.this.lastSuccess;
+    public @Nullable Instant recoveredAt = HealthRecord.this.recoveredAt;
+    public @Nullable Instant resumedAt = HealthRecord.this.resumedAt;
+    public @Nullable Instant unhealthySince = HealthRecord.this.unhealthySince;
+    public @Nullable Stall stall = HealthRecord.this.stall;
+    public @Nullable Instant failedDue = HealthRecord.this.failedDue;
+    public int supersededFailures = HealthRecord.this.supersededFailures;
+    public int lostTimes = HealthRecord.this.lostTimes;
+    public @Nullable Instant replacedSince = HealthRecord.this.replacedSince;
+    public @Nullable Instant failingSince = HealthRecord.this.failingSince;
+
+    private Changes() {}
+  }
+
+  /// Returns a copy with the fields that `change` assigns.
+  public HealthRecord copy(Consumer<Changes> change) {
+    Changes it = new Changes();
+    change.accept(it);
+    return new HealthRecord(
+        it.lastSuccess,
+        it.recoveredAt,
+        it.resumedAt,
+        it.unhealthySince,
+        it.stall,
+        it.failedDue,
+        it.supersededFailures,
+        it.lostTimes,
+        it.replacedSince,
+        it.failingSince);
+  }
+}

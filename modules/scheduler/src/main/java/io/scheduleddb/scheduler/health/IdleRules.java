@@ -1,0 +1,213 @@
+package io.scheduleddb.scheduler.health;
+
+import static io.scheduleddb.scheduler.health.OpenExecution.latest;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobHealth;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
+import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.service.ExecutionProgress;
+import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
+import io.scheduleddb.scheduler.coordination.WebhookIds;
+import io.scheduleddb.scheduler.policy.FailedAttempts;
+import io.scheduleddb.scheduler.policy.ProgressRules;
+import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether an open execution is idle: nothing works on it, and it doesn't wait on purpose.
+/// An instance lasts for one page of a check.
+final class IdleRules {
+  /// How long an execution may be idle before its job is unhealthy.
+  static final Duration PATIENCE = Duration.ofHours(1);
+
+  /// A shorter lease may be just one round of snoozing or releasing.
+  private static final Duration MIN_WORK = Duration.ofMinutes(1);
+
+  /// The open children that stand for those of a parent, and the same limit for all descendants.
+  private static final int MAX_CHILDREN = 8;
+
+  private static final int MAX_DESCENDANTS = 32;
+
+  /// @param culprit the execution itself, or the descendant that it waits for
+  record Idle(JobHealth.Reason reason, Instant since, OpenExecution culprit) {}
+
+  private final ProgressRules progress;
+  private final JobStore.Reader reader;
+  private final Instant now;
+  private final WorkerOffers offers;
+  private final Sightings sightings;
+  private final Map<QueueHandler, Instant> served = new HashMap<>();
+  private int descendantsLeft;
+
+  IdleRules(ProgressRules progress, WorkerOffers offers, Sightings sightings) {
+    this.progress = progress;
+    this.reader = progress.store();
+    this.now = progress.now();
+    this.offers = offers;
+    this.sightings = sightings;
+  }
+
+  /// Returns why and since when an execution is idle, or null if it isn't.
+  @Nullable Idle of(OpenExecution open) {
+    descendantsLeft = MAX_DESCENDANTS;
+    return examine(open);
+  }
+
+  private @Nullable Idle examine(OpenExecution open) {
+    Job job = open.job();
+    SlotEntry entry = open.entry();
+    Sightings.Seen seen = sightings.of(job, entry);
+    ExecutionProgress state = progress.of(entry, job.id(), job.status());
+    Idle idle =
+        switch (state) {
+          case ExecutionProgress.Running _ -> running(open, seen);
+          case ExecutionProgress.Waiting _ -> waiting(open, seen);
+          case ExecutionProgress.Suspended _ -> suspended(open, seen);
+          case ExecutionProgress.NotDue _ -> open.lease() == null ? null : postponed(open, seen);
+          case ExecutionProgress.Retrying _, ExecutionProgress.SuspendedInPause _ -> null;
+        };
+    if (state.kind() == ExecutionProgress.Kind.SLEEPING
+        || (idle != null && !idle.since.plus(PATIENCE).isAfter(now))) {
+      return idle;
+    }
+    FailedAttempts failed = FailedAttempts.of(job, entry, reader.notes(), reader::attempts);
+    // An attempt that is running or about to start may yet succeed, so its time doesn't count.
+    return failed != null
+            && (state instanceof ExecutionProgress.Retrying
+                || !failed.first().plus(PATIENCE).isAfter(failed.last()))
+        ? new Idle(JobHealth.Reason.FAILING, failed.first(), open)
+        : idle;
+  }
+
+  private @Nullable Idle running(OpenExecution open, Sightings.Seen seen) {
+    StoredLease lease = open.lease();
+    if (lease == null || lease.timing().leasedAt().plus(MIN_WORK).isBefore(now)) {
+      seen.working = now;
+    }
+    return null;
+  }
+
+  private @Nullable Idle waiting(OpenExecution open, Sightings.Seen seen) {
+    SlotEntry entry = open.entry();
+    if (open.isBehindAnother() || open.job().status() == JobStatus.PAUSED) {
+      seen.working = now;
+      return null;
+    }
+    QueueTicket ticket = entry.state() == ExecutionState.Untimed.QUEUED ? open.ticket() : null;
+    if (ticket == null) {
+      return entry.at().isAfter(now)
+          ? null
+          : new Idle(JobHealth.Reason.BLOCKED, latest(entry.at(), seen.working), open);
+    }
+    // An execution takes over the place of one that it replaces.
+    Instant since = entry.isFirst() && open.lease() == null ? ticket.since() : ticket.asked();
+    QueueTicket.Work work = ticket.work();
+    String queue = ticket.placement().name();
+    Queue settings = reader.queues().queue(queue);
+    if (work != null
+        && (ticket.isPromoted() || ticket.placement().jobKey() == null)
+        && (settings == null || !settings.paused())) {
+      seen.served =
+          latest(
+              seen.served,
+              served.computeIfAbsent(
+                  new QueueHandler(queue, work.handler()), key -> offers.lastServed(key, now)));
+      if (allowsLease(queue)) {
+        return new Idle(
+            JobHealth.Reason.NO_WORKER,
+            latest(since, seen.working, seen.served, seen.blocked),
+            open);
+      }
+    }
+    seen.blocked = now;
+    return new Idle(JobHealth.Reason.BLOCKED, latest(since, seen.working, seen.served), open);
+  }
+
+  private boolean allowsLease(String queue) {
+    Namespace namespace = reader.namespaces().namespace(NamespaceName.of(queue));
+    return !reader.writeBudget().isHeld()
+        && reader
+                .leases()
+                .limits(queue, namespace == null ? Quota.NONE : namespace.quota())
+                .allowed(now)
+            > 0;
+  }
+
+  private @Nullable Idle suspended(OpenExecution open, Sightings.Seen seen) {
+    StepRecords records = open.steps();
+    List<StoredStep> waits = records == null ? List.of() : records.openWaits();
+    if (records == null || waits.isEmpty()) {
+      return postponed(open, seen);
+    }
+    if (waits.stream().noneMatch(wait -> wait.kind() == StoredStep.Kind.CHILDREN)) {
+      return null;
+    }
+    if (seen.openChildren >= 0 && seen.openChildren != records.state().openChildren) {
+      seen.working = now;
+    }
+    seen.openChildren = records.state().openChildren;
+    Idle children = children(open);
+    Instant activeAt =
+        waits.stream()
+            .flatMap(wait -> Stream.ofNullable(wait.group().activeAt()))
+            .max(Instant::compareTo)
+            .orElse(null);
+    return children == null
+        ? null
+        : new Idle(
+            children.reason, latest(children.since, seen.working, activeAt), children.culprit);
+  }
+
+  /// Returns the state of the first open child, if all that are examined are idle.
+  private @Nullable Idle children(OpenExecution parent) {
+    JobFilter filter =
+        new JobFilter(
+            Set.of(JobStatus.PENDING, JobStatus.IN_PROGRESS, JobStatus.PAUSED),
+            false,
+            Map.of(ParentLink.LABEL, WebhookIds.of(parent.job().id(), parent.entry().due())));
+    Idle all = null;
+    for (Job child : reader.jobs(filter, parent.job().number(), MAX_CHILDREN)) {
+      SlotEntry entry = OpenExecutions.of(reader, child.number()).first();
+      if (all != null && descendantsLeft-- <= 0) {
+        break;
+      }
+      Idle idle = entry == null ? null : examine(new OpenExecution(child, entry, reader));
+      if (idle == null) {
+        return null;
+      }
+      all = all == null ? idle : new Idle(all.reason, latest(all.since, idle.since), all.culprit);
+    }
+    return all;
+  }
+
+  /// Judges an execution whose worker has snoozed or released it.
+  private Idle postponed(OpenExecution open, Sightings.Seen seen) {
+    Instant firstPass =
+        open.job().healthRecord().replacedSince() == null
+            ? StepRecords.stateOf(reader.notes(), open.entry()).startedAt
+            : null;
+    return new Idle(
+        JobHealth.Reason.BLOCKED,
+        latest(open.start(now), firstPass, seen.working, open.lastEnd(_ -> true)),
+        open);
+  }
+}

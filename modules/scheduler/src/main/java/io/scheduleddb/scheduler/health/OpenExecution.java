@@ -1,0 +1,133 @@
+package io.scheduleddb.scheduler.health;
+
+import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.HealthRecord;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// An open execution with its job, and the times from which its delays count.
+record OpenExecution(Job job, SlotEntry entry, JobStore.Reader reader) {
+
+  /// Returns the latest of the times that aren't null.
+  static Instant latest(Instant first, @Nullable Instant... others) {
+    Instant latest = first;
+    for (Instant other : others) {
+      latest = other != null && other.isAfter(latest) ? other : latest;
+    }
+    return latest;
+  }
+
+  /// Returns its planned start, or that of the first execution that it has replaced, but no time
+  /// before the job's last resume.
+  Instant start(Instant now) {
+    HealthRecord record = job.healthRecord();
+    Instant due = Objects.requireNonNullElse(record.replacedSince(), entry.due());
+    Instant planned =
+        switch (entry.cause().origin()) {
+          case SCHEDULED ->
+              job.spec()
+                  .startOf(due)
+                  .plus(
+                      job.spec().schedule() instanceof Schedule.After after && after.recurring()
+                          ? after.delay()
+                          : Duration.ZERO);
+          case TRIGGERED -> due;
+          case REDELIVERED, BACKFILLED -> firstTurn(now);
+        };
+    // A job that is created with a past time isn't late by itself.
+    return latest(planned, record.resumedAt(), job.createdAt());
+  }
+
+  /// Returns when a redelivery or backfill was first free to start, or `now` if it hasn't been.
+  private Instant firstTurn(Instant now) {
+    QueueTicket ticket = ticket();
+    StoredLease lease = lease();
+    Stream<Instant> attempts =
+        entry.isFirst()
+            ? Stream.empty()
+            : reader.attempts(entry.job(), entry.due()).stream()
+                .filter(each -> each.number() > entry.cause().before())
+                .map(each -> each.result().startedAt().minus(each.waited()));
+    return Stream.of(
+            attempts,
+            Stream.of(now, entry.at()),
+            Stream.ofNullable(ticket).map(QueueTicket::since),
+            Stream.ofNullable(lease)
+                .filter(each -> each.attempt() > entry.cause().before())
+                .map(each -> each.timing().leasedAt().minus(each.timing().waited())))
+        .flatMap(times -> times)
+        .min(Instant::compareTo)
+        .orElseThrow();
+  }
+
+  /// Returns when it exceeds `overdue_after`. An inherited limit doesn't count sleeps and waits for
+  /// events, because its author can't know them.
+  Instant overdueAt(Duration limit, Instant now) {
+    Instant start = start(now);
+    if (job.spec().notifications().overdueAfter() != null) {
+      return start.plus(limit);
+    }
+    StepRecords records = start.plus(limit).isAfter(now) ? null : steps();
+    if (records != null) {
+      start = latest(start, lastEnd(OpenExecution::isIntended));
+      if (isSuspended() && records.openWaits().stream().anyMatch(OpenExecution::isIntended)) {
+        return Instant.MAX;
+      }
+    }
+    return start.plus(limit);
+  }
+
+  private static boolean isIntended(StoredStep wait) {
+    return wait.kind() == StoredStep.Kind.SLEEP || wait.kind() == StoredStep.Kind.EVENT;
+  }
+
+  /// Returns when the last of some of its steps and waits has ended, or null.
+  @Nullable Instant lastEnd(Predicate<StoredStep> which) {
+    return Stream.ofNullable(steps())
+        .flatMap(records -> records.steps().stream())
+        .filter(which)
+        .flatMap(step -> Stream.ofNullable(step.endedAt()))
+        .max(Instant::compareTo)
+        .orElse(null);
+  }
+
+  /// Returns whether it is suspended, and hasn't been woken.
+  boolean isSuspended() {
+    return entry.state() == ExecutionState.Untimed.LEASED && reader.leases().isSuspended(entry);
+  }
+
+  /// Returns whether it waits for another execution of its job, which is judged instead.
+  boolean isBehindAnother() {
+    return entry.state() == ExecutionState.Untimed.PARKED
+        || (entry.state() instanceof ExecutionState.Timed
+            && entry.isFirst()
+            && job.spec().policies().overlap() != Policies.Overlap.ALLOW
+            && reader.hasOpenExecutionBefore(entry.job(), entry.due()));
+  }
+
+  @Nullable StepRecords steps() {
+    return StepRecords.of(reader.notes(), entry.job(), entry.due());
+  }
+
+  @Nullable QueueTicket ticket() {
+    return reader.queues().standing(QueuePlacement.NONE, entry.job(), entry.due()).ticket();
+  }
+
+  @Nullable StoredLease lease() {
+    return reader.leases().lease(entry.job(), entry.due());
+  }
+}

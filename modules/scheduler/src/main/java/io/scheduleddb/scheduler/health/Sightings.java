@@ -1,0 +1,53 @@
+package io.scheduleddb.scheduler.health;
+
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/// Remembers what earlier checks have seen of open executions, because the store shows only their
+/// present. An execution that waited for hours behind busy workers must not look as if it had
+/// lacked a worker all that time. Forgetting makes a report earlier, but never loses one.
+final class Sightings {
+  private static final int MAX_EXECUTIONS = 20_000;
+
+  /// The last times at which an execution was seen in a state.
+  static final class Seen {
+    /// It was running, or its children were making progress.
+    Instant working = Instant.MIN;
+
+    /// It was waiting for a handler that had a worker.
+    Instant served = Instant.MIN;
+
+    /// No worker could have taken it.
+    Instant blocked = Instant.MIN;
+
+    int openChildren = -1;
+  }
+
+  private record Key(long job, Instant due) {}
+
+  private Map<Key, Seen> previous = new HashMap<>();
+  private Map<Key, Seen> current = new HashMap<>();
+
+  /// Forgets the executions that the last check hasn't seen.
+  void beginCheck() {
+    previous = current;
+    current = new HashMap<>();
+  }
+
+  /// Executions that have replaced each other count as one.
+  Seen of(Job job, SlotEntry entry) {
+    Key key =
+        new Key(
+            entry.job(),
+            Objects.requireNonNullElse(job.healthRecord().replacedSince(), entry.due()));
+    Seen seen = current.getOrDefault(key, previous.getOrDefault(key, new Seen()));
+    if (current.size() < MAX_EXECUTIONS) {
+      current.put(key, seen);
+    }
+    return seen;
+  }
+}

@@ -1,0 +1,37 @@
+package io.scheduleddb.scheduler.policy;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.store.NoteStore;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/// The period in which an execution's attempts, and those of the executions that it has replaced,
+/// have failed without progress. The times are the ends of the first and the last failure.
+public record FailedAttempts(Instant first, Instant last) {
+
+  /// Returns null if the execution has had no failure since its last progress.
+  ///
+  /// @param attempts reads the attempts of an execution
+  public static @Nullable FailedAttempts of(
+      Job job,
+      SlotEntry entry,
+      NoteStore.Reader notes,
+      BiFunction<Long, Instant, List<Attempt>> attempts) {
+    int count = entry.isFirst() ? 0 : ShutdownReturns.countedAttempt(notes, entry) - 1;
+    List<Attempt> all = count <= 0 ? List.of() : attempts.apply(entry.job(), entry.due());
+    if (all.isEmpty()) {
+      return null;
+    }
+    // The history doesn't tell which attempts a shutdown has ended, so the earliest are left out.
+    Instant first = all.get(Math.max(0, all.size() - count)).result().endedAt();
+    Instant inherited = job.healthRecord().failingSince();
+    boolean hasProgress = ShutdownReturns.beforeBudget(notes, entry) > 0;
+    return new FailedAttempts(
+        inherited == null || hasProgress || first.isBefore(inherited) ? first : inherited,
+        all.getLast().result().endedAt());
+  }
+}

@@ -1,0 +1,34 @@
+-- See HealthRecord. The other two columns repeat its reason and the job's own overdue_after, for searches.
+PRAGMA writable_schema = ON;
+UPDATE sqlite_schema SET sql = replace(sql, 'checksum INTEGER', 'checksum INTEGER,
+  health BLOB,
+  stall TEXT,
+  overdue_after_ms INTEGER') WHERE name = 'job';
+PRAGMA writable_schema = RESET;
+CREATE INDEX job_unhealthy ON job (number) WHERE failures > 0 OR stall IS NOT NULL;
+
+-- See IncidentTable. A pending notification has its log index in queued, and its job in number.
+CREATE TABLE incident (
+  id        TEXT NOT NULL,
+  recipient TEXT NOT NULL,
+  queued    INTEGER,
+  number    INTEGER,
+  carrier   INTEGER NOT NULL,
+  over_in   TEXT,
+  body      BLOB NOT NULL,
+  checksum  INTEGER,
+  PRIMARY KEY (id, recipient)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX incident_queued ON incident (recipient, queued, number) WHERE queued IS NOT NULL;
+CREATE INDEX incident_by_carrier ON incident (carrier);
+CREATE INDEX incident_over ON incident (over_in) WHERE over_in IS NOT NULL;
+
+-- Until when the overdue executions of each queue have been reported.
+CREATE TABLE backlog_report (
+  queue    TEXT NOT NULL,
+  limit_ms INTEGER NOT NULL,
+  until    INTEGER NOT NULL,
+  checksum INTEGER,
+  PRIMARY KEY (queue, limit_ms)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX backlog_report_by_age ON backlog_report (until);

@@ -1,0 +1,113 @@
+package io.scheduleddb.testkit.store;
+
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.Incident;
+import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobHealth;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.store.HealthStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the committed incidents and unhealthy jobs.
+record MemoryHealth(MemoryJobStore store) implements HealthStore.Reader {
+  @Override
+  public List<Incident> incidents(JobId job) {
+    return store.committed(tables -> MemoryIncidents.of(tables, job));
+  }
+
+  @Override
+  public List<Incident> queuedIncidents(Notification.Place first, Notification.Place last) {
+    return store.committed(tables -> MemoryIncidents.queued(tables, first, last));
+  }
+
+  @Override
+  public @Nullable Instant reportedUntil(String queue, Duration limit) {
+    return store.committed(tables -> tables.backlogReports.get(queue + " " + limit));
+  }
+
+  @Override
+  public List<JobId> jobsWithIncidents(String after, int limit) {
+    return store.committed(tables ->
+        tables.incidents.tailMap(after + "!").values().stream()
+            .map(Incident::job)
+            .distinct()
+            .limit(limit)
+            .toList());
+  }
+
+  @Override
+  public List<Long> needingAttention(long after, int limit) {
+    return store.committed(tables ->
+        tables.jobs.tailMap(after, false).values().stream()
+            .filter(JobHealth::needsAttention)
+            .map(Job::number)
+            .limit(limit)
+            .toList());
+  }
+
+  @Override
+  public Map<JobHealth.Reason, Long> countNeedingAttention() {
+    return store.committed(tables ->
+        tables.jobs.values().stream()
+            .filter(JobHealth::needsAttention)
+            .collect(Collectors.groupingBy(MemoryHealth::reason, Collectors.counting())));
+  }
+
+  @Override
+  public HealthStore.Page candidates(
+      HealthStore.Section section, @Nullable SlotEntry after, HealthStore.Selection selection) {
+    return store.committed(tables -> {
+      List<SlotEntry> entries =
+          (after == null ? tables.entries : tables.entries.tailMap(after, false))
+              .values().stream()
+                  .filter(entry ->
+                      isIn(section, entry, selection.now(), tables)
+                          && isSelected(entry, selection, tables))
+                  .limit(selection.limit())
+                  .toList();
+      return new HealthStore.Page(
+          entries, entries.size() == selection.limit() ? entries.getLast() : null);
+    });
+  }
+
+  private static JobHealth.Reason reason(Job job) {
+    return Objects.requireNonNull(Objects.requireNonNull(JobHealth.of(job)).reason());
+  }
+
+  private static boolean isIn(
+      HealthStore.Section section, SlotEntry entry, Instant now, Tables tables) {
+    StoredLease lease = tables.leases.get(Tables.ExecutionKey.of(entry));
+    return entry.at().isAfter(section.startsAfter(now))
+        && !entry.at().isAfter(section.startsUntil(now))
+        && switch (section) {
+          case UNTIMED, STARTED -> true;
+          case BACKOFF -> !entry.isFirst();
+          case RELEASED ->
+              lease != null && lease.isOfWorker() && entry.isFirst() && !lease.isSuspended();
+        };
+  }
+
+  private boolean isSelected(SlotEntry entry, HealthStore.Selection selection, Tables tables) {
+    Job job = Objects.requireNonNull(tables.jobs.get(entry.job()));
+    if (job.status() == JobStatus.PAUSED || job.spec().schedule().recurring()) {
+      return job.status() != JobStatus.PAUSED;
+    }
+    Duration limit = job.spec().notifications().overdueAfter();
+    if (limit == null) {
+      return !selection.skippedQueues().contains(HealthStore.queueOf(job));
+    }
+    return limit.isPositive()
+        && !entry.due().plus(limit).isAfter(selection.horizon())
+        && store.reader().notes().note(entry.job(), entry.due(), ExecutionNote.OVERDUE) == null;
+  }
+}
