@@ -1,0 +1,119 @@
+package io.scheduleddb.server.dev;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Three months of a [Shop]. Every incident is reported, every repair recovers, and nothing else
+/// notifies. Each day runs from noon to noon, and begins with an `apply` and a trigger.
+@Tag("extended")
+class NinetyDaysTest {
+  private Shop shop;
+  private int day;
+
+  @Test
+  void everyIncidentAndNothingElseIsReported(@TempDir Path directory) throws IOException {
+    try (Shop started = new Shop(directory)) {
+      shop = started;
+      days(3);
+      stalls();
+      failures();
+      harmlessChanges();
+      days(90 - day);
+      assertEquals(90, day);
+    }
+  }
+
+  private void stalls() {
+    incident("backup", 1, 14, () -> shop.stop("ops"), () -> shop.deploy("ops"));
+    incident("invoices", 1, 4, () -> renameHandler("bill"), () -> renameHandler("invoice"));
+    incident(
+        "backup",
+        2,
+        4,
+        () -> shop.cli("queues", "pause", "ops"),
+        () -> shop.cli("queues", "resume", "ops"));
+    incident(
+        "statements",
+        2,
+        4,
+        () -> shop.areStatementsReady = false,
+        () -> shop.areStatementsReady = true);
+    incident("payouts", 2, 4, shop::startAudit, () -> shop.cli("jobs", "cancel", "audit"));
+    // The dependent job has the same destination, so only its predecessor is reported.
+    incident("export", 1, 4, () -> shop.stop("data"), () -> shop.deploy("data"));
+
+    shop.snapshotTime = Duration.ofHours(36);
+    days(2);
+    shop.snapshotTime = Duration.ZERO;
+    incident("backup", 1, 4, () -> shop.stop("ops"), () -> shop.deploy("ops"));
+  }
+
+  private void failures() {
+    incident("reindex", 1, 4, () -> shop.statuses.put("/reindex", 503), shop.statuses::clear);
+
+    shop.statuses.put("/report", 503);
+    days(1, "overdue report");
+    days(4, "failed report");
+    shop.statuses.clear();
+    days(1, "recovered report");
+
+    shop.statuses.putAll(Map.of("/report", 400, "/alarms", 503));
+    days(2);
+    shop.statuses.remove("/alarms");
+    days(1, "failed report");
+    days(2);
+    shop.statuses.putAll(Map.of("/report", 200, "/alarms", 503));
+    days(2);
+    shop.statuses.clear();
+    days(1, "recovered report");
+  }
+
+  private void harmlessChanges() {
+    shop.cli("jobs", "pause", "backup");
+    shop.stop("ops");
+    days(5);
+    shop.deploy("ops");
+    shop.cli("jobs", "resume", "backup");
+    days(1);
+
+    // A deployment of ten minutes, during which the invoices become due.
+    shop.advance(Duration.ofHours(15).minusMinutes(1));
+    shop.stop("billing");
+    shop.advance(Duration.ofMinutes(10));
+    shop.deploy("billing");
+    shop.advance(Duration.ofHours(9).minusMinutes(9));
+    day++;
+  }
+
+  private void renameHandler(String name) {
+    shop.invoiceHandler = name;
+    shop.deploy("billing");
+  }
+
+  private void incident(
+      String job, int daysUntilReported, int daysUntilRepaired, Runnable cause, Runnable repair) {
+    cause.run();
+    days(daysUntilReported, "overdue " + job);
+    days(daysUntilRepaired - daysUntilReported);
+    repair.run();
+    days(1, "recovered " + job);
+    days(1);
+  }
+
+  private void days(int count, String... expected) {
+    for (int i = 0; i < count; i++, day++) {
+      shop.apply();
+      shop.cli("jobs", "trigger", "reindex");
+      shop.advance(Duration.ofDays(1));
+    }
+    assertEquals(List.of(expected), shop.takeAlarms(), "by day " + day);
+  }
+}
