@@ -46,6 +46,13 @@ CREATE TABLE audit_summary (
   count   INTEGER NOT NULL,
   PRIMARY KEY (minute, actor, key, address, action)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE backlog_report (
+  queue    TEXT NOT NULL,
+  limit_ms INTEGER NOT NULL,
+  until    INTEGER NOT NULL,
+  checksum INTEGER,
+  PRIMARY KEY (queue, limit_ms)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE backup_label (
   cluster      TEXT NOT NULL,
   cluster_name TEXT NOT NULL,
@@ -148,6 +155,17 @@ CREATE TABLE idempotency_key (
   fingerprint TEXT,
   used_at     INTEGER NOT NULL
 , due INTEGER, checksum INTEGER) STRICT, WITHOUT ROWID;
+CREATE TABLE incident (
+  id        TEXT NOT NULL,
+  recipient TEXT NOT NULL,
+  queued    INTEGER,
+  number    INTEGER,
+  carrier   INTEGER NOT NULL,
+  over_in   TEXT,
+  body      BLOB NOT NULL,
+  checksum  INTEGER,
+  PRIMARY KEY (id, recipient)
+) STRICT, WITHOUT ROWID;
 CREATE TABLE job (
   number      INTEGER PRIMARY KEY,
   id          TEXT NOT NULL UNIQUE,
@@ -159,7 +177,10 @@ CREATE TABLE job (
   updated_at  INTEGER NOT NULL,
   revision    INTEGER NOT NULL,
   reason      TEXT
-, zone_data TEXT, pause_until INTEGER, pause_misfire INTEGER, last_outcome INTEGER, failures INTEGER NOT NULL DEFAULT 0, told INTEGER NOT NULL DEFAULT 0, checksum INTEGER) STRICT;
+, zone_data TEXT, pause_until INTEGER, pause_misfire INTEGER, last_outcome INTEGER, failures INTEGER NOT NULL DEFAULT 0, told INTEGER NOT NULL DEFAULT 0, checksum INTEGER,
+  health BLOB,
+  stall TEXT,
+  overdue_after_ms INTEGER) STRICT;
 CREATE TABLE job_behind (
   job INTEGER PRIMARY KEY
 ) STRICT;
@@ -437,6 +458,7 @@ CREATE TABLE zone_data (
 ) STRICT;
 CREATE INDEX api_key_by_namespace ON api_key (namespace, id);
 CREATE INDEX audit_by_subject ON audit (subject) WHERE subject IS NOT NULL;
+CREATE INDEX backlog_report_by_age ON backlog_report (until);
 CREATE INDEX calendar_by_revision ON calendar (revision);
 CREATE INDEX dependency_by_predecessor ON dependency (predecessor, job, closed);
 CREATE INDEX dependency_open ON dependency (job) WHERE closed = 0;
@@ -445,10 +467,14 @@ CREATE INDEX dependent_run_open ON dependent_run (job, due) WHERE state < 2;
 CREATE INDEX execution_input_checkpoint ON execution_input (job) WHERE name = '!checkpoint';
 CREATE INDEX handler_rollup_by_age ON handler_rollup (span_ms, start);
 CREATE INDEX idempotency_key_by_age ON idempotency_key (used_at);
+CREATE INDEX incident_by_carrier ON incident (carrier);
+CREATE INDEX incident_over ON incident (over_in) WHERE over_in IS NOT NULL;
+CREATE INDEX incident_queued ON incident (recipient, queued, number) WHERE queued IS NOT NULL;
 CREATE INDEX job_by_last_outcome ON job (last_outcome) WHERE last_outcome IS NOT NULL;
 CREATE INDEX job_by_state ON job (status, recurring);
 CREATE INDEX job_finished ON job (updated_at) WHERE status >= 10;
 CREATE INDEX job_pause_end ON job (pause_until) WHERE status = 2 AND pause_until IS NOT NULL;
+CREATE INDEX job_unhealthy ON job (number) WHERE failures > 0 OR stall IS NOT NULL;
 CREATE INDEX key_limit_by_check ON key_limit (queue, check_at);
 CREATE INDEX lease_by_expiry ON slot_entry (expires_at, job, due) WHERE expires_at IS NOT NULL;
 CREATE INDEX lease_by_kind ON slot_entry (lease_kind, job, due) WHERE lease_kind IS NOT NULL;

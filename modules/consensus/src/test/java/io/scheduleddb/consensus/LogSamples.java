@@ -14,6 +14,7 @@ import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotifications;
@@ -31,6 +32,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.CalendarCommand;
@@ -42,6 +44,7 @@ import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
@@ -519,6 +522,21 @@ public final class LogSamples {
                 Duration.ofHours(1)),
             false));
     all.put("hold-key", new QueueCommand.HoldQueue("mail", TIME, "eve"));
+    Stall stall = new Stall(JobHealth.Reason.NO_WORKER, TIME, "it is waiting", true);
+    all.put(
+        "report-stalls",
+        new IncidentCommand.ReportStalls(
+            TIME, List.of(new IncidentCommand.Finding(7, stall, TIME.plusSeconds(1)))));
+    all.put(
+        "report-backlog",
+        new IncidentCommand.ReportBacklog(
+            "mail",
+            Duration.ofHours(4),
+            TIME,
+            List.of(new IncidentCommand.OverdueGroup(7, TIME, 3))));
+    all.put(
+        "reconcile-incidents",
+        new IncidentCommand.ReconcileIncidents(List.of(ID, new JobId("team/a"))));
     all.put("set-default-notices", new NotificationCommand.SetDefaultNotifications(notifications));
     all.put(
         "set-default-notices-least",

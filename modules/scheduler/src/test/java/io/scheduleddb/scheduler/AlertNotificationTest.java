@@ -163,7 +163,18 @@ class AlertNotificationTest {
   }
 
   @Test
-  void atAQuotaTooManyHeldAlertsOpenOneAlertThatCountsThem() {
+  void atAQuotaNoAlertIsMergedHoweverManyAreHeld() {
+    failUntil(90, 125);
+    createAtQuota(110);
+
+    simulation.advance(Duration.ofMinutes(15));
+
+    assertEquals(110, sent("event_action").stream().filter("resolve"::equals).count());
+  }
+
+  @Test
+  void duringARollingUpgradeTooManyHeldAlertsOpenOneAlertThatCountsThem() {
+    simulation.format = LogFormat.VERSION_1_3;
     failUntil(90, 125);
     createAtQuota(60);
     simulation.advance(Duration.ofMinutes(10));
@@ -186,20 +197,19 @@ class AlertNotificationTest {
           return new Response(fails ? 500 : 202, Duration.ofMillis(3));
         };
     create(everyMinute("a").with(JobSchema.ON_FAILURE, pagerDuty("key")));
-    // This keeps the overflow job busy until the first recovery and the second failure are held.
+    // This keeps the first overflow job busy during the first recovery and the second failure.
     create(JobSamples.draft("b", in(80)).with(JobSchema.ON_SUCCESS, new NotificationRule(slow)));
     simulation.advance(Duration.ofSeconds(70));
     simulation.shortage = "the disk is full";
     simulation.advance(Duration.ofMinutes(10));
     simulation.shortage = null;
     simulation.advance(Duration.ofMinutes(30));
-    assertEquals(
-        List.of("resolve", "trigger", "resolve", "trigger"),
-        sent("event_action").reversed().subList(0, 4));
+    List<String> actions = sent("event_action");
+    assertEquals(actions.size() - 1, actions.indexOf("resolve"), actions::toString);
   }
 
   @Test
-  void atALimitADestinationThatIsDownDelaysOthersByOnlyOneOfItsAlerts() {
+  void atALimitADestinationThatIsDownDelaysNoOther() {
     String down = "http://alertmanager.test/";
     var to = new NotificationDestination(down, NotificationFormat.ALERTMANAGER, List.of(), null);
     failUntil(Integer.MAX_VALUE, 0);
@@ -209,14 +219,13 @@ class AlertNotificationTest {
       create(daily("up-" + i, 20).with(JobSchema.ON_FAILURE, pagerDuty("key")));
     }
     simulation.shortage = "the disk is full";
-    simulation.advance(Duration.ofHours(2));
+    simulation.advance(Duration.ofSeconds(30));
     List<String> urls =
         simulation.deliveries().stream()
             .filter(call -> call.job().isNotification() && call.attempt() == 1)
             .map(call -> call.target().url())
-            .limit(5)
             .toList();
-    assertEquals(List.of(down, URL, URL, URL, down), urls);
+    assertEquals(List.of(down, URL, URL, URL), urls);
   }
 
   private static JobDraft daily(String id, int firstSecond) {

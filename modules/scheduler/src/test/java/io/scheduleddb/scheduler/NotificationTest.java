@@ -172,7 +172,7 @@ class NotificationTest {
   }
 
   @Test
-  void aRuleAddedLaterReportsTheNextFailure() {
+  void aRuleAddedLaterGetsTheCurrentState() {
     failWhile(_ -> simulation.now().isBefore(in(330)));
     create(everyMinute("a"));
     simulation.advance(Duration.ofSeconds(200));
@@ -180,7 +180,7 @@ class NotificationTest {
     JobDraft telling = everyMinute("a").with(JobSchema.ON_FAILURE, new NotificationRule(ALARMS));
     simulation.ask(jobs -> jobs.replace(telling, Precondition.none()));
     simulation.advance(Duration.ofMinutes(5));
-    assertEquals(List.of("failed a 4", "recovered a 5"), notifications());
+    assertEquals(List.of("failed a 3", "recovered a 5"), notifications());
   }
 
   @Test

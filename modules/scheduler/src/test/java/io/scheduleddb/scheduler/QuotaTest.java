@@ -231,10 +231,10 @@ class QuotaTest {
   }
 
   /// Runs the jobs, pauses them, and checks that every completed execution was reported.
-  private void assertEverythingIsReportedWithinOneExtraJob() {
+  private void assertEverythingIsReported(int extraJobs) {
     for (int second = 0; second < 200; second++) {
       simulation.advance(Duration.ofSeconds(1));
-      assertTrue(jobs() <= 4, () -> jobs() + " jobs");
+      assertTrue(jobs() <= 3 + extraJobs, () -> jobs() + " jobs");
       var notifications = simulation.store().reader().notifications();
       notifications
           .recipients(9)
@@ -262,7 +262,7 @@ class QuotaTest {
   void atMaxJobsNotificationsAreDigested() {
     limit(new Quota(3, null, null, 0));
     createNotifyingJobs();
-    assertEverythingIsReportedWithinOneExtraJob();
+    assertEverythingIsReported(1);
 
     simulation.apply(new JobCommand.DeleteJob(new JobId("team/j0")));
     assertFalse(
@@ -274,7 +274,7 @@ class QuotaTest {
   void atTheCreateRateNotificationsAreDigested() {
     limit(new Quota(0, new Queue.Rate(3, Duration.ofHours(1)), null, 0));
     createNotifyingJobs();
-    assertEverythingIsReportedWithinOneExtraJob();
+    assertEverythingIsReported(1);
   }
 
   @Test
@@ -282,7 +282,7 @@ class QuotaTest {
   void atMaxBytesNotificationsAreDigested() {
     createNotifyingJobs();
     limitBytes(usage().total() + 300);
-    assertEverythingIsReportedWithinOneExtraJob();
+    assertEverythingIsReported(1);
   }
 
   @Test
@@ -297,6 +297,6 @@ class QuotaTest {
                     ? 500
                     : 200,
                 Duration.ofMillis(3));
-    assertEverythingIsReportedWithinOneExtraJob();
+    assertEverythingIsReported(3);
   }
 }

@@ -52,6 +52,7 @@ public final class GateDetector implements Predicate<String> {
           "BacklogTurnsTest#dependentsAreUnblockedInOneOrderDuringARollingUpgrade",
           "BacklogTurnsTest#aResumeEndsAllHoldsAtOnceDuringARollingUpgrade",
           "DiagnosticsUpgradeTest#requestsSucceedWithoutDiagnosticsDuringARollingUpgrade",
+          "HealthWatchTest#aNamespaceHasOneOverflowJobDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -5,16 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.FrozenState;
+import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.storage.RawDatabase;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StoreSamples;
+import io.scheduleddb.storage.search.HealthSearch;
 import io.scheduleddb.storage.search.HistorySearch;
 import io.scheduleddb.storage.table.DigestLayout;
+import io.scheduleddb.storage.table.IncidentTable;
 import io.scheduleddb.storage.table.SlotTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -84,6 +88,25 @@ class SchemaTest {
         session -> new SlotTable(session).upcomingEntries(after, 9, 1_000));
   }
 
+  @Test
+  void theHealthCheckReadsOnlyDueExecutionsInIndexOrder() {
+    var selection = new HealthStore.Selection(Instant.EPOCH, Instant.EPOCH, Set.of(), 10_000, 9);
+    Map.of(
+            HealthStore.Section.UNTIMED,
+                "PRIMARY KEY ((slot,at,job,due)>(?,?,?,?) AND (slot,at,job,due)<(?,?,?,?))",
+            HealthStore.Section.BACKOFF, "slot_entry_retry ((job,at",
+            HealthStore.Section.RELEASED,
+                "lease_by_kind (lease_kind=? AND (job,due)>(?,?) AND (job,due)<(?,?))")
+        .forEach((section, range) ->
+            assertSeeks(
+                range, session -> new HealthSearch(session).candidates(section, null, selection)));
+    assertSeeks("job_unhealthy", session -> new HealthSearch(session).needingAttention(0, 9));
+    var place = new Notification.Place("http://a", true, 1, 1, Instant.EPOCH);
+    assertSeeks(
+        "incident_queued (recipient=? AND (queued,number)>(?,?) AND",
+        session -> new IncidentTable(session).queuedIncidents(place, place));
+  }
+
   /// Successful executions must add no index cost, and a query must read only the rows that it
   /// returns.
   @Test
@@ -117,6 +140,7 @@ class SchemaTest {
       for (String text : session.preparedTexts()) {
         steps.addAll(session.sql("EXPLAIN QUERY PLAN " + text).all(row -> row.skip(3).text()));
       }
+      steps.removeIf(step -> step.contains("json_each")); // A list of parameters.
       String plan = String.join("\n", steps);
       assertTrue(plan.contains(range), plan);
       assertFalse(plan.contains("TEMP B-TREE") || plan.contains("SCAN"), plan);

@@ -6,8 +6,10 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Uniqueness;
+import io.scheduleddb.api.schema.HealthCodec;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.api.store.JobStore;
+import java.util.HexFormat;
 import java.util.Set;
 
 /// Jobs, their specs, and their unique and idempotency keys.
@@ -44,6 +46,7 @@ final class JobRows {
             .add("failures", job.streak().failures())
             // Release 1.0 stores this flag for a streak without an outcome, but doesn't read it.
             .add("notified", job.streak().notified() && job.streak().last() != null)
+            .add("health", HealthCodec.toBytes(job.healthRecord()), HexFormat.of()::formatHex)
             .add("next_due", job.nextDue())
             .add("executions", job.executions())
             .add("updated", job.updatedAt())

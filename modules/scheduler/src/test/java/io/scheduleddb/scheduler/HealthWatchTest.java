@@ -1,0 +1,132 @@
+package io.scheduleddb.scheduler;
+
+import static io.scheduleddb.scheduler.Simulation.in;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobHealth;
+import io.scheduleddb.api.job.NotificationRule;
+import io.scheduleddb.api.job.Stall;
+import io.scheduleddb.api.log.IncidentCommand;
+import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.testkit.cluster.Json;
+import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The leader's check of job health, during upgrades and failovers.
+class HealthWatchTest {
+  private static final String ALARMS = "http://alarms.test/";
+
+  @TempDir Path directory;
+  private Simulation simulation;
+
+  @BeforeEach
+  void boot() {
+    simulation = new Simulation(directory, 1);
+  }
+
+  @AfterEach
+  void close() {
+    simulation.close();
+  }
+
+  private void create(Duration interval, int status) {
+    simulation.receiver =
+        call -> new Response(call.job().isNotification() ? 200 : status, Duration.ofMillis(3));
+    JobDraft draft =
+        JobSamples.draft("a", interval, in(5), Bounds.NONE)
+            .with(JobSchema.ON_FAILURE, new NotificationRule(ALARMS));
+    simulation.ask(jobs -> jobs.create(draft));
+  }
+
+  private List<Object> events() {
+    return simulation.deliveries().stream()
+        .filter(call -> call.job().isNotification())
+        .<Object>map(call -> Json.object(String.valueOf(call.target().payload())).get("event"))
+        .toList();
+  }
+
+  @Test
+  void aStallFromBeforeAnUpgradeIsReportedAfterIt() {
+    simulation.format = LogFormat.VERSION_1_3;
+    create(Duration.ofDays(1), 503);
+    simulation.advance(Duration.ofMinutes(65));
+    assertEquals(List.of(), events());
+
+    simulation.format = LogFormat.NEWEST;
+    simulation.advance(Duration.ofMinutes(3));
+
+    assertEquals(List.of("overdue"), events());
+  }
+
+  @Test
+  void aFailureThatRelease13ReportedGetsItsRecovery() {
+    simulation.format = LogFormat.VERSION_1_3;
+    create(Duration.ofMinutes(10), 400);
+    simulation.advance(Duration.ofMinutes(1));
+
+    simulation.format = LogFormat.NEWEST;
+    simulation.receiver = _ -> new Response(200, Duration.ofMillis(3));
+    simulation.advance(Duration.ofMinutes(10));
+
+    assertEquals(List.of("failed", "recovered"), events());
+    assertEquals(List.of(), simulation.store().reader().health().jobsWithIncidents("", 1));
+  }
+
+  @Test
+  void aNamespaceHasOneOverflowJobDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_3;
+    simulation.receiver =
+        call -> new Response(call.job().isNotification() ? 503 : 400, Duration.ofMillis(3));
+    for (String id : List.of("a", "b")) {
+      simulation.ask(jobs ->
+          jobs.create(
+              JobSamples.draft(id, in(5))
+                  .with(JobSchema.ON_FAILURE, new NotificationRule(ALARMS + id))));
+    }
+    simulation.shortage = "the disk is full";
+    simulation.advance(Duration.ofSeconds(30));
+
+    assertEquals(3, simulation.store().reader().count(JobFilter.ALL, 9));
+  }
+
+  @Test
+  void aLateFindingIsIgnoredAfterASuccess() {
+    create(Duration.ofMinutes(10), 200);
+    simulation.advance(Duration.ofMinutes(1));
+    Job job = simulation.job("a");
+    Stall stall = new Stall(JobHealth.Reason.BLOCKED, job.nextDue(), "", true);
+
+    simulation.apply(
+        new IncidentCommand.ReportStalls(
+            in(1), List.of(new IncidentCommand.Finding(job.number(), stall, in(1)))));
+
+    assertTrue(JobHealth.of(simulation.job("a")).isHealthy());
+  }
+
+  @Test
+  void aHealthyJobCostsNoMoreLogEntriesThanInRelease13() {
+    assertEquals(logEntries(LogFormat.VERSION_1_3), logEntries(LogFormat.NEWEST));
+  }
+
+  private long logEntries(int format) {
+    simulation.close();
+    simulation = new Simulation(directory.resolve("format-" + format), 1);
+    simulation.format = format;
+    create(Duration.ofMinutes(1), 200);
+    simulation.advance(Duration.ofMinutes(20));
+    assertEquals(20, simulation.arrivals("a").size());
+    return simulation.store().applied().index();
+  }
+}

@@ -1,0 +1,145 @@
+package io.scheduleddb.storage;
+
+import static io.scheduleddb.storage.StoreSamples.at;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.delivery.Incident;
+import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.HealthRecord;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobHealth;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.NotificationRule;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Stall;
+import io.scheduleddb.api.job.Streak;
+import io.scheduleddb.api.store.HealthStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// The [JobStore] contract for the health of jobs.
+class HealthStoreTest extends StoreContract {
+  private static final Instant QUEUED = ExecutionState.Untimed.QUEUED.encoded();
+  private static final long SLOT_MILLIS = 10_000;
+
+  private static Job stalled(long number, JobHealth.Reason reason, JobStatus status) {
+    Stall stall = new Stall(reason, at(5), "it waits", true);
+    return StoreSamples.hourly(number)
+        .as(status)
+        .withHealth(
+            new HealthRecord(at(1), at(2), at(3), at(4), stall, at(6), 7, 8, at(9), at(10)));
+  }
+
+  private static SlotEntry entry(Instant start, long job, int due, int attempt) {
+    return new SlotEntry(start.toEpochMilli() / SLOT_MILLIS, start, job, at(due), attempt);
+  }
+
+  private List<SlotEntry> candidates(Instant horizon, Set<String> skipped) {
+    var selection = new HealthStore.Selection(at(100), horizon, skipped, SLOT_MILLIS, 2);
+    List<SlotEntry> found = new ArrayList<>();
+    for (HealthStore.Section section : HealthStore.Section.values()) {
+      SlotEntry after = null;
+      do {
+        HealthStore.Page page = store.reader().health().candidates(section, after, selection);
+        found.addAll(page.entries());
+        after = page.next();
+      } while (after != null);
+    }
+    return found;
+  }
+
+  @Test
+  void theSearchAgreesWithTheDefinitionOfHealth() {
+    List<Job> jobs = new ArrayList<>();
+    for (JobStatus status : JobStatus.values()) {
+      jobs.add(StoreSamples.hourly(jobs.size() + 1).as(status));
+      jobs.add(
+          StoreSamples.hourly(jobs.size() + 1)
+              .as(status)
+              .withStreak(new Streak(Outcome.FAILED, 1, false)));
+      jobs.add(
+          StoreSamples.once(jobs.size() + 1)
+              .as(status)
+              .withStreak(new Streak(Outcome.FAILED, 1, false)));
+      for (JobHealth.Reason reason : JobHealth.Reason.values()) {
+        jobs.add(stalled(jobs.size() + 1, reason, status));
+      }
+    }
+    insert(jobs.toArray(Job[]::new));
+    List<Job> expected = jobs.stream().filter(JobHealth::needsAttention).toList();
+
+    assertEquals(
+        expected,
+        store.reader().health().needingAttention(0, 999).stream()
+            .map(store.reader()::job)
+            .toList());
+    assertEquals(
+        expected.stream()
+            .collect(
+                Collectors.groupingBy(job -> JobHealth.of(job).reason(), Collectors.counting())),
+        store.reader().health().countNeedingAttention());
+  }
+
+  @Test
+  void aScheduleIsFoundBehindABacklogAndOnlyWhileItIsDue() {
+    insert(StoreSamples.once(1), StoreSamples.hourly(2));
+    List<SlotEntry> due =
+        List.of(
+            entry(QUEUED, 2, 1, 1),
+            entry(QUEUED, 2, 2, 2),
+            entry(QUEUED, 2, 3, 1),
+            entry(at(101), 2, 4, 2),
+            entry(at(100), 2, 5, 1));
+    write(writer -> {
+      IntStream.range(0, 4_001).forEach(i -> writer.put(entry(QUEUED, 1, i, 2)));
+      due.forEach(writer::put);
+      writer.put(entry(at(101), 2, 101, 1));
+    });
+
+    assertEquals(due, candidates(at(100), Set.of("")));
+  }
+
+  @Test
+  void aJobWithItsOwnLimitIsFoundFromThenUntilItIsReported() {
+    var rules = new JobNotifications(new NotificationRule(1, null, Duration.ofMinutes(1)), null);
+    insert(StoreSamples.job(1, StoreSamples.once(1).spec().copy(it -> it.notifications = rules)));
+    SlotEntry entry = entry(QUEUED, 1, 50, 1);
+    write(writer -> writer.put(entry));
+
+    assertEquals(List.of(), candidates(at(109), Set.of()));
+    assertEquals(List.of(entry), candidates(at(110), Set.of("")));
+    write(writer -> writer.notes().putNote(1, entry.due(), ExecutionNote.OVERDUE, ""));
+    assertEquals(List.of(), candidates(at(110), Set.of()));
+  }
+
+  @Test
+  void anIncidentIsFoundByItsJobItsNotificationAndItsCarrier() {
+    JobId id = new JobId("a");
+    var place = new Notification.Place("http://a", true, 7, 1, at(1));
+    var closed = new Notification(place, Notification.Kind.CLOSED, null, 0, at(2));
+    Incident queued = Incident.of(id, closed, at(3)).queued(closed, at(4));
+    Incident sending = queued.sending(9, at(5));
+
+    write(writer -> writer.health().put(queued));
+    assertEquals(List.of(queued), store.reader().health().queuedIncidents(place, place));
+    write(writer -> writer.health().put(sending));
+
+    assertEquals(List.of(), store.reader().health().queuedIncidents(place, place));
+    assertEquals(List.of(sending), store.reader().health().incidents(id));
+    assertEquals(List.of(sending), store.write(writer -> writer.health().carriedBy(9, 9)));
+    assertEquals(1, store.<Integer>write(writer -> writer.health().countOver(id.namespace(), 9)));
+    assertEquals(List.of(id), store.reader().health().jobsWithIncidents("", 9));
+    assertEquals(List.of(), store.reader().health().jobsWithIncidents("a", 9));
+  }
+}
