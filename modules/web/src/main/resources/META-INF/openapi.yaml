@@ -199,6 +199,7 @@ paths:
           schema: {type: array, items: {type: string}}
         - {name: retrying, in: query, description: Filter by whether an execution of the job has a failed attempt and will be retried, schema: {type: boolean}}
         - {name: after, in: query, description: Only the jobs that depend directly on the job with this ID, schema: {type: string}}
+        - {name: health, in: query, description: 'Only jobs with this `health.status`. One-time and finished jobs match neither value', schema: {type: string, enum: [healthy, unhealthy]}}
         - name: sort
           in: query
           description: |
@@ -400,6 +401,7 @@ paths:
         - {name: last_outcome, in: query, schema: {type: array, items: {type: string}}}
         - {name: retrying, in: query, schema: {type: boolean}}
         - {name: after, in: query, schema: {type: string}}
+        - {name: health, in: query, schema: {type: string, enum: [healthy, unhealthy]}}
         - {$ref: '#/components/parameters/cursor'}
         - {name: limit, in: query, description: The maximum number of jobs to change, schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}}
         - {$ref: '#/components/parameters/handler'}
@@ -3102,7 +3104,7 @@ components:
       schema: {type: integer, format: int64}
     ETag:
       description: |
-        The job's revision. If its latest executions failed, a period and the number of consecutive failures follow
+        The job's revision. A period and a number may follow, which changes with the job's failures and its health
       schema: {type: string}
       example: '"3"'
     Link:
@@ -3890,6 +3892,7 @@ components:
         duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
         child_key: {type: string, description: 'The key of a child in its group. Only in responses to `GET`'}
         consecutive_failures: {type: integer, format: int32, description: The number of consecutive failed executions. Omitted if the latest one didn't fail}
+        health: {$ref: '#/components/schemas/JobHealth'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         revision: {type: integer, format: int64}
@@ -3900,6 +3903,17 @@ components:
         sleeping: {type: boolean, description: 'Present and true if the job has a sleeping execution and no running one. Only in responses to `GET`'}
         waiting_for: {type: string, description: 'What a sleeping job waits for: `sleep`, `event` or `children`'}
         resumes_at: {type: string, format: date-time, description: 'When a sleeping job wakes up at the latest'}
+    JobHealth:
+      type: object
+      additionalProperties: true
+      description: Whether the work of a recurring or manual job is being done. One-time and finished jobs have no health
+      required: [status]
+      properties:
+        status: {type: string, x-extensible-enum: [healthy, unhealthy], description: '`healthy` or `unhealthy`'}
+        reason: {type: string, x-extensible-enum: [failed, failing, no_worker, blocked, overdue, paused], description: 'Why the job is unhealthy: `failed`, `failing`, `no_worker`, `blocked`, `overdue` or `paused`'}
+        since: {type: string, format: date-time, description: When the problem began}
+        detail: {type: string, description: 'A human-readable description of the problem, as it was found. Omitted for `failed`'}
+        last_success_at: {type: string, format: date-time, description: When an execution last completed. Omitted if none has under release 1.4 or later}
     DueInstants:
       type: object
       additionalProperties: true
@@ -4463,7 +4477,8 @@ components:
       description: Where to send notifications. A request can also give just the URL, as a string. Unless the caller has the scopes `read` and `write`, the path of the URL, the header values and the routing key are masked
       properties:
         url: {type: string, description: 'The URL to notify. `none` turns notifications off, overriding the queue, the namespace and the server. If omitted, it is inherited from them'}
-        after: {type: integer, format: int32, description: 'Only in `on_failure`: the number of consecutive failed executions of a recurring job that triggers a notification, from 1 to 1000. Default: 1'}
+        after: {type: integer, format: int32, description: 'Only in `on_failure`: the number of consecutive failed executions of a recurring job that triggers a notification, from 1 to 1000. Default: 1, or the inherited value if the rule has only `overdue_after`'}
+        overdue_after: {type: string, example: 4h, description: 'Only in `on_failure`: how long an execution may go without an outcome before the event `overdue` is sent, from 1 minute to 30 days. The execution continues. `none` turns that event off. If omitted, it is inherited'}
         format: {type: string, description: 'The service that the URL belongs to: `cloudevents`, `slack`, `teams`, `discord`, `google_chat`, and in `on_failure` also `pagerduty` or `alertmanager`. Default: `cloudevents`'}
         headers: {type: object, additionalProperties: {type: string}, description: 'Additional request headers, at most 16 with 4096 characters in total. Values can contain `{secret:NAME}`'}
         routing_key: {type: string, description: 'The integration key of a PagerDuty service, or `{secret:NAME}`. Required for `pagerduty`, and not allowed otherwise'}
@@ -4525,16 +4540,18 @@ components:
     Notification:
       type: object
       additionalProperties: true
-      description: The body of a notification in the format `cloudevents`. A `digest` or `test` has no fields about a job
+      description: The body of a notification in the format `cloudevents`. A `test` has no fields about a job. Neither has a `digest`, unless it reports a backlog of overdue executions and describes the oldest
       required: [text, event]
       properties:
         text: {type: string, description: A human-readable summary. The job's name in it isn't escaped}
-        event: {type: string, x-extensible-enum: [failed, missed, recovered, paused, completed, digest, test], description: '`failed`, `missed`, `recovered`, `paused`, `completed`, `digest` or `test`'}
+        event: {type: string, x-extensible-enum: [failed, missed, recovered, paused, completed, digest, test, overdue], description: '`failed`, `missed`, `overdue`, `recovered`, `paused`, `completed`, `digest` or `test`. An overdue execution has no `outcome`'}
         job_id: {type: string}
-        namespace: {type: string, description: Omitted in the default namespace and in a `digest`}
+        namespace: {type: string, description: Omitted in the default namespace and in a `digest` of notifications}
         name: {type: string}
         scheduled_at: {type: string, format: date-time}
         outcome: {$ref: '#/components/schemas/Outcome'}
+        state: {type: string, description: 'The `state` of an overdue execution, as in the list of executions'}
+        waiting_for: {type: string, description: 'What an overdue execution waits for, as in the list of executions'}
         consecutive_failures: {type: integer, format: int32}
         reason: {type: string}
         attempts: {type: integer, format: int32}
@@ -4547,8 +4564,8 @@ components:
         queue: {type: string}
         labels: {type: object, additionalProperties: {type: string}}
         link: {type: string, description: 'The related page of the dashboard, if `PUBLIC_URL` is set'}
-        count: {type: integer, format: int64, description: 'In a `digest`: the number of notifications that it combines'}
-        from: {type: string, format: date-time, description: 'In a `digest`: the time of the first notification'}
+        count: {type: integer, format: int64, description: 'In a `digest`: the number of notifications that it combines, or of overdue executions'}
+        from: {type: string, format: date-time, description: 'In a `digest`: the time of the first notification, or the scheduled time of the oldest overdue execution'}
     NotificationTestRequest:
       type: object
       properties:

@@ -198,6 +198,7 @@ public final class Scheduler {
             jobLocks.calls(),
             clock,
             admission,
+            fence.log(),
             dispatcher::vitals);
     firstFreeTime = jobs::firstFreeTime;
     ReplicatedPauseService pauses = new ReplicatedPauseService(commandClient, dueTimes, clock);

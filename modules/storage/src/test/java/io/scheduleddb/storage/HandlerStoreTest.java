@@ -78,7 +78,8 @@ final class HandlerStoreTest extends StoreContract {
             NamespaceName.DEFAULT,
             null,
             null,
-            content);
+            content,
+            null);
     return restricted ? all.in(Map.of("team", "a"), Set.of("shop")) : all;
   }
 

@@ -93,13 +93,36 @@ final class CopiedJobsTest {
     assertComparesAndCopies("retrying");
   }
 
+  @Test
+  void anEarlierClientCanCompareAndCopyAJobWithAHealth() {
+    http.send(201, "PUT", "/jobs/a", "{'interval':'1h','queue':'q','handler':'h'}");
+    JsonObject job = editable(http.get("/jobs/a")).build();
+    assertTrue(job.containsKey("health"));
+    JsonObject preview = http.send(200, "PUT", "/jobs/a?dry_run=true", job.toString());
+    assertEquals(job, editable(preview.getJsonObject("job")).build());
+    assertEquals(201, create(editable(job).add("id", "b").build().toString()));
+  }
+
+  @Test
+  void anEarlierClientCanCompareADependentJobWithItsStandIn() {
+    http.send(201, "PUT", "/jobs/a", "{'interval':'1h'}");
+    JsonObject job = http.send(201, "PUT", "/jobs/b", "{'after':['a']}");
+    JsonObject preview = http.send(200, "POST", "/jobs?dry_run=true", "{'id':'b','manual':true}");
+    assertEquals(job.getValue("/health"), preview.getValue("/job/health"));
+  }
+
   private String refusal(String more) {
     return http.send(400, "POST", "/jobs", "{" + FIELDS + "," + more + "}").toString();
   }
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"'attempts_limit':3", "'sleeping':true,'resumes_at':'2030-01-01T00:00:00Z'"})
+      strings = {
+        "'attempts_limit':3",
+        "'health':'healthy'",
+        "'health':{'overdue_after':'1h'}",
+        "'sleeping':true,'resumes_at':'2030-01-01T00:00:00Z'"
+      })
   void aCreateRejectsProgressThatWasNotCopied(String fields) {
     assertHas("it is read-only", refusal(fields));
   }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param namespace null for any namespace
 /// @param retrying whether the job has a pending retry; null for either
 /// @param after a job that this job directly depends on; null for any
+/// @param healthy whether the job is healthy, which requires a [JobHealth]; null for any job
 public record JobFilter(
     Set<JobStatus> statuses,
     @Nullable Boolean recurring,
@@ -31,7 +32,8 @@ public record JobFilter(
     @Nullable NamespaceName namespace,
     @Nullable Boolean retrying,
     @Nullable JobId after,
-    ContentFilter content) {
+    ContentFilter content,
+    @Nullable Boolean healthy) {
 
   /// Matches every job.
   public static final JobFilter ALL = new JobFilter(Set.of(), null, Map.of());
@@ -42,7 +44,7 @@ public record JobFilter(
     this(statuses, recurring, labels, Set.of(), null, Set.of(), false, null, null, null);
   }
 
-  /// Creates a filter for jobs with any handler and payload.
+  /// Creates a filter for jobs with any handler, payload and health.
   public JobFilter(
       Set<JobStatus> statuses,
       @Nullable Boolean recurring,
@@ -65,7 +67,8 @@ public record JobFilter(
         namespace,
         retrying,
         after,
-        ContentFilter.ANY);
+        ContentFilter.ANY,
+        null);
   }
 
   /// Returns a copy with different labels and queues.
@@ -81,7 +84,8 @@ public record JobFilter(
         namespace,
         retrying,
         after,
-        content);
+        content,
+        healthy);
   }
 
   /// Returns whether a job meets every condition.
@@ -110,6 +114,8 @@ public record JobFilter(
                 && spec.schedule().predecessors().contains(after.name())))
         && (lastOutcomes.isEmpty()
             || (job.lastOutcome() != null && lastOutcomes.contains(job.lastOutcome())))
+        && (healthy == null
+            || (JobHealth.of(job) instanceof JobHealth health && healthy == health.isHealthy()))
         && (text == null || ContentFilter.Fields.of(spec).hasInNames(text.toLowerCase(Locale.ROOT)))
         && content.matches(ContentFilter.Fields.of(spec));
   }

@@ -1,7 +1,9 @@
 package io.scheduleddb.api.job;
 
+import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.api.Invariant;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Defines where and when notifications are sent.
@@ -21,6 +23,9 @@ public record NotificationRule(
 
   public static final Duration MIN_OVERDUE_AFTER = Duration.ofMinutes(1);
   public static final Duration MAX_OVERDUE_AFTER = Duration.ofDays(30);
+
+  /// Describes what [#parseOverdueAfter] accepts.
+  public static final String OVERDUE_AFTER_SHAPE = "a duration from 1m to 30d, such as 4h, or none";
 
   /// The URL value that disables notifications.
   public static final String NOBODY = "none";
@@ -76,5 +81,19 @@ public record NotificationRule(
   /// Like [#parse], but returns null if `text` is null.
   public static @Nullable NotificationRule parseOrNull(@Nullable String text) {
     return text == null ? null : parse(text);
+  }
+
+  /// Parses an `overdue_after` as users write it. Returns null if it is invalid.
+  public static @Nullable Duration parseOverdueAfter(String text) {
+    if (text.strip().equals("none")) {
+      return NEVER_OVERDUE;
+    }
+    Duration limit = DurationParser.parse(text);
+    return limit != null
+            && limit.compareTo(MIN_OVERDUE_AFTER) >= 0
+            && limit.compareTo(MAX_OVERDUE_AFTER) <= 0
+            && limit.equals(limit.truncatedTo(ChronoUnit.MILLIS))
+        ? limit
+        : null;
   }
 }

@@ -61,6 +61,7 @@ public final class JobSchema {
           "next_due",
           "last_outcome",
           "consecutive_failures",
+          "health",
           "retrying",
           "next_attempt_at",
           "sleeping",
@@ -739,8 +740,8 @@ public final class JobSchema {
               .from(spec -> spec.notifications().onFailure())
               .optional(SPEC, 19, 12),
           """
-          Where to send a notification when an execution fails permanently or is missed, and when
-          the job recovers\
+          Where to send a notification when an execution fails permanently, is missed or is
+          overdue, and when the job recovers\
           """);
 
   public static final JobField<NotificationRule> ON_SUCCESS =

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
@@ -116,6 +117,10 @@ public interface JobService {
 
   /// Returns the job's next retry from the local store, or null if it isn't retrying.
   @Nullable PendingRetry pendingRetry(Job job);
+
+  /// Returns the job's health. Returns null if it has none, and until all nodes are upgraded,
+  /// because those before release 1.4 reject a copy of a job that has the field.
+  @Nullable JobHealth health(Job job);
 
   /// Returns the scheduled time of the job's oldest open execution that is neither its next one nor
   /// cancelled, or null. Reads the local store.

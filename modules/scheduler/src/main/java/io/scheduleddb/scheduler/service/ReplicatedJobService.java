@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
@@ -18,6 +19,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -33,6 +35,7 @@ import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
+import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.DeletedTimes;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
@@ -79,6 +82,7 @@ public final class ReplicatedJobService implements JobService {
   private final Supplier<Telemetry.Vitals> vitals;
   private final BacklogCounter backlog;
   private final RecentRefusals refusals;
+  private final AppliedLog log;
 
   public ReplicatedJobService(
       SchedulerOptions options,
@@ -88,6 +92,7 @@ public final class ReplicatedJobService implements JobService {
       InFlightCalls calls,
       InstantSource clock,
       JobAdmission admission,
+      AppliedLog log,
       Supplier<Telemetry.Vitals> vitals) {
     this.options = options;
     this.commandClient = commandClient;
@@ -99,6 +104,7 @@ public final class ReplicatedJobService implements JobService {
     this.clock = clock;
     this.admission = admission;
     this.replaceCommands = new ReplaceCommandFactory(admission, dueTimes, commandClient.reader());
+    this.log = log;
     this.vitals = vitals;
     this.refusals = new RecentRefusals(clock);
     this.backlog = new BacklogCounter(reader, options.slots(), clock);
@@ -576,6 +582,11 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public String webhookId(JobId id, Instant due) {
     return WebhookIds.of(id, due.truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  @Override
+  public @Nullable JobHealth health(Job job) {
+    return log.isKnownToLack(LogFeature.JOB_HEALTH) ? null : JobHealth.of(job);
   }
 
   @Override

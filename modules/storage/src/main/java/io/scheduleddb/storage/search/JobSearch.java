@@ -95,6 +95,19 @@ public final class JobSearch {
             WHERE e.job = number AND attempt > tried + 1 AND lease_kind IS NOT 4) ORDER BY number LIMIT 1\
           """);
 
+  private static final Query UNHEALTHY =
+      Query.of(
+          "SELECT number " + HealthSearch.UNHEALTHY + " AND number >= ? ORDER BY number LIMIT 1");
+
+  /// Finds the next healthy job with a status. The scan has to skip only unhealthy jobs.
+  private static final Query HEALTHY =
+      Query.of(
+          """
+          SELECT number FROM job INDEXED BY job_by_state
+          WHERE status = ? AND recurring = 1 AND failures = 0 AND stall IS NULL
+            AND number >= ? ORDER BY number LIMIT 1\
+          """);
+
   /// Finds the next job whose ID, name or URL contains a text. No index applies, so the jobs are
   /// scanned. The namespace prefix of an ID isn't searched. Neither is the URL of a notification,
   /// because that URL is a credential.
@@ -276,6 +289,10 @@ public final class JobSearch {
     if (!filter.lastOutcomes().isEmpty()) {
       conditions.add(lastOutcomes(filter.lastOutcomes()));
     }
+    if (filter.healthy() != null) {
+      conditions.add(
+          filter.healthy() ? healthy() : from -> first(UNHEALTHY, from, UnaryOperator.identity()));
+    }
     if (filter.retrying() != null) {
       Query query = filter.retrying() ? RETRYING : NOT_RETRYING;
       conditions.add(from -> first(query, from, UnaryOperator.identity()));
@@ -321,6 +338,17 @@ public final class JobSearch {
     for (JobStatus status : JobStatus.values()) {
       if (status.outcome() != null && outcomes.contains(status.outcome())) {
         ranges.add(from -> state(status, false, from));
+      }
+    }
+    return any(ranges);
+  }
+
+  private Condition healthy() {
+    List<Condition> ranges = new ArrayList<>();
+    for (JobStatus status : JobStatus.values()) {
+      if (!status.isFinal()) {
+        ranges.add(
+            from -> first(HEALTHY, from, query -> query.number(EnumCodes.STATUS.of(status))));
       }
     }
     return any(ranges);

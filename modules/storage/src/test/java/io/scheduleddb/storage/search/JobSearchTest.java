@@ -4,11 +4,15 @@ import static io.scheduleddb.storage.StoreSamples.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.ContentFilter;
+import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
@@ -97,7 +101,10 @@ class JobSearchTest {
         random.nextBoolean()
             ? Streak.NONE
             : Streak.NONE.then(Outcome.values()[random.nextInt(Outcome.values().length)], false);
-    return job.withStreak(streak).as(status(random));
+    Stall stall = new Stall(JobHealth.Reason.NO_WORKER, at(1), "it has no worker", true);
+    HealthRecord health =
+        random.nextInt(4) == 0 ? HealthRecord.NONE.stalled(stall, at(1)) : HealthRecord.NONE;
+    return job.withHealth(health).withStreak(streak).as(status(random));
   }
 
   private static JobStatus status(Random random) {
@@ -141,7 +148,9 @@ class JobSearchTest {
         random.nextBoolean(),
         NAMESPACES.get(random.nextInt(NAMESPACES.size())),
         null,
-        null);
+        null,
+        ContentFilter.ANY,
+        random.nextInt(3) > 0 ? null : (Boolean) random.nextBoolean());
   }
 
   private static List<Job> scan(List<Job> all, JobFilter filter, long after, int limit) {
@@ -159,6 +168,10 @@ class JobSearchTest {
                 filter.lastOutcomes().isEmpty()
                     || (job.lastOutcome() != null
                         && filter.lastOutcomes().contains(job.lastOutcome())))
+            .filter(job ->
+                filter.healthy() == null
+                    || (JobHealth.of(job) != null
+                        && filter.healthy() == JobHealth.of(job).isHealthy()))
             .limit(limit)
             .toList();
   }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -234,6 +235,11 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   @Override
   public String webhookId(JobId id, Instant due) {
     return jobs.all().webhookId(id, due);
+  }
+
+  @Override
+  public @Nullable JobHealth health(Job job) {
+    return jobs.all().health(job);
   }
 
   @Override

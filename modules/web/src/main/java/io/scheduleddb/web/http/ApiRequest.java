@@ -14,6 +14,7 @@ import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.cluster.ClusterService;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
@@ -174,12 +175,16 @@ public record ApiRequest(
     return new Precondition.Revision(Long.parseLong(revision.group(1)));
   }
 
-  /// Returns a job's `ETag`. Besides the revision, the tag includes the number of consecutive
-  /// failures, which can change while the revision stays the same. `If-Match` compares only the
-  /// revision.
+  /// Returns a job's `ETag`. The revision is followed by a number for the failures and the health,
+  /// which can change while the revision stays the same. `If-Match` compares only the revision.
   public static String tag(Job job) {
-    int failures = job.streak().failures();
-    return "\"" + job.revision() + (failures == 0 ? "" : "." + failures) + "\"";
+    int state = job.streak().failures();
+    JobHealth health = JobHealth.of(job);
+    if (health != null && (health.lastSuccess() != null || health.detail() != null)) {
+      // A string has the same hash on every node. Older nodes accept at most nine digits.
+      state = 1 + Math.floorMod((state + " " + health).hashCode(), 999_999_999);
+    }
+    return "\"" + job.revision() + (state == 0 ? "" : "." + state) + "\"";
   }
 
   /// Returns whether the client's copy of the job is current: `If-None-Match` is `*` or lists the

@@ -2,6 +2,7 @@ package io.scheduleddb.web.job;
 
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
@@ -9,6 +10,7 @@ import io.scheduleddb.web.json.ObjectReader.FieldReader;
 import io.scheduleddb.web.json.Scalars;
 import jakarta.json.stream.JsonParser.Event;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +77,7 @@ public final class JobFields {
     PROGRESS_GROUPS.stream()
         .flatMap(Set::stream)
         .forEach(name -> table.put(name, (_, form) -> form.progressFields.add(name)));
+    table.put("health", (in, _) -> skipCopiedHealth(in));
     return Map.copyOf(table);
   }
 
@@ -87,6 +90,17 @@ public final class JobFields {
       }
     }
     return Map.copyOf(table);
+  }
+
+  /// Ignores the `health` of a response, which clients before release 1.4 leave in a job's copy.
+  static void skipCopiedHealth(JsonInput in) {
+    Set<String> members = new HashSet<>();
+    if (in.event() == Event.START_OBJECT) {
+      ObjectReader.readMembers(in, new FieldErrors(), members::add);
+    }
+    if (!members.contains("status")) {
+      throw new InvalidFieldException(ObjectReader.READ_ONLY);
+    }
   }
 
   private static void readType(JsonInput in, JobForm form) {

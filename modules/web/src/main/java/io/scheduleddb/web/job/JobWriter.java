@@ -3,6 +3,7 @@ package io.scheduleddb.web.job;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Pause;
@@ -25,20 +26,14 @@ public final class JobWriter {
 
   private JobWriter() {}
 
-  public static void write(Job job, @Nullable PendingRetry retry, JsonBuffer out) {
-    write(job, NO_OUTLOOK, retry, out);
-  }
-
-  /// Writes a job together with the interpretation of its schedule.
-  public static void write(Job job, Outlook outlook, @Nullable PendingRetry retry, JsonBuffer out) {
-    writeFields(job, outlook, retry, out.open('{'));
-    out.close('}');
-  }
-
   /// Writes the job that a request has stored or found.
   public static void write(
-      Reply.Stored stored, Outlook outlook, @Nullable PendingRetry retry, JsonBuffer out) {
-    writeFields(stored.job(), outlook, retry, out.open('{'));
+      Reply.Stored stored,
+      Outlook outlook,
+      @Nullable JobHealth health,
+      @Nullable PendingRetry retry,
+      JsonBuffer out) {
+    writeFields(stored.job(), outlook, health, retry, out.open('{'));
     writeDuplicate(stored, out);
     out.close('}');
   }
@@ -46,22 +41,24 @@ public final class JobWriter {
   /// Writes a job in a list.
   public static void writeListed(
       Job job,
+      @Nullable JobHealth health,
       @Nullable PendingRetry retry,
       @Nullable String childKey,
       ExecutionProgress.@Nullable Suspended sleep,
       JsonBuffer out) {
-    write(job, NO_OUTLOOK, retry, childKey, sleep, out);
+    write(job, NO_OUTLOOK, health, retry, childKey, sleep, out);
   }
 
   /// Writes a job with the key that it has as a child, and its sleep.
   public static void write(
       Job job,
       Outlook outlook,
+      @Nullable JobHealth health,
       @Nullable PendingRetry retry,
       @Nullable String childKey,
       ExecutionProgress.@Nullable Suspended sleep,
       JsonBuffer out) {
-    writeFields(job, outlook, retry, out.open('{'));
+    writeFields(job, outlook, health, retry, out.open('{'));
     out.maybeText("child_key", childKey);
     ExecutionWriter.writeSleep(sleep, out);
     out.close('}');
@@ -74,7 +71,11 @@ public final class JobWriter {
   }
 
   private static void writeFields(
-      Job job, Outlook outlook, @Nullable PendingRetry retry, JsonBuffer out) {
+      Job job,
+      Outlook outlook,
+      @Nullable JobHealth health,
+      @Nullable PendingRetry retry,
+      JsonBuffer out) {
     writeSpec(job.spec(), out);
     writeOutlook(job.spec(), outlook, out);
     out.name("status").text(job.status().text());
@@ -85,8 +86,23 @@ public final class JobWriter {
     if (job.streak().failures() > 0) {
       out.name("consecutive_failures").number(job.streak().failures());
     }
+    writeHealth(health, out);
     writeRetry(retry, out);
     writeState(job, out);
+  }
+
+  /// Writes `health`, unless it is null.
+  public static void writeHealth(@Nullable JobHealth health, JsonBuffer out) {
+    if (health != null) {
+      JobHealth.Reason reason = health.reason();
+      out.name("health").open('{');
+      out.name("status").text(health.isHealthy() ? "healthy" : "unhealthy");
+      out.maybeText("reason", reason == null ? null : reason.text());
+      out.maybeInstant("since", health.since());
+      out.maybeText("detail", health.detail());
+      out.maybeInstant("last_success_at", health.lastSuccess());
+      out.close('}');
+    }
   }
 
   /// Writes the fields that acknowledge a create without repeating the job.

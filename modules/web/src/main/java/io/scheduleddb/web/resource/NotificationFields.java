@@ -12,17 +12,21 @@ import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.ObjectReader.FieldReader;
 import io.scheduleddb.web.json.Scalars;
 import jakarta.json.stream.JsonParser.Event;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Parses and writes `on_failure` and `on_success`, each of which is a URL or an object.
 public final class NotificationFields {
+  private static final String NEVER = "none";
   private static final ObjectReader<NotificationFields> COUNTING = reader(true);
   private static final ObjectReader<NotificationFields> PLAIN = reader(false);
 
   private final NotificationDestinationFields destination = new NotificationDestinationFields();
   private int after;
   private boolean includeOutput;
+  private @Nullable Duration overdueAfter;
 
   private NotificationFields() {}
 
@@ -36,8 +40,21 @@ public final class NotificationFields {
               in -> (int) Scalars.integer(in, 1, NotificationRule.MOST_FAILURES),
               (f, v) -> f.after = v));
       table.put("include_output", field(Scalars::bool, (f, v) -> f.includeOutput = v));
+      table.put(
+          "overdue_after", field(NotificationFields::overdueAfter, (f, v) -> f.overdueAfter = v));
     }
     return new ObjectReader<>(Map.copyOf(table), Set.of());
+  }
+
+  private static Duration overdueAfter(JsonInput in) {
+    Scalars.expect(in, Event.VALUE_STRING, "a string: " + NotificationRule.OVERDUE_AFTER_SHAPE);
+    String text = Scalars.text(in, 64);
+    Duration limit = NotificationRule.parseOverdueAfter(text);
+    if (limit == null) {
+      throw new InvalidFieldException(
+          "is \"%s\", but must be %s".formatted(text, NotificationRule.OVERDUE_AFTER_SHAPE));
+    }
+    return limit;
   }
 
   /// @param forFailures whether it is a rule for failures, which may have `after`
@@ -58,9 +75,13 @@ public final class NotificationFields {
       destination = destination.withOutput();
     }
     if (destination == null && fields.after == 0) {
-      throw new InvalidFieldException("must have a url");
+      if (fields.overdueAfter == null) {
+        throw new InvalidFieldException(
+            "must have a url" + (forFailures ? ", after or overdue_after" : ""));
+      }
+      return new NotificationRule(NotificationRule.INHERITED, null, fields.overdueAfter);
     }
-    return new NotificationRule(Math.max(fields.after, 1), destination);
+    return new NotificationRule(Math.max(fields.after, 1), destination, fields.overdueAfter);
   }
 
   public static void write(
@@ -72,8 +93,13 @@ public final class NotificationFields {
         out.name("include_output").bool(true);
       }
     }
-    if (forFailures) {
+    if (forFailures && rule.after() != NotificationRule.INHERITED) {
       out.name("after").number(rule.after());
+    }
+    Duration limit = rule.overdueAfter();
+    if (limit != null) {
+      out.name("overdue_after")
+          .text(limit.equals(NotificationRule.NEVER_OVERDUE) ? NEVER : limit.toString());
     }
     out.close('}');
   }

@@ -54,6 +54,7 @@ public final class BulkEndpoints {
           "queue",
           "q",
           "last_outcome",
+          "health",
           "retrying",
           "after",
           "handler",

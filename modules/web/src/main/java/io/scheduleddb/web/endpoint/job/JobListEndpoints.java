@@ -55,6 +55,7 @@ public final class JobListEndpoints {
           "payload",
           "contains",
           "last_outcome",
+          "health",
           "retrying",
           "after",
           "sort",
@@ -83,7 +84,12 @@ public final class JobListEndpoints {
     BiConsumer<Job, JsonBuffer> writer =
         (job, out) ->
             JobWriter.writeListed(
-                job, scheduling.pendingRetry(job), steps.childKey(job), executions.sleep(job), out);
+                job,
+                scheduling.health(job),
+                scheduling.pendingRetry(job),
+                steps.childKey(job),
+                executions.sleep(job),
+                out);
     boolean matches = query.bool("count");
     if (isByDue(query)) {
       return new ListResponse<Job, DuePlace>(
@@ -105,6 +111,7 @@ public final class JobListEndpoints {
             && filter.labels().isEmpty()
             && filter.queues().isEmpty()
             && filter.lastOutcomes().isEmpty()
+            && filter.healthy() == null
             && filter.retrying() == null
             && filter.after() == null
             && filter.content().equals(ContentFilter.ANY)
@@ -203,7 +210,20 @@ public final class JobListEndpoints {
         exchange.in(),
         query.one("retrying") == null ? null : query.bool("retrying"),
         predecessor(exchange),
-        FilterParameters.content(exchange));
+        FilterParameters.content(exchange),
+        healthy(query));
+  }
+
+  private static @Nullable Boolean healthy(QueryParameters query) {
+    String health = query.one("health");
+    return switch (health) {
+      case null -> null;
+      case "healthy" -> true;
+      case "unhealthy" -> false;
+      default ->
+          throw QueryParameters.bad(
+              "health", "is \"" + health + "\", but must be healthy or unhealthy");
+    };
   }
 
   private static @Nullable JobId predecessor(ApiRequest exchange) {

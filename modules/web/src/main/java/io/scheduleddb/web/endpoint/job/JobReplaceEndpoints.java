@@ -83,10 +83,11 @@ public final class JobReplaceEndpoints {
         .warning(JobWarnings.ofIgnoredPause(body, stored.job()));
   }
 
-  /// Repeats the retry and the sleep that `GET` shows. Clients compare the two responses to detect
-  /// changes, and those of earlier releases don't know that these fields are read-only.
+  /// Repeats the health, retry and sleep that `GET` shows. Clients compare the two responses to
+  /// detect changes, and those of earlier releases don't know that these fields are read-only.
   private static void writeProgress(@Nullable Job current, ApiRequest exchange, JsonBuffer out) {
     if (current != null) {
+      JobWriter.writeHealth(exchange.parts().scheduling().health(current), out);
       JobWriter.writeRetry(exchange.parts().scheduling().pendingRetry(current), out);
       ExecutionWriter.writeSleep(exchange.parts().services().executions().sleep(current), out);
     }
@@ -98,7 +99,7 @@ public final class JobReplaceEndpoints {
     return job != null && job.spec().retry().stopsAtNextExecution();
   }
 
-  private static @Nullable Job find(JobId id, JobService jobs, Consistency consistency) {
+  static @Nullable Job find(JobId id, JobService jobs, Consistency consistency) {
     try {
       return jobs.job(id, consistency);
     } catch (ProblemException refusal) {

@@ -11,10 +11,12 @@ import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.JobService.Outlook;
@@ -50,12 +52,25 @@ public final class JobWriteEndpoints {
     review.check(draft);
     if (dryRun) {
       review.previewed(draft, scheduling);
-      return review.warned(preview(scheduling.preview(draft, PREVIEWED), _ -> {}));
+      return review.warned(
+          preview(
+              scheduling.preview(draft, PREVIEWED),
+              out -> writeStandInHealth(draft, scheduling, out)));
     }
     Reply.Stored stored =
         review.created(scheduling.create(GeneratedIds.of(exchange, 1).mark(0, draft)));
     return review.warned(
         MinimalResponse.isPreferred(exchange) ? receipt(stored) : stored(scheduling, stored));
+  }
+
+  /// Repeats the health of the dependent job for which a manual job stands in. `apply` compares the
+  /// two, and before release 1.4 doesn't know that `health` is read-only.
+  private static void writeStandInHealth(JobDraft draft, JobService scheduling, JsonBuffer out) {
+    JobId id = draft.get(JobSchema.MANUAL, false) ? draft.id() : null;
+    Job job = id == null ? null : JobReplaceEndpoints.find(id, scheduling, Consistency.LOCAL);
+    if (job != null && job.spec().schedule() instanceof Schedule.After) {
+      JobWriter.writeHealth(scheduling.health(job), out);
+    }
   }
 
   private static ApiResponse receipt(Reply.Stored stored) {
@@ -83,7 +98,8 @@ public final class JobWriteEndpoints {
   /// Writes a whole job as the body of [#stored] has it.
   static void write(JobService scheduling, Reply.Stored stored, JsonBuffer out) {
     PendingRetry retry = stored.created() ? null : scheduling.pendingRetry(stored.job());
-    JobWriter.write(stored, outlook(scheduling, stored.job()), retry, out);
+    JobWriter.write(
+        stored, outlook(scheduling, stored.job()), scheduling.health(stored.job()), retry, out);
   }
 
   /// Computes the job's upcoming scheduled times. If that is too expensive, computes only the next
@@ -168,7 +184,13 @@ public final class JobWriteEndpoints {
       ExecutionProgress.@Nullable Suspended sleep) {
     JsonBuffer out = new JsonBuffer();
     JobWriter.write(
-        job, scheduling.outlook(job, 0), scheduling.pendingRetry(job), childKey, sleep, out);
+        job,
+        scheduling.outlook(job, 0),
+        scheduling.health(job),
+        scheduling.pendingRetry(job),
+        childKey,
+        sleep,
+        out);
     return ApiResponse.ok(out).with(etag(job));
   }
 
