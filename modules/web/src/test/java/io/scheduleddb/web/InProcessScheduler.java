@@ -155,6 +155,11 @@ public final class InProcessScheduler implements AutoCloseable {
     scheduler.move(new TestClock.Move(null, duration, false, 10_000)).join();
   }
 
+  /// Advances the clock as if the server had been down meanwhile.
+  void outage(Duration duration) {
+    scheduler.move(new TestClock.Move(null, duration, true, 10_000)).join();
+  }
+
   /// Stores queued executions of a job directly, because running its schedule takes much longer.
   void addQueuedExecutions(long job, int count) {
     SlotEntry.Cause cause = new SlotEntry.Cause(SlotEntry.Origin.TRIGGERED, null, 0, null);

@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,11 @@ public final class ScriptedReceiver implements CallSender {
 
   public final List<Delivery> calls = new CopyOnWriteArrayList<>();
 
+  /// The calls that have got a 2xx response.
+  public final Queue<Delivery> accepted = new ConcurrentLinkedQueue<>();
+
   private final Map<String, Attempt.Result> byJob = new ConcurrentHashMap<>();
+  private final Map<String, Attempt.Result> byUrl = new ConcurrentHashMap<>();
   private volatile Attempt.Result result = result(200, null, null, null);
 
   /// Answers later calls with this status and body.
@@ -31,6 +37,11 @@ public final class ScriptedReceiver implements CallSender {
   /// Answers the later calls of one job with this status and body.
   public void respondTo(String job, int status, @Nullable String body) {
     byJob.put(job, result(status, body, status < 300 ? null : ErrorType.HTTP_ERROR, null));
+  }
+
+  /// Answers the later calls to one URL with this status.
+  public void respondAt(String url, int status) {
+    byUrl.put(url, result(status, null, status < 300 ? null : ErrorType.HTTP_ERROR, null));
   }
 
   /// Makes later calls fail without a response.
@@ -47,7 +58,14 @@ public final class ScriptedReceiver implements CallSender {
   public Ongoing deliver(Delivery delivery, Caller caller) {
     if (caller.mayStart()) {
       calls.add(delivery);
-      caller.ended(byJob.getOrDefault(delivery.job().value(), result));
+      Attempt.Result response =
+          byJob.getOrDefault(
+              delivery.job().value(),
+              byUrl.getOrDefault(String.valueOf(delivery.target().url()), result));
+      if (response.errorType() == null) {
+        accepted.add(delivery);
+      }
+      caller.ended(response);
     } else {
       caller.withheld();
     }

@@ -40,14 +40,14 @@ public record HealthRecord(
 
   /// Returns the record after an execution has failed.
   public HealthRecord failed(Instant due, boolean isSuperseded, Instant now) {
-    return copy(it -> {
-      it.unhealthySince = unhealthySince == null ? now : unhealthySince;
-      it.stall = stall != null && stall.reason() == JobHealth.Reason.PAUSED ? stall : null;
-      it.failedDue = due;
-      it.supersededFailures += isSuperseded ? 1 : 0;
-      it.replacedSince = null;
-      it.failingSince = null;
-    });
+    return copy(
+            it -> {
+              it.unhealthySince = unhealthySince == null ? now : unhealthySince;
+              it.stall = stall != null && stall.reason() == JobHealth.Reason.PAUSED ? stall : null;
+              it.failedDue = due;
+              it.supersededFailures += isSuperseded ? 1 : 0;
+            })
+        .withoutReplaced();
   }
 
   /// Returns the record with a stall that began at `since`.
@@ -58,12 +58,20 @@ public record HealthRecord(
     });
   }
 
-  /// Returns the record after a pause or resume, which keeps only what outcomes have shown.
+  /// Returns the record after a pause, resume or cancel, which keeps only what outcomes have shown.
   public HealthRecord restarted() {
+    return copy(
+            it -> {
+              it.unhealthySince = failedDue == null ? null : unhealthySince;
+              it.stall = null;
+              it.lostTimes = 0;
+            })
+        .withoutReplaced();
+  }
+
+  /// Returns a copy in which the next execution doesn't continue any that were replaced.
+  public HealthRecord withoutReplaced() {
     return copy(it -> {
-      it.unhealthySince = failedDue == null ? null : unhealthySince;
-      it.stall = null;
-      it.lostTimes = 0;
       it.replacedSince = null;
       it.failingSince = null;
     });

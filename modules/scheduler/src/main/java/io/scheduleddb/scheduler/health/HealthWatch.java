@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a [HealthCheck] once a minute. It logs only what has changed, and never resends a command,
@@ -26,7 +27,7 @@ public final class HealthWatch implements LeaderTask {
   private static final Duration MAX_SILENCE = Duration.ofMinutes(3);
 
   /// These keep a large check to a small share of the dispatcher's time.
-  private static final Duration PAGE_INTERVAL = Duration.ofMillis(10);
+  private static final Duration PAGE_INTERVAL = Duration.ofMillis(20);
 
   private static final Duration REST_PER_JOB = Duration.ofMillis(1);
 
@@ -44,6 +45,9 @@ public final class HealthWatch implements LeaderTask {
   /// When deliveries were last known to be possible.
   private Instant activeAt = Instant.MIN;
 
+  /// The next page waits for this reply, so that findings never fill the log ahead of other writes.
+  private CompletableFuture<?> lastCommand = CompletableFuture.completedFuture(null);
+
   private int checksAtThisInstant;
 
   public HealthWatch(LeaderContext context) {
@@ -54,6 +58,7 @@ public final class HealthWatch implements LeaderTask {
   @Override
   public void lead(Inbox.Message.Leading epoch, Instant now) {
     check = null;
+    lastCommand = CompletableFuture.completedFuture(null);
     nextAt = now.plus(INTERVAL);
     activeAt = epoch.since().equals(Instant.MAX) ? Instant.MIN : epoch.since();
     if (context.reader().counts().values().stream().allMatch(count -> count == 0)) {
@@ -93,8 +98,10 @@ public final class HealthWatch implements LeaderTask {
   }
 
   private void proceed(HealthCheck current, Instant now) {
-    if (!context.commandSender().isSaturated()) {
-      current.proceed(now).forEach(context.commandSender()::sendOnce);
+    if (lastCommand.isDone()) {
+      current
+          .proceed(now)
+          .forEach(command -> lastCommand = context.commandSender().submit(command));
     }
     check = current.isDone() ? null : current;
     nextAt =

@@ -109,7 +109,10 @@ final class IdleRules {
   private @Nullable Idle waiting(OpenExecution open, Sightings.Seen seen) {
     SlotEntry entry = open.entry();
     if (open.isBehindAnother() || open.job().status() == JobStatus.PAUSED) {
-      seen.working = now;
+      // A replacement waits only for a moment, which must not excuse those before it.
+      if (open.job().healthRecord().replacedSince() == null) {
+        seen.working = now;
+      }
       return null;
     }
     QueueTicket ticket = entry.state() == ExecutionState.Untimed.QUEUED ? open.ticket() : null;

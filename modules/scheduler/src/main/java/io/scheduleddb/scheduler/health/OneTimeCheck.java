@@ -38,13 +38,15 @@ final class OneTimeCheck {
   private static final Duration MAX_REST = ReportBacklog.MIN_INTERVAL;
 
   private static final class Backlog {
+    final NotificationRules rules;
     final Duration limit;
     final Instant reportedUntil;
     final Map<String, OverdueGroup> groups = new TreeMap<>();
     final Set<String> withNews = new TreeSet<>();
     long examined;
 
-    Backlog(Duration limit, @Nullable Instant reportedUntil) {
+    Backlog(NotificationRules rules, Duration limit, @Nullable Instant reportedUntil) {
+      this.rules = rules;
       this.limit = limit;
       this.reportedUntil = Objects.requireNonNullElse(reportedUntil, Instant.MIN);
     }
@@ -79,13 +81,15 @@ final class OneTimeCheck {
     if (isInherited && skipped.contains(queue)) {
       return false;
     }
-    NotificationRules rules = NotificationRules.of(job, open.reader());
+    Backlog known = backlogs.get(queue);
+    NotificationRules rules =
+        known == null ? NotificationRules.of(job, open.reader()) : known.rules.forJob(job);
     Duration limit = rules.overdueAfter();
     if (limit == null || !limit.isPositive()) {
       skip(queue, isInherited);
       return false;
     }
-    Backlog backlog = isInherited ? backlog(open, limit) : null;
+    Backlog backlog = isInherited ? backlog(open, rules, limit) : null;
     String address = rules.address(true);
     if (address == null
         || (isInherited
@@ -101,11 +105,11 @@ final class OneTimeCheck {
   }
 
   /// Returns null if the queue has been reported within the last hour.
-  private @Nullable Backlog backlog(OpenExecution open, Duration limit) {
+  private @Nullable Backlog backlog(OpenExecution open, NotificationRules rules, Duration limit) {
     String queue = HealthStore.queueOf(open.job());
     Backlog backlog = backlogs.get(queue);
     if (backlog == null) {
-      backlog = new Backlog(limit, open.reader().health().reportedUntil(queue, limit));
+      backlog = new Backlog(rules, limit, open.reader().health().reportedUntil(queue, limit));
       if (backlogs.size() == MAX_QUEUES) {
         backlogs.values().removeIf(each -> each.withNews.isEmpty());
       }

@@ -121,7 +121,7 @@ public final class CommandSender {
   }
 
   /// Like [#sendOnce], and returns the reply.
-  CompletableFuture<Reply> submit(Command command) {
+  public CompletableFuture<Reply> submit(Command command) {
     return replicator.submit(command);
   }
 

@@ -11,6 +11,7 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.store.JobStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,13 @@ public record NotificationRules(
         queue == null ? null : reader.queues().queue(queue),
         reader.namespaces().namespace(namespace),
         reader.notifications().defaults());
+  }
+
+  /// Returns the rules for another job of the same queue.
+  public NotificationRules forJob(Job job) {
+    List<JobNotifications> others = new ArrayList<>(levels);
+    others.set(0, job.spec().notifications());
+    return new NotificationRules(namespace, others, cluster);
   }
 
   /// Returns the effective `overdue_after`, or null if no level sets it.

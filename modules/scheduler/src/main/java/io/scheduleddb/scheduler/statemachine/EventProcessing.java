@@ -15,7 +15,7 @@ final class EventProcessing {
       List.of(
           RedeliveryPacing::ended,
           NotificationTransitions::ended,
-          HealthTransitions::dependentSkipped,
+          HealthTransitions::ended,
           DependencyTransitions::ended,
           StepTransitions::ended);
 

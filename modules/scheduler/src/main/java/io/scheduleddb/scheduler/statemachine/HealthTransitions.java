@@ -81,15 +81,30 @@ final class HealthTransitions {
     return update(job, job.streak(), record, context);
   }
 
+  /// Follows the outcomes that don't affect a streak.
+  static void ended(ExecutionEvents.Ended event, ApplyContext context) {
+    boolean isCancelled = event.outcome() == Outcome.CANCELLED;
+    boolean isPassed = event.outcome() == Outcome.SKIPPED && !event.concluded();
+    Job job = isCancelled || isPassed ? context.writer().job(event.job()) : null;
+    if (job != null && isCancelled) {
+      cancelled(job, context);
+    } else if (job != null) {
+      dependentSkipped(job, event.due(), context);
+    }
+  }
+
+  /// Forgets the replaced executions once the last of them has been cancelled without a successor.
+  private static void cancelled(Job job, ApplyContext context) {
+    if (job.healthRecord().replacedSince() != null
+        && context.open(job.number()).regular().before(context.now().plusSeconds(1)).isEmpty()) {
+      update(job, job.streak(), job.healthRecord().withoutReplaced(), context);
+    }
+  }
+
   /// Passes a stall on to a dependent job that has lost a run because of it. That notifies only a
   /// destination that the predecessor doesn't.
-  static void dependentSkipped(ExecutionEvents.Ended event, ApplyContext context) {
-    Job job =
-        event.outcome() == Outcome.SKIPPED && !event.concluded()
-            ? context.writer().job(event.job())
-            : null;
-    if (job == null
-        || job.status() != JobStatus.PENDING
+  private static void dependentSkipped(Job job, Instant due, ApplyContext context) {
+    if (job.status() != JobStatus.PENDING
         || !(job.spec().schedule() instanceof Schedule.After after)
         || !after.recurring()
         || after.outcome().isFailure()) {
@@ -98,7 +113,7 @@ final class HealthTransitions {
     for (Dependency edge : context.dependencies().predecessors(job.number())) {
       Job predecessor = context.writer().job(edge.predecessor());
       if (predecessor != null && predecessor.healthRecord().stall() != null) {
-        blockedBy(predecessor, job, event.due(), context);
+        blockedBy(predecessor, job, due, context);
         return;
       }
     }

@@ -70,7 +70,10 @@ final class JobTransitions {
       context.executions().pass(job.number(), job.nextDue(), Outcome.CANCELLED, reason);
     }
     settlePassed(job, reason, passed, context);
-    Job after = job.moved(JobStatus.CANCELLED, null, context.now()).because(reason);
+    Job after =
+        job.moved(JobStatus.CANCELLED, null, context.now())
+            .because(reason)
+            .withHealth(job.healthRecord().restarted());
     context.writer().update(job, after);
     IncidentTransitions.jobEnded(job, context);
     return new Reply.Cancelled(after, open);
