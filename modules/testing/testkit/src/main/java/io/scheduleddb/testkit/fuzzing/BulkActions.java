@@ -42,8 +42,7 @@ record BulkActions(RandomUsers users) {
   private void apply(Action action, SelectedJob job) {
     JobHistory history = users.history(job.id());
     switch (action) {
-      case PAUSE, RESUME -> history.requests().markScheduleAffected();
-      case TRIGGER -> history.requests().askTrigger();
+      case PAUSE, RESUME, TRIGGER -> {}
       case CANCEL -> history.requests().askCancel(users.now());
       case DELETE -> history.requests().askBulkDelete(job.number());
     }

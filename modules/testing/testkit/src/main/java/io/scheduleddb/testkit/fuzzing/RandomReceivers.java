@@ -39,9 +39,6 @@ final class RandomReceivers {
       recorder.notified(SeenNotification.of(delivery));
       return response;
     }
-    if (response.status() == 410) {
-      recorder.history(delivery).requests().markScheduleAffected();
-    }
     recorder.arrived(node, delivery, response.status(), response.after());
     return response;
   }

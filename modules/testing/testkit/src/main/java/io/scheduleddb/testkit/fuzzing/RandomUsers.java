@@ -105,7 +105,6 @@ final class RandomUsers {
     drafts.set(some, draft);
     JobHistory history = recorder.history(id(draft));
     history.requests().askCreation(node.clock());
-    history.requests().askReplacement();
     request(node, history, jobs -> jobs.replace(draft, Precondition.none()));
   }
 
@@ -194,7 +193,7 @@ final class RandomUsers {
   /// deleted.
   void repeatCreate() {
     JobDraft draft = drafts.isEmpty() ? null : drafts.get(random().nextInt(drafts.size()));
-    if (draft != null && !recorder.history(id(draft)).requests().mayBeDeleted()) {
+    if (draft != null && !recorder.history(id(draft)).requests().deleteAsked()) {
       ask(draft);
     }
   }

@@ -139,7 +139,6 @@ final class UserActions {
   }
 
   private void pause(JobHistory history) {
-    history.requests().markScheduleAffected();
     Instant until =
         users.random().nextBoolean()
             ? users.now().plusMillis(1_000 + users.random().nextInt(15_000))
@@ -155,7 +154,6 @@ final class UserActions {
   private void trigger(JobHistory history) {
     int drawn = users.random().nextInt(8);
     Overlap overlap = drawn < Overlap.values().length ? Overlap.values()[drawn] : null;
-    history.requests().askTrigger();
     users.request(
         history, jobs -> jobs.trigger(history.id(), overlap, "asked", null, Precondition.none()));
   }
@@ -166,7 +164,6 @@ final class UserActions {
     List<Instant> over = history.attempts().over(users.random().nextInt(4));
     if (!over.isEmpty()) {
       Instant due = over.get(users.random().nextInt(over.size()));
-      history.requests().askRedelivery();
       users.requestServices(
           history,
           services ->
@@ -187,7 +184,6 @@ final class UserActions {
             ? Set.of(Outcome.FAILED, Outcome.TIMEOUT)
             : Set.of(Outcome.values());
     HistoryEntry.Filter filter = new HistoryEntry.Filter(outcomes, null, Map.of(), null, null);
-    users.all().forEach(history -> history.requests().askRedelivery());
     int limit = 1 + users.random().nextInt(20);
     users.request(services ->
         services.redeliveries().redeliver(filter, null, limit, RedeliveryOptions.because("all")));
@@ -198,7 +194,6 @@ final class UserActions {
     Instant from = to.minusMillis(1 + users.random().nextInt(40_000));
     Overlap overlap = users.random().nextInt(3) == 0 ? Overlap.ALLOW : null;
     boolean again = users.random().nextInt(3) == 0;
-    history.requests().askRedelivery();
     users.requestServices(
         history,
         services ->

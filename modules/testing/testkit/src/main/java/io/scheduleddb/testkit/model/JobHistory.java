@@ -1,14 +1,18 @@
 package io.scheduleddb.testkit.model;
 
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.testkit.simulation.Exemption;
+import io.scheduleddb.testkit.simulation.ExemptionCounts;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Everything that users, receivers and the log have observed about one job.
@@ -37,17 +42,25 @@ public final class JobHistory {
   private final List<SpecPhase> phases = new ArrayList<>();
   private final Set<Instant> cancelledExecutions = new HashSet<>();
   private boolean waits;
-  private boolean hasNoTarget;
+  private final Exemptions exemptions = new Exemptions();
+  private final JobLifecycle lifecycle = new JobLifecycle();
+  private final ExemptionRules exemptionRules = new ExemptionRules(this);
+  private final @Nullable JobHistory predecessor;
+
+  /// The last next due time that the job was seen to have.
+  private Instant reached = Instant.MIN;
+
   private final ScheduleDeviations deviations = new ScheduleDeviations();
 
   public JobHistory(JobId id, NaiveCalendars calendars) {
-    this(id, calendars, new RequestHistory());
+    this(id, calendars, null);
   }
 
-  private JobHistory(JobId id, NaiveCalendars calendars, RequestHistory requests) {
+  private JobHistory(JobId id, NaiveCalendars calendars, @Nullable JobHistory predecessor) {
     this.id = id;
     this.calendars = calendars;
-    this.requests = requests;
+    this.predecessor = predecessor;
+    this.requests = predecessor == null ? new RequestHistory() : predecessor.requests.recreated();
   }
 
   public JobId id() {
@@ -58,25 +71,32 @@ public final class JobHistory {
   /// the job again after it was deleted. Earlier requests are copied to the new history, because
   /// they may also be delayed and then affect the new job.
   public JobHistory recreated() {
-    return new JobHistory(id, calendars, requests.recreated());
+    return new JobHistory(id, calendars, this);
+  }
+
+  /// Returns the history of the previous job with this id, or null if there was none.
+  public @Nullable JobHistory predecessor() {
+    return predecessor;
   }
 
   public void store(Job job, Instant horizon) {
     created = job;
     waits = job.spec().placement().waits();
-    hasNoTarget = job.spec().target() instanceof Target.None;
+    lifecycle.create(job.spec());
     phases.add(SpecPhase.of(job, Instant.MIN, horizon));
   }
 
   /// Records that `job` replaced the previous version of the job. The previous schedule applies up
   /// to `from`.
-  public void replace(Job job, Instant from, Instant horizon) {
+  public void replace(Job job, Instant from, Instant horizon, LoggedCommand logged) {
     waits |= job.spec().placement().waits();
-    hasNoTarget |= job.spec().target() instanceof Target.None;
     if (!spec().isDueAs(job.spec())) {
       phases.add(SpecPhase.of(job, from, horizon));
+      deviations.continueAt(Objects.requireNonNull(job.nextDue()));
       pauses.replace(Objects.requireNonNull(job.nextDue()));
     }
+    exemptionRules.replace(job, logged.time());
+    lifecycle.replace(job.spec(), logged.position().index());
   }
 
   public List<SpecPhase> phases() {
@@ -99,12 +119,16 @@ public final class JobHistory {
   /// Returns the earliest start of an execution's first attempt under any schedule that the job has
   /// had.
   public Instant startOf(Instant due) {
-    boolean asked = deviations.isTriggered(due) || redeliveries.times(due) > 0;
     return phases.stream()
-        .filter(phase -> !asked && phase.dues().isDue(due))
+        .filter(phase -> isScheduled(due) && phase.dues().isDue(due))
         .map(phase -> due.plus(jitterOffset(phase)))
         .min(Instant::compareTo)
         .orElse(due);
+  }
+
+  /// Returns whether no trigger, redelivery or backfill has requested the execution at `due`.
+  public boolean isScheduled(Instant due) {
+    return !deviations.isTriggered(due) && redeliveries.times(due) == 0;
   }
 
   /// Returns the given due times without those that were triggered.
@@ -122,23 +146,26 @@ public final class JobHistory {
   }
 
   public JobSpec spec() {
-    return phases.getLast().job().spec();
+    return lifecycle.specAt(Long.MAX_VALUE);
+  }
+
+  /// Returns the version of the job under which a call started.
+  public JobSpec specOf(SeenCall call) {
+    return lifecycle.specAt(call.delivery().fence());
+  }
+
+  /// Returns the version of the job under which an attempt started.
+  public JobSpec specOf(Attempt attempt) {
+    return lifecycle.specAt(attempt.fence());
   }
 
   public boolean recurring() {
     return spec().schedule().recurring();
   }
 
-  /// Returns whether the job has ever had a queue or a concurrency key. If so, a pause may have
-  /// skipped executions that were waiting for their turn.
+  /// Returns whether the job has ever had a queue or a concurrency key.
   public boolean mayWait() {
     return waits;
-  }
-
-  /// Returns whether any version of the job had no URL. The executions of such a job complete
-  /// without a call.
-  public boolean mayBeUncalled() {
-    return hasNoTarget;
   }
 
   public NaiveDues dues() {
@@ -164,16 +191,18 @@ public final class JobHistory {
     if (logged.command() instanceof ExecutionCommand.RecordAttempt record
         && logged.reply() instanceof Reply.Done) {
       if (mayPause(logged)) {
-        requests.markScheduleAffected();
-        // After a replacement, the recorded due time may belong to the old schedule, so it doesn't
-        // show where the pause begins in the new schedule.
-        pauses.begin(requests.replaced() ? Instant.MIN : record.entry().due().plusMillis(1));
+        exemptionRules.pause(logged.time().plus(ExemptionRules.CLOCK_REACH));
+        // A triggered execution, or one of an earlier schedule, can be ahead of the schedule.
+        Instant after = record.entry().due().plusMillis(1);
+        pauses.begin(after.isAfter(reached) ? reached : after);
       }
       attempts.log(record);
     }
     if (created != null) {
       deviations.log(logged, spec());
       streak.log(logged);
+      lifecycle.log(logged);
+      exemptionRules.log(logged);
     }
     if (logged.command() instanceof CalendarCommand.RescheduleJob move
         && logged.reply() instanceof Reply.Rescheduled(_, boolean moved)
@@ -191,12 +220,42 @@ public final class JobHistory {
     } else if (logged.reply() instanceof Reply.Changed(Job job)) {
       Instant next = job.nextDue() == null ? Instant.MAX : job.nextDue();
       if (job.status() == JobStatus.PAUSED) {
-        requests.markScheduleAffected();
+        exemptionRules.pause(next);
         pauses.begin(next);
       } else {
         pauses.end(next);
       }
     }
+  }
+
+  /// Records the job's stored state after a batch of commands, before the outcomes are checked.
+  public void observe(Job job, List<SlotEntry> open, List<Execution> newest) {
+    reached = Objects.requireNonNullElse(job.nextDue(), reached);
+    lifecycle.observe(job);
+    exemptionRules.observe(open);
+    exemptions.observe(
+        open.stream().map(SlotEntry::due).collect(Collectors.toSet()),
+        newest.stream()
+            .map(Execution::due)
+            .filter(due -> !attempts.outcomes().containsKey(due))
+            .toList());
+    if (job.status() != JobStatus.PAUSED) {
+      exemptions.revoke(Exemption.JOB_PAUSED);
+    }
+  }
+
+  /// Counts the executions that have been called or have finished; see [Exemptions#count].
+  public ExemptionCounts countExemptions(Instant until) {
+    return exemptions.count(
+        until, due -> calls.hasStarted(due) || attempts.outcomes().containsKey(due));
+  }
+
+  public Exemptions exemptions() {
+    return exemptions;
+  }
+
+  public JobLifecycle lifecycle() {
+    return lifecycle;
   }
 
   /// Returns whether `logged` may pause the job, because of a 410 response or
@@ -216,9 +275,9 @@ public final class JobHistory {
     return streak.atLeast() >= count || !streak.isExact() || expires;
   }
 
-  /// Returns whether the job has ever been paused.
-  public boolean wasPaused() {
-    return !pauses.isEmpty();
+  /// Returns whether a request or an attempt may have paused the job since it was last resumed.
+  public boolean mayBePaused() {
+    return pauses.isPaused();
   }
 
   /// Returns whether a request to cancel only this execution was accepted.
@@ -275,6 +334,7 @@ public final class JobHistory {
     boolean cancelled =
         status == JobStatus.CANCELLED
             && cancelAsked != null
+            && due.isAfter(reached)
             && (!due.isBefore(cancelAsked.minus(CANCEL_CLOCK_MARGIN)) || wasUnknown(cancelAsked));
     return cancelled || mayBeExcluded(due) || deviations.isPassed(due) || pauses.covers(due);
   }

@@ -22,11 +22,7 @@ final class PauseHistory {
     return pauses.stream().anyMatch(pause -> pause.covers(due));
   }
 
-  boolean isEmpty() {
-    return pauses.isEmpty();
-  }
-
-  private boolean isPaused() {
+  boolean isPaused() {
     return !pauses.isEmpty() && pauses.getLast().until == null;
   }
 

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class RedeliveryHistory {
   private final Map<Instant, Integer> asked = new TreeMap<>();
   private final Set<Instant> promised = new HashSet<>();
-  private final Set<Instant> backfilled = new HashSet<>();
   private final Map<Instant, List<Instant>> earlier = new TreeMap<>();
   private final Map<Instant, Integer> attempts = new TreeMap<>();
   private final Set<Instant> finished = new HashSet<>();
@@ -84,7 +83,6 @@ public final class RedeliveryHistory {
   }
 
   private List<Instant> backfill(ManualRunCommand.BackfillJob backfill, boolean all) {
-    backfilled.addAll(backfill.dues());
     if (backfill.again()) {
       backfill.dues().stream().filter(purged::remove).forEach(attempts::remove);
     }
@@ -107,12 +105,6 @@ public final class RedeliveryHistory {
   /// Returns the due times whose redelivery or backfill was certainly accepted.
   public Set<Instant> promised() {
     return promised;
-  }
-
-  /// Returns whether the job may have delivered due times that don't count toward
-  /// `max_occurrences`, such as times before its start or times that it missed during a pause.
-  public boolean hasUncounted() {
-    return !backfilled.isEmpty() || !asked.isEmpty();
   }
 
   /// Returns an earlier due time of the same backfill that is still open, or null if there is none.

@@ -96,10 +96,15 @@ public final class ScheduleDeviations {
       gaps.add(new Gap(last, to));
     }
     if (to != null) {
-      exhaustedSince = null;
-      passed.tailSet(to, true).clear();
-      gaps.replaceAll(gap -> gap.until(to));
+      continueAt(to);
     }
+  }
+
+  /// Records that every due time from `next` on is expected, even one that was passed before.
+  void continueAt(Instant next) {
+    exhaustedSince = null;
+    passed.tailSet(next, true).clear();
+    gaps.replaceAll(gap -> gap.until(next));
   }
 
   /// Returns the log time at which the job reached its last execution, or null if it hasn't, or if

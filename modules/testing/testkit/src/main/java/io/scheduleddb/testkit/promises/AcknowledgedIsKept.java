@@ -1,25 +1,22 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /// An acknowledged write survives crashes, power cuts and failovers.
 final class AcknowledgedIsKept extends Promise {
-  private final Set<JobId> known = new HashSet<>();
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     Job job = logged.created(history.id());
     if (job != null) {
+      JobHistory predecessor = history.predecessor();
       check(
-          known.add(job.id()) || history.requests().mayBeDeleted(),
+          predecessor == null || predecessor.lifecycle().isDeleted(),
           "the job was created twice",
           job,
           history);
@@ -39,7 +36,7 @@ final class AcknowledgedIsKept extends Promise {
   private void checkStored(SimulatedNode node, Job acknowledged, JobHistory history) {
     Job job = node.reader().job(acknowledged.id());
     check(
-        job != null || history.requests().mayBeDeleted(),
+        job != null || history.lifecycle().isDeleted(),
         "an acknowledged job isn't in the store",
         acknowledged);
     boolean stored =
@@ -53,12 +50,12 @@ final class AcknowledgedIsKept extends Promise {
   @Override
   void recovered(SimulatedNode node, List<JobHistory> histories) {
     for (JobHistory history : histories) {
-      boolean expected = history.requests().acknowledged() && !history.requests().mayBeDeleted();
+      boolean expected = history.requests().acknowledged() && !history.lifecycle().isDeleted();
       Job job = expected ? node.reader().job(history.id()) : null;
       check(!expected || job != null, "an acknowledged job was lost", history, node);
       boolean kept = job == null || job.revision() >= history.requests().revision();
       check(kept, "an acknowledged change was lost", history, node, job);
-      boolean over = job == null || !history.requests().cancelConfirmed() || job.status().isFinal();
+      boolean over = job == null || !history.lifecycle().isStopped() || job.status().isFinal();
       check(over, "a cancelled job is still active", history, node, job);
     }
   }

@@ -8,20 +8,48 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.LoggedCommand;
+import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
+import io.scheduleddb.testkit.simulation.Exemption;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// An execution goes undelivered only because of the job's policies or a user's request. An
 /// execution that is recorded as completed was delivered.
 final class AtLeastOnce extends Promise {
+  /// Each outcome is checked once, against the version that its job had at the time.
+  private final Set<Finished> checked = new HashSet<>();
+
+  /// The executions that completed while their job had no URL.
+  private final Set<ExecutionKey> uncalled = new HashSet<>();
+
+  private record Finished(long job, Instant due, Outcome outcome, @Nullable Instant recordedAt) {}
+
+  @Override
+  void logged(LoggedCommand logged, JobHistory history) {
+    if (logged.command() instanceof ExecutionCommand.SkipExecutions skip
+        && skip.outcome() == Outcome.COMPLETED
+        && needsNoCall(skip.entry().due(), history)) {
+      uncalled.add(new ExecutionKey(skip.entry().job(), skip.entry().due()));
+    }
+  }
+
   @Override
   void recorded(Job job, List<Execution> newest, JobHistory history) {
     for (Execution execution : newest) {
       if (execution.outcome() != null
-          && !history.attempts().outcomes().containsKey(execution.due())) {
+          && !history.attempts().outcomes().containsKey(execution.due())
+          && checked.add(
+              new Finished(
+                  job.number(), execution.due(), execution.outcome(), execution.recordedAt()))) {
         check(
             allowed(execution, history),
             "no call, policy or request explains the outcome",
@@ -37,7 +65,7 @@ final class AtLeastOnce extends Promise {
     return switch (Objects.requireNonNull(execution.outcome())) {
       case COMPLETED ->
           history.calls().responses(due).stream().anyMatch(AtLeastOnce::isSuccess)
-              || (history.mayBeUncalled() && execution.recordedAt() != null);
+              || (needsNoCall(due, history) && execution.recordedAt() != null);
       case FAILED -> history.calls().hasStarted(due) && !execution.attempts().isEmpty();
       case TIMEOUT -> history.calls().hasStarted(due) && !execution.attempts().isEmpty();
       case MISSED ->
@@ -46,18 +74,32 @@ final class AtLeastOnce extends Promise {
               || Pause.REASON.equals(execution.reason());
       case SKIPPED ->
           (mayBeSkipped(history.deviations().overlap(due, policies.overlap()))
-                  || history.mayWait()
                   || wasPausedWhileWaiting(execution, history)
                   || history.mayBeExcluded(due))
               && history.calls().arrivals(due).stream().allMatch(history.calls()::isLost);
       case UNKNOWN ->
-          policies.delivery() == Guarantee.AT_MOST_ONCE || history.requests().disturbed();
+          policies.delivery() == Guarantee.AT_MOST_ONCE
+              || history.exemptions().covers(due, Exemption.JOB_CANCELLED);
       case CANCELLED ->
           policies.overlap() == Overlap.REPLACE
               || history.wasCancelled(due)
-              || history.requests().disturbed()
+              || history.lifecycle().endedByCancellation(execution)
+              || history
+                  .exemptions()
+                  .covers(due, Exemption.JOB_CANCELLED, Exemption.REPLACED_BY_TRIGGER)
+              || wasSuperseded(execution, history)
               || (history.spec().retry().isDefault() && !execution.attempts().isEmpty());
     };
+  }
+
+  private static boolean needsNoCall(Instant due, JobHistory history) {
+    return history.spec().target() instanceof Target.None
+        || history.exemptions().covers(due, Exemption.TARGET_ADDED);
+  }
+
+  private static boolean wasSuperseded(Execution execution, JobHistory history) {
+    return history.exemptions().covers(execution.due(), Exemption.SCHEDULE_CHANGED)
+        && "superseded by a new schedule".equals(execution.reason());
   }
 
   /// A pause skips the waiting executions that the schedule has moved past. Without a queue, those
@@ -65,9 +107,12 @@ final class AtLeastOnce extends Promise {
   /// replaced schedule.
   private static boolean wasPausedWhileWaiting(Execution execution, JobHistory history) {
     Instant due = execution.due();
-    return history.wasPaused()
-        && (history.calls().hasStarted(due) || !due.isAfter(history.phases().getLast().from()))
-        && "the job was paused while it waited".equals(execution.reason());
+    String reason = Objects.requireNonNullElse(execution.reason(), "");
+    return history.exemptions().covers(due, Exemption.JOB_PAUSED)
+        && (history.mayWait()
+            || history.calls().hasStarted(due)
+            || !due.isAfter(history.phases().getLast().from()))
+        && reason.startsWith("the job was paused while it waited");
   }
 
   private static boolean mayBeSkipped(Overlap overlap) {
@@ -84,7 +129,7 @@ final class AtLeastOnce extends Promise {
     for (Execution execution : ending.executions()) {
       boolean recorded =
           execution.outcome() != Outcome.COMPLETED
-              || history.mayBeUncalled()
+              || uncalled.contains(new ExecutionKey(ending.job().number(), execution.due()))
               || execution.attempts().getLast().result().errorType() == null;
       check(
           recorded, "the execution is completed, but its last attempt failed", execution, history);

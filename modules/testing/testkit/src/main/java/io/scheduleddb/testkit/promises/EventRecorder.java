@@ -23,6 +23,7 @@ import io.scheduleddb.testkit.model.NaiveCalendars;
 import io.scheduleddb.testkit.model.PurgedSuccesses;
 import io.scheduleddb.testkit.model.SeenCall;
 import io.scheduleddb.testkit.model.SeenNotification;
+import io.scheduleddb.testkit.simulation.ExemptionCounts;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationObserver;
@@ -70,6 +71,7 @@ public final class EventRecorder implements SimulationObserver {
   private final TreeSet<String> recovering = new TreeSet<>();
   private final Map<Long, String> leaders = new HashMap<>();
   private final PurgedSuccesses purged = new PurgedSuccesses(List.of());
+  private final List<JobHistory> purging = new ArrayList<>();
   private long newest = -1;
 
   public EventRecorder(SimulatedCluster cluster, SimulationTrace trace) {
@@ -180,11 +182,18 @@ public final class EventRecorder implements SimulationObserver {
     history.redeliveries().purged(due);
     if (!history.recurring()) {
       history.requests().askDelete();
+      purging.add(history);
     }
   }
 
   @Override
   public void caughtUp(SimulatedNode node) {
+    for (JobHistory history : purging) {
+      if (node.reader().job(history.created().number()) == null) {
+        history.lifecycle().purge();
+      }
+    }
+    purging.clear();
     Set<JobHistory> touched = new LinkedHashSet<>();
     fresh.forEach(logged -> touched.addAll(log(logged)));
     for (LoggedCommand logged : fresh) {
@@ -211,7 +220,7 @@ public final class EventRecorder implements SimulationObserver {
     if (logged.command() instanceof JobCommand.ReplaceJob replace
         && logged.reply() instanceof Reply.Stored(Job job, boolean created, _)
         && !created) {
-      history(job.id()).replace(job, replace.from(), horizon);
+      history(job.id()).replace(job, replace.from(), horizon, logged);
     }
     List<JobHistory> subjects = subjects(logged);
     for (JobHistory history : subjects) {
@@ -226,6 +235,7 @@ public final class EventRecorder implements SimulationObserver {
     Job job = history.isStored() ? node.reader().job(history.created().number()) : null;
     if (job != null) {
       List<Execution> executions = purged.executions(job, node.reader(), NEWEST);
+      history.observe(job, node.reader().entries(job.number()), executions);
       all(promise -> promise.recorded(job, executions, history));
       executions.stream()
           .filter(each -> each.outcome() != null)
@@ -292,8 +302,19 @@ public final class EventRecorder implements SimulationObserver {
   /// Records the response to a user's request.
   public void replied(SimulatedNode node, JobHistory history, Reply reply) {
     trace.note(cluster.now(), node, "answers", reply);
-    all(promise -> promise.replied(node, reply, history));
-    history.requests().reply(reply);
+    Job job =
+        switch (reply) {
+          case Reply.Stored stored -> stored.job();
+          case Reply.Cancelled cancelled -> cancelled.job();
+          case Reply.Changed changed -> changed.job();
+          default -> null;
+        };
+    // A delayed request can reach a later job with the same id.
+    JobHistory subject = job == null ? history : numbers.getOrDefault(job.number(), history);
+    all(promise -> promise.replied(node, reply, subject));
+    if (job != null) {
+      subject.requests().acknowledge(job);
+    }
   }
 
   /// Records the result of a read. `job` is null if the job wasn't found.
@@ -302,7 +323,7 @@ public final class EventRecorder implements SimulationObserver {
     trace.note(cluster.now(), node, "shows", consistency, job == null ? history.id() : job);
     all(promise -> promise.read(node, consistency, job, history));
     if (job != null && consistency == Consistency.LINEARIZABLE) {
-      history.requests().see(job);
+      numbers.getOrDefault(job.number(), history).requests().see(job);
     }
   }
 
@@ -331,5 +352,12 @@ public final class EventRecorder implements SimulationObserver {
       FinalJobState ending = FinalJobState.of(history, leader, purged);
       all(promise -> promise.ended(ending, history));
     }
+  }
+
+  /// Counts the exemptions of all jobs, including deleted ones; see [JobHistory#countExemptions].
+  public ExemptionCounts countExemptions(Instant until) {
+    return numbers.values().stream()
+        .map(history -> history.countExemptions(until))
+        .reduce(ExemptionCounts.NONE, ExemptionCounts::plus);
   }
 }

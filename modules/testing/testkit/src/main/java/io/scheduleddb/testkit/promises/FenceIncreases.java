@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
+import io.scheduleddb.testkit.simulation.Exemption;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Instant;
 import java.util.HashMap;
@@ -35,16 +36,19 @@ final class FenceIncreases extends Promise {
     for (SeenCall earlier : history.calls().arrivals(call.due())) {
       check(fence(call) > fence(earlier), "a repeated call has no higher fence", earlier, call);
     }
-    // Triggers, backfills and replacements can start several executions at the same time.
-    boolean concurrent = history.spec().policies().overlap() == Overlap.ALLOW;
-    if (!concurrent && !history.requests().disturbed() && !history.requests().mayBeDeleted()) {
-      checkHigher(history.id(), call);
+    // Triggers, backfills and redeliveries can start several executions at the same time.
+    // So can a new time for a one-time job, to which `skip` doesn't apply.
+    Overlap overlap = history.spec().policies().overlap();
+    boolean concurrent =
+        overlap == Overlap.ALLOW || (overlap == Overlap.SKIP && !history.recurring());
+    if (!concurrent && history.isScheduled(call.due())) {
+      checkHigher(history, call);
     }
     Job job = node.reader().job(history.id());
     Key key = job == null ? null : key(job.spec().placement());
     if (key != null) {
       checkNotLower(key, call);
-      if (holdsKeyAlone(history)) {
+      if (holdsKeyAlone(call, history)) {
         checkHigher(key, call);
       }
     }
@@ -52,9 +56,11 @@ final class FenceIncreases extends Promise {
 
   @Override
   void arrived(SeenCall call, JobHistory history) {
-    highestArrived.merge(history.id(), call, FenceIncreases::higher);
-    Key key = key(history.spec().placement());
-    if (key != null && holdsKeyAlone(history)) {
+    if (history.isScheduled(call.due())) {
+      highestArrived.merge(history, call, FenceIncreases::higher);
+    }
+    Key key = key(history.specOf(call).placement());
+    if (key != null && holdsKeyAlone(call, history)) {
       highestArrived.merge(key, call, FenceIncreases::higher);
     }
   }
@@ -85,8 +91,9 @@ final class FenceIncreases extends Promise {
 
   /// Returns whether no other job can hold this job's concurrency key at the same time. Only a
   /// named queue can allow several holders, and only a replacement can change a job's key.
-  private static boolean holdsKeyAlone(JobHistory history) {
-    return !history.spec().placement().isNamed() && !history.requests().replaced();
+  private static boolean holdsKeyAlone(SeenCall call, JobHistory history) {
+    return !history.specOf(call).placement().isNamed()
+        && !history.exemptions().covers(call.due(), Exemption.PLACEMENT_CHANGED);
   }
 
   private static @Nullable Key key(QueuePlacement placement) {

@@ -9,6 +9,7 @@ import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.SeenCall;
+import io.scheduleddb.testkit.simulation.Exemption;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Instant;
 import java.util.HashMap;
@@ -23,12 +24,13 @@ import org.jspecify.annotations.Nullable;
 /// concurrency key never exceed the queue's limit per key, on any node. No call starts while the
 /// node's store shows its queue as paused or throttled by a receiver.
 ///
-/// The check ignores calls that started before the limit was set. It also ignores jobs that were
-/// replaced or deleted, and jobs whose overlap policy can abort a call.
+/// The check ignores calls that started before the limit was set. It also ignores executions whose
+/// job was moved or deleted while they were open.
 final class LimitsHold extends Promise {
   private final Map<String, Setting> settings = new HashMap<>();
   private final Map<String, Integer> maxKeyConcurrency = new HashMap<>();
   private final Map<String, Instant> starts = new HashMap<>();
+  private final Map<String, Integer> redeliveriesAtStart = new HashMap<>();
   private final Set<JobHistory> histories = new HashSet<>();
 
   /// A node's view of a queue. `since` is simulation time, because node clocks can be set back.
@@ -38,11 +40,10 @@ final class LimitsHold extends Promise {
     return call.delivery().job() + " " + call.due() + " " + call.attempt() + " " + call.epoch();
   }
 
-  private static boolean counts(JobHistory history) {
-    Overlap overlap = history.spec().policies().overlap();
-    return !history.requests().replaced()
-        && !history.requests().mayBeDeleted()
-        && overlap != Overlap.REPLACE;
+  private static boolean counts(SeenCall call, JobHistory history) {
+    return !history
+        .exemptions()
+        .covers(call.due(), Exemption.PLACEMENT_CHANGED, Exemption.JOB_DELETED);
   }
 
   @Override
@@ -63,6 +64,7 @@ final class LimitsHold extends Promise {
   @Override
   void started(SeenCall call, JobHistory history) {
     starts.put(name(call), call.now());
+    redeliveriesAtStart.put(name(call), history.redeliveries().times(call.due()));
     histories.add(history);
   }
 
@@ -89,8 +91,8 @@ final class LimitsHold extends Promise {
 
   @Override
   void arrived(SeenCall call, JobHistory history) {
-    QueuePlacement placement = history.spec().placement();
-    if (!counts(history)) {
+    QueuePlacement placement = history.specOf(call).placement();
+    if (!counts(call, history)) {
       return;
     }
     Setting setting = settings.get(call.node() + " " + placement.name());
@@ -98,15 +100,14 @@ final class LimitsHold extends Promise {
     int withKey = 1;
     int inFlight = 1;
     for (JobHistory other : histories) {
-      for (SeenCall busy : counts(other) ? other.calls().busy(call.now()) : List.<SeenCall>of()) {
-        QueuePlacement otherPlacement = other.spec().placement();
+      for (SeenCall busy : other.calls().busy(call.now())) {
+        QueuePlacement otherPlacement = other.specOf(busy).placement();
         boolean same = other == history && busy.due().equals(call.due());
-        // Cancelling an execution aborts its call, which the receiver may not notice.
-        boolean aborted =
-            other.wasCancelled(busy.due())
-                && (other.attempts().outcomes().containsKey(busy.due())
-                    || other.attempts().wasAborted(busy.due(), busy.attempt()));
-        boolean sameQueue = !same && !aborted && otherPlacement.name().equals(placement.name());
+        boolean sameQueue =
+            !same
+                && counts(busy, other)
+                && !wasAborted(busy, other)
+                && otherPlacement.name().equals(placement.name());
         withKey +=
             sameQueue && placement.key() != null && placement.key().equals(otherPlacement.key())
                 ? 1
@@ -127,6 +128,19 @@ final class LimitsHold extends Promise {
         "calls exceed the queue's concurrency",
         call,
         setting);
+  }
+
+  /// Cancelling or replacing an execution aborts its call, which the receiver may not notice.
+  private boolean wasAborted(SeenCall call, JobHistory history) {
+    Instant due = call.due();
+    boolean reopened =
+        history.redeliveries().times(due) > redeliveriesAtStart.getOrDefault(name(call), 0);
+    return (history.wasCancelled(due)
+            || history.spec().policies().overlap() == Overlap.REPLACE
+            || history.exemptions().covers(due, Exemption.REPLACED_BY_TRIGGER))
+        && (reopened
+            || history.attempts().outcomes().containsKey(due)
+            || history.attempts().wasAborted(due, call.attempt()));
   }
 
   private boolean isUnder(Setting setting, SeenCall busy, SeenCall call) {

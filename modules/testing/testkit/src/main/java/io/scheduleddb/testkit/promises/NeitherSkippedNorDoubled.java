@@ -61,8 +61,7 @@ final class NeitherSkippedNorDoubled extends Promise {
         && moved
         && move.expected() != null) {
       boolean sent = !history.calls().arrivals(move.expected()).isEmpty();
-      boolean fresh =
-          !sent && (history.requests().disturbed() || !history.calls().hasStarted(move.expected()));
+      boolean fresh = !sent && !history.calls().hasStarted(move.expected());
       check(fresh, "an occurrence was rescheduled after it had started", move, history);
     }
   }
@@ -70,7 +69,7 @@ final class NeitherSkippedNorDoubled extends Promise {
   @Override
   void started(SeenCall call, JobHistory history) {
     check(history.isDue(call.due()), "the due time isn't in the schedule", call, history);
-    boolean moved = history.deviations().isPassed(call.due()) && !history.requests().disturbed();
+    boolean moved = history.deviations().isPassed(call.due()) && history.isScheduled(call.due());
     check(!moved, "an occurrence started after it was rescheduled", call, history);
   }
 
@@ -88,31 +87,27 @@ final class NeitherSkippedNorDoubled extends Promise {
       return;
     }
     Job job = ending.job();
-    List<Instant> recorded = counted(ending, history);
+    // A redelivered or backfilled time counts only if the schedule had delivered it before.
+    List<Instant> recorded =
+        counted(ending, history).stream().filter(history::isScheduled).toList();
     long limit = limit(recorded, ending, history);
-    if (limit > 0 && history.redeliveries().hasUncounted()) {
-      // Backfills and redeliveries don't count toward the limit, and the checker can't tell them
-      // from the executions that do.
-      return;
-    }
     check(limit == 0 || recorded.size() <= limit, "more than max_occurrences", recorded, history);
     List<Instant> atMost = countedAtMost(ending, history);
-    boolean used = limit > 0 && atMost.size() + missedButNotReplaced(ending, history) >= limit;
-    if (history.phases().size() == 1) {
-      Set<Instant> all = ending.recorded();
-      for (Instant due : dues(history.phases().getFirst(), begun(ending, history))) {
-        boolean later = used && (atMost.isEmpty() || due.isAfter(atMost.getLast()));
-        boolean had =
-            all.contains(due)
-                || ending.held().contains(due)
-                || later
-                || history.mayLack(due, job.status());
-        check(had, "an occurrence is skipped", due, recorded, history, job);
-      }
-    } else {
-      checkPhases(ending, history);
-    }
-    checkNext(ending, used, history);
+    boolean mayBeUsed =
+        limit > 0
+            && atMost.size() + missedButNotReplaced(ending, history)
+                >= history.spec().bounds().maxOccurrences();
+    Instant last =
+        atMost.stream().filter(history::isScheduled).max(Instant::compareTo).orElse(Instant.MIN);
+    checkNoneSkipped(ending, mayBeUsed ? last : Instant.MAX, history);
+    checkNext(ending, limit > 0 && recorded.size() >= limit, history);
+    check(
+        job.status() != JobStatus.COMPLETED
+            || mayBeUsed
+            || history.dueAfter(begun(ending, history)) == null,
+        "the job completed before its last occurrence",
+        ending,
+        history);
   }
 
   /// Returns how many missed executions have no replacement among the due times that the cancel
@@ -182,20 +177,18 @@ final class NeitherSkippedNorDoubled extends Promise {
     return phase.dues().between(first, end);
   }
 
-  /// Checks that a replaced job skipped no execution after its last replacement. Jobs that may have
-  /// been cancelled or that have `max_occurrences` aren't checked.
-  private void checkPhases(FinalJobState ending, JobHistory history) {
+  /// Checks that the job's current schedule skipped no due time up to `until`.
+  private void checkNoneSkipped(FinalJobState ending, Instant until, JobHistory history) {
     SpecPhase last = history.phases().getLast();
-    if (last.job().spec().bounds().maxOccurrences() == 0 && !history.requests().mayBeCancelled()) {
-      Set<Instant> all = ending.recorded();
-      for (Instant due : dues(last, begun(ending, history))) {
-        boolean had =
-            !due.isAfter(last.from())
-                || all.contains(due)
-                || ending.held().contains(due)
-                || history.mayLack(due, ending.job().status());
-        check(had, "an occurrence is skipped", due, all, history, ending.job());
-      }
+    Set<Instant> all = ending.recorded();
+    for (Instant due : dues(last, begun(ending, history))) {
+      boolean had =
+          !due.isAfter(last.from())
+              || due.isAfter(until)
+              || all.contains(due)
+              || ending.held().contains(due)
+              || history.mayLack(due, ending.job().status());
+      check(had, "an occurrence is skipped", due, all, history, ending.job());
     }
   }
 
@@ -220,10 +213,6 @@ final class NeitherSkippedNorDoubled extends Promise {
           ending);
       check(!used, "the job is still active after its last occurrence", ending);
     }
-    boolean ended = job.status() == JobStatus.COMPLETED;
-    boolean counted = history.requests().replaced() && history.spec().bounds().maxOccurrences() > 0;
-    boolean all = counted || used || history.dueAfter(begun(ending, history)) == null;
-    check(!ended || all, "the job completed before its last occurrence", ending, history);
     boolean still = Objects.requireNonNull(ending.seen()).status() == job.status();
     check(still, "a call is still in flight after the quiet period", ending);
   }

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /// No call starts before its due time, by the calling node's clock. No retry starts before its
-/// backoff has elapsed, unless the job was replaced and may have another retry policy.
+/// backoff has elapsed.
 final class NeverEarly extends Promise {
   private static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
 
@@ -37,8 +37,7 @@ final class NeverEarly extends Promise {
   void logged(LoggedCommand logged, JobHistory history) {
     if (logged.command() instanceof ExecutionCommand.RecordAttempt record
         && record.verdict() instanceof ExecutionCommand.Verdict.Retry(Instant at)
-        && record.attempt().result().errorType() != ErrorType.CANCELLED
-        && !history.requests().replaced()) {
+        && record.attempt().result().errorType() != ErrorType.CANCELLED) {
       Duration delay = delay(record, history);
       Instant earliest = record.attempt().result().endedAt().plus(delay);
       check(!at.isBefore(earliest), "the backoff is too short", delay, record);
@@ -46,7 +45,7 @@ final class NeverEarly extends Promise {
   }
 
   private static Duration delay(ExecutionCommand.RecordAttempt record, JobHistory history) {
-    RetryPolicy policy = history.spec().retry();
+    RetryPolicy policy = history.specOf(record.attempt()).retry();
     Duration delay = policy.initialBackoff();
     for (int i = 1; i < history.attempts().failures(record); i++) {
       delay = Duration.ofMillis((long) (delay.toMillis() * policy.multiplier()));

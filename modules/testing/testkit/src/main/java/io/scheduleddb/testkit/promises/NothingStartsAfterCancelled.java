@@ -7,6 +7,6 @@ import io.scheduleddb.testkit.model.SeenCall;
 final class NothingStartsAfterCancelled extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
-    check(!history.requests().cancelConfirmed(), "sent after its job was cancelled", call, history);
+    check(!history.lifecycle().isStopped(), "sent after its job was cancelled", call, history);
   }
 }

@@ -99,7 +99,7 @@ final class NotificationsArrive extends Promise {
     for (JobHistory history : histories) {
       // Skip jobs that may have been deleted. Deleting a job drops its pending notifications, and a
       // new job may have the same id.
-      if (history.isStored() && !history.requests().mayBeDeleted()) {
+      if (history.isStored() && !history.lifecycle().isDeleted() && history.predecessor() == null) {
         Expected job = expected.getOrDefault(history, new Expected());
         checkNoneInvented(job, history);
         checkDestinations(history);

@@ -4,23 +4,38 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
+import io.scheduleddb.testkit.model.SpecPhase;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
 /// Every due execution gets exactly one permanent outcome, after which no call is made for it.
 final class OneOutcomeEach extends Promise {
+  /// For each time that a one-time job was given, the last trigger that may have run in its place.
+  private final IdentityHashMap<SpecPhase, Instant> triggered = new IdentityHashMap<>();
+
+  @Override
+  void logged(LoggedCommand logged, JobHistory history) {
+    if (logged.command() instanceof ManualRunCommand.TriggerJob
+        && logged.reply() instanceof Reply.Placed placed
+        && placed.due().equals(placed.job().nextDue())) {
+      triggered.put(history.phases().getLast(), placed.due());
+    }
+  }
+
   @Override
   void arrived(SeenCall call, JobHistory history) {
     Outcome outcome = history.attempts().outcomes().get(call.due());
-    // A late call of a deleted job can't be distinguished from a call of a new job with that id.
-    boolean open = outcome == null || history.requests().mayBeDeleted();
-    check(open, "sent although it has an outcome", outcome, call);
+    check(outcome == null, "sent although it has an outcome", outcome, call);
   }
 
   @Override
@@ -57,11 +72,14 @@ final class OneOutcomeEach extends Promise {
     }
     if (ending.stored() != null && !history.recurring()) {
       JobStatus status = ending.job().status();
-      boolean waits = status == JobStatus.PAUSED && history.requests().disturbed();
-      Instant due = Objects.requireNonNull(history.phases().getLast().job().nextDue());
-      boolean one = history.requests().replaced() || ending.executions().size() == 1;
+      boolean waits = status == JobStatus.PAUSED && history.mayBePaused();
+      SpecPhase phase = history.phases().getLast();
+      Instant due = triggered.getOrDefault(phase, Objects.requireNonNull(phase.job().nextDue()));
+      // Each new time can add an execution.
+      boolean one =
+          history.scheduled(List.copyOf(ending.recorded())).size() <= history.phases().size();
       check(
-          waits || history.requests().triggered() || (one && ending.recorded().contains(due)),
+          waits || (one && ending.recorded().contains(due)),
           "a one-time job doesn't have exactly one outcome",
           ending,
           history);

@@ -43,10 +43,8 @@ final class OneTimeExecutionsNeverOverlap extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
     Overlap policy = history.spec().policies().overlap();
-    // A late call of a deleted job can't be distinguished from a call of a new job with that id.
     if (history.recurring()
         || (policy != Overlap.QUEUE && policy != Overlap.REPLACE)
-        || history.requests().mayBeDeleted()
         || isRequested(Overlap.ALLOW, call.due(), history)) {
       return;
     }

@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
+import io.scheduleddb.testkit.simulation.Exemption;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -84,7 +85,7 @@ final class PausesFollowPolicies extends Promise {
   @Override
   void recorded(Job job, List<Execution> newest, JobHistory history) {
     Ended pause = ended.get(job.number());
-    if (pause == null || history.requests().replaced() || history.requests().mayBeCancelled()) {
+    if (pause == null) {
       return;
     }
     for (Execution execution : newest) {
@@ -94,7 +95,12 @@ final class PausesFollowPolicies extends Promise {
       boolean excluded = execution.outcome() == Outcome.SKIPPED && history.mayBeExcluded(due);
       boolean fresh =
           execution.outcome() != null && !history.attempts().outcomes().containsKey(due);
-      if (inPause && fresh && !excluded) {
+      boolean exempt =
+          history.lifecycle().endedByCancellation(execution)
+              || history
+                  .exemptions()
+                  .covers(due, Exemption.JOB_CANCELLED, Exemption.SCHEDULE_CHANGED);
+      if (inPause && fresh && !excluded && !exempt) {
         // After a failover, the outcome of an at-most-once execution can be unknown.
         boolean right =
             execution.outcome() == Outcome.UNKNOWN || followsPolicy(pause, execution, history);

@@ -12,9 +12,11 @@ import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.model.Exemptions;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
+import io.scheduleddb.testkit.simulation.Exemption;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// concurrency key, the oldest starts first.
 ///
 /// When an execution starts, the check ignores the executions that were enqueued after the queue
-/// had admitted it. It also ignores jobs that moved to another queue. An execution that already
+/// had admitted it. It also ignores those that moved to another queue. An execution that already
 /// holds a key keeps it for its retries, which doesn't count as overtaking. In a queue that has had
 /// another order, it compares only executions with the same key and priority.
 final class QueueOrderHolds extends Promise {
@@ -77,7 +79,9 @@ final class QueueOrderHolds extends Promise {
   void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
     JobStore.Reader reader = node.reader();
     @Nullable Job job = reader.job(history.id());
-    if (job == null || !job.spec().placement().waits() || history.requests().replaced()) {
+    if (job == null
+        || !job.spec().placement().waits()
+        || history.exemptions().covers(call.due(), Exemption.PLACEMENT_CHANGED)) {
       return;
     }
     @Nullable QueueTicket ticket = ticket(reader, job, call.due());
@@ -86,10 +90,9 @@ final class QueueOrderHolds extends Promise {
       return;
     }
     for (JobHistory other : histories) {
-      @Nullable Job waiting =
-          other == history || other.requests().replaced() ? null : reader.job(other.id());
+      @Nullable Job waiting = other == history ? null : reader.job(other.id());
       if (waiting != null && waiting.spec().placement().name().equals(ticket.placement().name())) {
-        checkBefore(reader, waiting, ticket, entry);
+        checkBefore(reader, waiting, other.exemptions(), ticket, entry);
       }
     }
   }
@@ -106,12 +109,18 @@ final class QueueOrderHolds extends Promise {
   }
 
   private void checkBefore(
-      JobStore.Reader reader, Job waiting, QueueTicket starts, SlotEntry started) {
+      JobStore.Reader reader,
+      Job waiting,
+      Exemptions exemptions,
+      QueueTicket starts,
+      SlotEntry started) {
     Instant admittedAt = started.at().minus(AHEAD);
     Instant hasKeySince = firstEnqueuedAt.getOrDefault(new KeyHolder(started), Instant.MAX);
     for (SlotEntry entry : reader.entries(waiting.number())) {
       @Nullable QueueTicket other =
-          entry.state() == QUEUED ? ticket(reader, waiting, entry.due()) : null;
+          entry.state() == QUEUED && !exemptions.covers(entry.due(), Exemption.PLACEMENT_CHANGED)
+              ? ticket(reader, waiting, entry.due())
+              : null;
       Instant since =
           enqueuedAt.getOrDefault(new ExecutionKey(waiting.number(), entry.due()), Instant.MAX);
       boolean hadItsKey =

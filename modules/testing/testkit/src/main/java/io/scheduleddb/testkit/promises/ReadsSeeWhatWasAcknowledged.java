@@ -1,9 +1,12 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.RequestHistory;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,31 +14,35 @@ import org.jspecify.annotations.Nullable;
 /// A linearizable read reflects every earlier acknowledged write and everything that an earlier
 /// linearizable read returned. A local read reflects at least what the same node returned before.
 final class ReadsSeeWhatWasAcknowledged extends Promise {
-  private final Map<String, Map<String, Long>> shown = new HashMap<>();
+  private static final Comparator<Job> BY_AGE =
+      Comparator.comparingLong(Job::number).thenComparingLong(Job::revision);
+
+  private final Map<String, Map<JobId, Job>> shown = new HashMap<>();
 
   @Override
   void read(SimulatedNode node, Consistency consistency, @Nullable Job job, JobHistory history) {
-    if (history.requests().mayBeDeleted()) {
-      return;
-    }
-    long revision = job == null ? 0 : job.revision();
     if (consistency == Consistency.LINEARIZABLE) {
+      RequestHistory requests = history.requests();
       boolean fresh =
-          job != null
-              ? revision >= history.requests().revision()
-              : !history.requests().acknowledged();
-      check(fresh, "a stale read", node, revision, history);
+          job != null && job.number() == history.created().number()
+              ? job.revision() >= requests.revision()
+              : !requests.acknowledged() || (job == null && history.lifecycle().isDeleted());
+      check(fresh, "a stale read", node, job, history);
     }
-    Map<String, Long> here = shown.computeIfAbsent(node.id(), _ -> new HashMap<>());
-    long before = here.getOrDefault(history.id().value(), 0L);
+    Map<JobId, Job> here = shown.computeIfAbsent(node.id(), _ -> new HashMap<>());
+    Job before = job == null ? here.get(history.id()) : here.put(history.id(), job);
     check(
-        revision >= before,
+        before == null
+            || (job == null ? isDeleted(before, history) : BY_AGE.compare(job, before) >= 0),
         "a read returned an older revision than an earlier read",
         node,
-        revision,
+        job,
         before,
         history);
-    here.put(history.id().value(), revision);
+  }
+
+  private static boolean isDeleted(Job job, JobHistory newest) {
+    return job.number() != newest.created().number() || newest.lifecycle().isDeleted();
   }
 
   @Override

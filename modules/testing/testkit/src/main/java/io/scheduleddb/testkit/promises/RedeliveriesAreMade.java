@@ -1,6 +1,5 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -8,6 +7,7 @@ import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.RedeliveryHistory;
 import io.scheduleddb.testkit.model.SeenCall;
+import io.scheduleddb.testkit.simulation.Exemption;
 import java.time.Instant;
 import java.util.Set;
 
@@ -27,7 +27,6 @@ final class RedeliveriesAreMade extends Promise {
     boolean first = redeliveries.times(call.due()) > 0 && call.attempt() == recorded + 1;
     boolean ordered =
         history.spec().policies().overlap() != Overlap.ALLOW
-            && !history.requests().replaced()
             && first
             && history.calls().arrivals(call.due()).isEmpty();
     Instant before = ordered ? redeliveries.before(call.due()) : null;
@@ -40,18 +39,22 @@ final class RedeliveriesAreMade extends Promise {
 
   @Override
   void ended(FinalJobState ending, JobHistory history) {
-    if (ending.stored() == null
-        || ending.job().status() == JobStatus.PAUSED
-        || history.requests().mayBeCancelled()) {
+    if (ending.stored() == null || ending.job().status() == JobStatus.PAUSED) {
       return;
     }
     for (Instant due : history.redeliveries().promised()) {
       boolean tried =
           ending.executions().stream()
               .filter(each -> each.due().equals(due))
-              .map(Execution::outcome)
-              .anyMatch(outcome -> outcome != null && TRIED.contains(outcome));
-      check(tried, "an accepted redelivery was never attempted", due, ending, history);
+              .anyMatch(each ->
+                  (each.outcome() != null && TRIED.contains(each.outcome()))
+                      || history.lifecycle().endedByCancellation(each));
+      check(
+          tried || history.exemptions().covers(due, Exemption.JOB_CANCELLED),
+          "an accepted redelivery was never attempted",
+          due,
+          ending,
+          history);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.AttemptHistory;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
+import io.scheduleddb.testkit.simulation.Exemption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -52,15 +53,17 @@ final class RetriesStartOnRequest extends Promise {
     Failure before = waiting.remove(execution);
     if (before != null
         && before.requestedAt != null
-        && before.attempt.cause().equals(entry.cause())
-        && !history.requests().replaced()) {
+        && before.attempt.cause().equals(entry.cause())) {
       check(
           entry.attempt() == before.attempt.attempt() + 1,
           "the retry has the wrong attempt number",
           before,
           record);
       boolean prompt = !entry.at().isAfter(before.requestedAt.plus(DEPOSED_REACH));
-      check(prompt || history.mayWait(), "the retry waited for its backoff", before, record);
+      boolean queued =
+          history.specOf(record.attempt()).placement().waits()
+              || history.exemptions().covers(entry.due(), Exemption.PLACEMENT_CHANGED);
+      check(prompt || queued, "the retry waited for its backoff", before, record);
     }
     if (record.verdict() instanceof ExecutionCommand.Verdict.Retry) {
       waiting.put(execution, new Failure(entry, null));

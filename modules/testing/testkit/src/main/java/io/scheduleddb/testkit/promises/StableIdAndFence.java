@@ -34,7 +34,7 @@ final class StableIdAndFence extends Promise {
       check(fenced, "the fence didn't increase under a new leader", earlier, call);
       boolean same = earlier.attempt() == call.attempt() && earlier.epoch() == call.epoch();
       check(
-          !same || history.calls().isLost(earlier) || history.requests().mayBeDeleted(),
+          !same || history.calls().isLost(earlier),
           "one leader sent the same attempt twice",
           earlier,
           call);

@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.Attempt.Result;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -14,6 +15,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
+import io.scheduleddb.testkit.simulation.Exemption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -50,10 +52,8 @@ final class TriedForLongEnough extends Promise {
         default -> advancedTo.remove(history);
       }
     }
-    // After a replacement, an attempt that is recorded late may still follow the old policy.
     if (logged.command() instanceof ExecutionCommand.RecordAttempt record
-        && logged.reply() instanceof Reply.Done
-        && !history.requests().replaced()) {
+        && logged.reply() instanceof Reply.Done) {
       switch (record.verdict()) {
         case Verdict.Leased _ -> {} // The attempt has no result yet.
         case Verdict.Final(Outcome outcome, _)
@@ -73,10 +73,11 @@ final class TriedForLongEnough extends Promise {
 
   private static boolean mayEnd(ExecutionCommand.RecordAttempt record, JobHistory history) {
     Result result = record.attempt().result();
-    RetryPolicy policy = history.spec().retry();
+    JobSpec spec = history.specOf(record.attempt());
+    RetryPolicy policy = spec.retry();
     boolean renewsToken =
         result.httpStatus() == 401
-            && history.spec().target().proof().oauth() != null
+            && spec.target().proof().oauth() != null
             && policy.on().causes().contains(RetryOn.USUAL);
     boolean isFinal =
         !(renewsToken
@@ -91,7 +92,10 @@ final class TriedForLongEnough extends Promise {
         || failures >= policy.maxAttempts()
         || policy.maxAttempts() == 1
         || policy.maxAge() != null
-        || (mayEndEarly && (made >= QUICK || isNear(result, history)));
+        || (mayEndEarly
+            && (made >= QUICK
+                || isNear(result, history)
+                || history.exemptions().covers(record.entry().due(), Exemption.SCHEDULE_CHANGED)));
   }
 
   private static boolean isNear(Result result, JobHistory history) {
@@ -121,9 +125,18 @@ final class TriedForLongEnough extends Promise {
       return false;
     }
     Instant next = due.plus(history.jitterOffset());
-    return history.spec().retry().isDefault()
+    return history.specOf(record.attempt()).retry().isDefault()
         && history.recurring()
-        && !history.requests().disturbed()
+        && !history
+            .exemptions()
+            .covers(
+                record.entry().due(),
+                Exemption.SCHEDULE_CHANGED,
+                Exemption.JOB_CANCELLED,
+                Exemption.AHEAD_OF_TRIGGER)
+        // Nothing waits for a redelivery, and a paused job has no next execution.
+        && !record.entry().cause().origin().isRedeliveryOrBackfill()
+        && !history.lifecycle().wasPausedSince(record.attempt().fence())
         && history.spec().bounds().maxOccurrences() == 0
         && history.spec().policies().overlap() != Overlap.ALLOW
         // A deferred execution precedes `due` if a calendar has excluded it.

@@ -24,6 +24,8 @@ import io.scheduleddb.api.log.ExecutionCommand.RecordAttempt;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.ManualRunCommand.CancelExecution;
+import io.scheduleddb.api.log.ManualRunCommand.TriggerJob;
+import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
@@ -84,7 +86,7 @@ class OverlapsByPolicyOnlyTest {
 
   @Test
   void acceptsACallAfterATriggerHasAbortedTheEarlierOne() {
-    history.requests().askTrigger();
+    triggerReplacement();
     recordAbort();
     assertDoesNotThrow(this::checkLaterCall);
   }
@@ -92,7 +94,7 @@ class OverlapsByPolicyOnlyTest {
   @Test
   void rejectsACallBeforeTheAbortIsRecorded() {
     cancelFirstCall();
-    history.requests().askTrigger();
+    triggerReplacement();
     assertThrows(BrokenPromiseException.class, this::checkLaterCall);
   }
 
@@ -100,6 +102,20 @@ class OverlapsByPolicyOnlyTest {
   void rejectsACallAfterAnAbortThatNoRequestExplains() {
     recordAbort();
     assertThrows(BrokenPromiseException.class, this::checkLaterCall);
+  }
+
+  @Test
+  void rejectsARedeliveryThatIsQueuedDuringTheCall() {
+    var cause = new SlotEntry.Cause(SlotEntry.Origin.BACKFILLED, null, 0, null);
+    var entry = new SlotEntry(1, LATER, 1, FIRST.minusSeconds(1), 1, cause);
+    var queued =
+        new LoggedCommand(
+            new QueueCommand.Enqueue(entry, 1, null),
+            new Reply.Done(),
+            new LogPosition(1, 1),
+            LATER);
+    assertThrows(
+        BrokenPromiseException.class, () -> new OverlapsByPolicyOnly().logged(queued, history));
   }
 
   private void checkLaterCall() {
@@ -115,6 +131,20 @@ class OverlapsByPolicyOnlyTest {
 
   private void cancelFirstCall() {
     log(new CancelExecution(ID, FIRST, "cancelled on request", List.of(FIRST)));
+  }
+
+  private void triggerReplacement() {
+    Instant due = FIRST.plusMillis(500);
+    history.log(
+        new LoggedCommand(
+            new TriggerJob(ID, due, Overlap.REPLACE, null, null, List.of(FIRST), null, null),
+            new Reply.Placed(history.created(), due, SlotEntry.Origin.TRIGGERED),
+            new LogPosition(1, 1),
+            due));
+    history.observe(
+        history.created(),
+        List.of(new SlotEntry(1, FIRST, 1, FIRST, 1), new SlotEntry(1, due, 1, due, 1)),
+        List.of());
   }
 
   private void recordAbort() {
