@@ -16,17 +16,21 @@ import org.junit.jupiter.api.Test;
 @Tag("extended")
 class RandomHistoryTest {
   private static final int HISTORIES = 1_000;
+  private static final int MAX_EXEMPT_PERCENT = 10;
   private static final TestSchedulers SCHEDULERS = new TestSchedulers();
 
   @Test
-  void everyGuaranteeHoldsInEveryHistory() {
-    List<FailedHistoryException> failed = SeedRunner.play(SCHEDULERS, 1, HISTORIES, 5);
+  void everyGuaranteeHoldsInEveryHistoryWithFewExemptions() {
+    SeedRunner.Result result = SeedRunner.play(SCHEDULERS, 1, HISTORIES, 5);
+    List<FailedHistoryException> failed = result.failures();
     assertTrue(
         failed.isEmpty(),
         () ->
             failed.stream()
                 .map(FailedHistoryException::getMessage)
                 .collect(Collectors.joining("\n\n")));
+    assertTrue(
+        result.exemptions().exemptPercent() < MAX_EXEMPT_PERCENT, result.exemptions()::report);
   }
 
   @Test

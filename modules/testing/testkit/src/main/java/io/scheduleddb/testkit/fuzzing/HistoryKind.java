@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.simulation.ExemptionCounts;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.util.Arrays;
@@ -80,9 +81,9 @@ public enum HistoryKind {
   }
 
   /// Runs this kind of history for a seed, with in-memory stores.
-  void run(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
+  ExemptionCounts run(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
     MemoryJobStore.Files files = new MemoryJobStore.Files();
-    run(seed, schedulers, _ -> new MemoryJobStore(files), reader);
+    return run(seed, schedulers, _ -> new MemoryJobStore(files), reader);
   }
 
   /// Runs this kind of history for a seed.
@@ -90,21 +91,21 @@ public enum HistoryKind {
   /// @param stores opens the store of a node, given its name
   /// @param reader receives each line of the trace; null for no trace
   /// @throws FailedHistoryException if a promise is broken or an invariant of the product fails
-  public void run(
+  public ExemptionCounts run(
       long seed,
       SchedulerFactory schedulers,
       Function<String, JobStore> stores,
       @Nullable Consumer<String> reader) {
     if (history == null) {
       try (RandomHistory main = new RandomHistory(this, seed, schedulers, stores, reader)) {
-        main.run();
+        return main.run();
       }
-      return;
     }
     HistorySetup setup = new HistorySetup(seed, schedulers, stores, reader);
     try (setup) {
       history.accept(setup);
       setup.awaitExecutions();
+      return ExemptionCounts.NONE;
     } catch (RuntimeException | AssertionError failure) {
       throw new FailedHistoryException(this, seed, setup.now(), failure, setup.trace.last());
     }

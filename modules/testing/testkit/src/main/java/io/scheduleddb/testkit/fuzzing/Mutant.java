@@ -109,7 +109,8 @@ final class Mutant implements AutoCloseable {
               .getConstructor()
               .newInstance();
       List<FailedHistoryException> failed =
-          SeedRunner.play(factory, only == null ? null : HistoryKind.named(only), from, to, 1);
+          SeedRunner.play(factory, only == null ? null : HistoryKind.named(only), from, to, 1)
+              .failures();
       if (failed.isEmpty()) {
         return null;
       }

@@ -74,7 +74,9 @@ public final class Mutate {
       print(mutation, "NOT FOUND");
       return false;
     }
-    if (!SeedRunner.play(schedulers, found.kind(), found.seed(), found.seed(), 1).isEmpty()) {
+    if (!SeedRunner.play(schedulers, found.kind(), found.seed(), found.seed(), 1)
+        .failures()
+        .isEmpty()) {
       print(mutation, found.text() + " ALSO FAILS WITHOUT THE MUTATION");
       return false;
     }

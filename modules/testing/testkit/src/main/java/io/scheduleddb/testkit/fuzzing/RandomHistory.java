@@ -8,6 +8,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.promises.EventRecorder;
 import io.scheduleddb.testkit.promises.EveryExecutionFinishes;
+import io.scheduleddb.testkit.simulation.ExemptionCounts;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
@@ -98,18 +99,18 @@ public final class RandomHistory implements AutoCloseable {
     cluster.receiver = new RandomReceivers(cluster, recorder)::receive;
   }
 
-  /// Runs the history.
+  /// Runs the history, and returns how many of its executions were exempt from a check.
   ///
   /// @throws FailedHistoryException if a promise is broken or an invariant of the product fails
-  public void run() {
+  public ExemptionCounts run() {
     try {
-      play();
+      return play();
     } catch (RuntimeException | AssertionError failure) {
       throw new FailedHistoryException(kind, seed, cluster.now(), failure, trace.last());
     }
   }
 
-  private void play() {
+  private ExemptionCounts play() {
     cluster.advance(millis(1_500));
     JobGenerator.CALENDARS.forEach(users::putCalendar);
     users.limit(Quota.NONE);
@@ -120,9 +121,12 @@ public final class RandomHistory implements AutoCloseable {
       case CLOCK_CHANGES -> playClockChange();
       default -> playSteps();
     }
+    Instant faultsEnd = cluster.now();
     runQuietPeriod();
     SimulatedNode leader = Objects.requireNonNull(cluster.leader());
     recorder.end(leader);
+    // The executions of the quiet period would dilute the shares.
+    ExemptionCounts exemptions = recorder.countExemptions(faultsEnd);
     EveryExecutionFinishes.await(cluster);
     users.end(leader);
     cluster.advance(Duration.ofSeconds(5));
@@ -130,6 +134,7 @@ public final class RandomHistory implements AutoCloseable {
     recorder.drained();
     LeftoverCheck.check(leader, slotGap);
     LeftoverCheck.checkEqual(cluster);
+    return exemptions;
   }
 
   private void playSteps() {

@@ -1,7 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.testkit.simulation.ExemptionCounts;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
@@ -26,6 +26,14 @@ public final class SeedRunner {
   private final ConcurrentSkipListMap<Long, FailedHistoryException> failed =
       new ConcurrentSkipListMap<>();
 
+  private ExemptionCounts exemptions = ExemptionCounts.NONE;
+
+  /// The result of a range of seeds.
+  ///
+  /// @param failures lowest seed first
+  /// @param exemptions the sum over the histories that passed
+  public record Result(List<FailedHistoryException> failures, ExemptionCounts exemptions) {}
+
   private SeedRunner(
       SchedulerFactory schedulers, @Nullable HistoryKind only, long from, long to, int enough) {
     this.only = only;
@@ -35,15 +43,14 @@ public final class SeedRunner {
     this.enough = enough;
   }
 
-  /// Runs the seeds from `from` to `to`, inclusive, and stops once `enough` have failed. Returns
-  /// the failures, lowest seed first. The product's log is discarded, except for [BugEvents].
-  public static List<FailedHistoryException> play(
-      SchedulerFactory schedulers, long from, long to, int enough) {
+  /// Runs the seeds from `from` to `to`, inclusive, and stops once `enough` have failed. The
+  /// product's log is discarded, except for [BugEvents].
+  public static Result play(SchedulerFactory schedulers, long from, long to, int enough) {
     return play(schedulers, null, from, to, enough);
   }
 
   /// Runs only one kind of history for each of the seeds, unless `only` is null.
-  static List<FailedHistoryException> play(
+  static Result play(
       SchedulerFactory schedulers, @Nullable HistoryKind only, long from, long to, int enough) {
     Level before = LOG.getLevel();
     boolean usedParentHandlers = LOG.getUseParentHandlers();
@@ -52,7 +59,7 @@ public final class SeedRunner {
     LOG.setUseParentHandlers(false);
     LOG.addHandler(bugs);
     try {
-      return List.copyOf(new SeedRunner(schedulers, only, from, to, enough).play());
+      return new SeedRunner(schedulers, only, from, to, enough).play();
     } finally {
       LOG.removeHandler(bugs);
       LOG.setUseParentHandlers(usedParentHandlers);
@@ -60,7 +67,7 @@ public final class SeedRunner {
     }
   }
 
-  private Collection<FailedHistoryException> play() {
+  private Result play() {
     int threads = Runtime.getRuntime().availableProcessors();
     try (var executor = Executors.newFixedThreadPool(threads)) {
       List<Future<?>> done =
@@ -76,7 +83,7 @@ public final class SeedRunner {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
     }
-    return failed.values();
+    return new Result(List.copyOf(failed.values()), exemptions());
   }
 
   private void work() {
@@ -85,7 +92,7 @@ public final class SeedRunner {
         seed = next.getAndIncrement()) {
       try {
         for (HistoryKind kind : HistoryKind.of(seed, only)) {
-          kind.run(seed, schedulers, null);
+          add(kind.run(seed, schedulers, null));
         }
       } catch (FailedHistoryException failure) {
         failed.put(seed, failure);
@@ -93,5 +100,13 @@ public final class SeedRunner {
         throw new IllegalStateException("seed " + seed, e);
       }
     }
+  }
+
+  private synchronized void add(ExemptionCounts counts) {
+    exemptions = exemptions.plus(counts);
+  }
+
+  private synchronized ExemptionCounts exemptions() {
+    return exemptions;
   }
 }

@@ -88,9 +88,13 @@ public final class Simulate {
 
   private List<FailedHistoryException> play() {
     long begin = System.nanoTime();
-    List<FailedHistoryException> failed = SeedRunner.play(schedulers, only, from, to, enough);
+    SeedRunner.Result result = SeedRunner.play(schedulers, only, from, to, enough);
+    List<FailedHistoryException> failed = result.failures();
     Duration taken = Duration.ofNanos(System.nanoTime() - begin);
     failed.stream().limit(1).forEach(Simulate::print);
+    if (result.exemptions().executions() > 0) {
+      System.out.print(result.exemptions().report());
+    }
     long last = failed.size() < enough ? to : failed.getLast().seed();
     long seeds = last - from + 1;
     System.out.printf(
