@@ -49,6 +49,15 @@ public record JobNotifications(
     return onFailure == null ? null : onFailure.overdueAfter();
   }
 
+  /// Returns these rules without `overdue_after`.
+  public JobNotifications withoutOverdueAfter() {
+    return of(
+        onFailure == null || onFailure.after() == NotificationRule.INHERITED
+            ? null
+            : new NotificationRule(onFailure.after(), onFailure.destination()),
+        onSuccess);
+  }
+
   /// Returns the destinations that are set explicitly in these rules, not inherited ones.
   public List<NotificationDestination> destinations() {
     return Stream.of(onFailure, onSuccess)

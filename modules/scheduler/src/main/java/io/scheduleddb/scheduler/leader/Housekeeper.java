@@ -50,7 +50,13 @@ public final class Housekeeper implements LeaderTask {
   private void replicateSettings() {
     context.commandSender().sendOnce(new CalendarCommand.NoteZoneData(ZoneData.VERSION));
     JobNotifications defaults = context.options().defaults().notifications().defaults();
-    if (!context.reader().notifications().defaults().equals(defaults)) {
+    JobNotifications stored = context.reader().notifications().defaults();
+    if (!stored.equals(defaults)) {
+      // A rolling upgrade may not allow overdue_after yet, which must not hold up the rest.
+      JobNotifications rest = defaults.withoutOverdueAfter();
+      if (stored.overdueAfter() == null && !rest.equals(defaults) && !rest.equals(stored)) {
+        context.commandSender().sendOnce(new NotificationCommand.SetDefaultNotifications(rest));
+      }
       context.commandSender().sendOnce(new NotificationCommand.SetDefaultNotifications(defaults));
     }
     replicateAuditMode();

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.NotificationFormat;
 import io.scheduleddb.api.job.NotificationOptionsCheck;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Target.Header;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ final class NotificationSettings {
     List<Header> headers = headers(settings, Setting.ON_FAILURE_HEADERS);
     boolean includeOutput =
         settings.choice(Setting.ON_FAILURE_INCLUDE_OUTPUT, Truth.FALSE, Truth.class) == Truth.TRUE;
+    Duration overdueAfter = overdueAfter(settings);
     if (url == null) {
       requireUnset(
           settings,
@@ -45,10 +47,22 @@ final class NotificationSettings {
           Setting.ON_FAILURE_HEADERS,
           Setting.ON_FAILURE_ROUTING_KEY,
           Setting.ON_FAILURE_INCLUDE_OUTPUT);
-      return null;
+      return overdueAfter == null
+          ? null
+          : new NotificationRule(NotificationRule.INHERITED, null, overdueAfter);
     }
     return new NotificationRule(
-        after, new NotificationDestination(url, format, headers, key, includeOutput));
+        after, new NotificationDestination(url, format, headers, key, includeOutput), overdueAfter);
+  }
+
+  private static @Nullable Duration overdueAfter(SettingSource settings) {
+    String value = settings.get(Setting.ON_FAILURE_OVERDUE_AFTER);
+    Duration limit = value == null ? null : NotificationRule.parseOverdueAfter(value);
+    if (value != null && limit == null) {
+      throw InvalidSettingException.of(
+          Setting.ON_FAILURE_OVERDUE_AFTER, value, NotificationRule.OVERDUE_AFTER_SHAPE);
+    }
+    return limit;
   }
 
   private static @Nullable NotificationRule onSuccess(SettingSource settings) {

@@ -60,6 +60,7 @@ record DevSettings(Configuration configuration, Instant now) {
           Setting.EGRESS_CLIENT_CERTS,
           Setting.ON_FAILURE_URL,
           Setting.ON_FAILURE_AFTER,
+          Setting.ON_FAILURE_OVERDUE_AFTER,
           Setting.ON_FAILURE_FORMAT,
           Setting.ON_FAILURE_HEADERS,
           Setting.ON_FAILURE_ROUTING_KEY,

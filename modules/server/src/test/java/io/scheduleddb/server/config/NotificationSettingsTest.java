@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.NotificationFormat;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Target.Header;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,7 @@ class NotificationSettingsTest {
         "--on-failure-headers=A=SECRET%0Ab | not allowed in a header",
         "--on-failure-headers=Host=SECRET | reserved",
         "--on-failure-headers=a=SECRET,A=SECRET | appears twice",
+        "--on-failure-overdue-after=0s | from 1m to 30d",
         "--on-success-format=alertmanager | must be one of",
         "--on-success-format=slack | ON_SUCCESS_FORMAT needs ON_SUCCESS_URL"
       })
@@ -66,5 +68,21 @@ class NotificationSettingsTest {
                 .getMessage());
     assertTrue(message.contains(expected), message);
     assertFalse(message.contains("SECRET"), message);
+  }
+
+  @Test
+  void theOverdueLimitNeedsNoUrl() {
+    assertEquals(
+        new NotificationRule(NotificationRule.INHERITED, null, Duration.ofHours(4)),
+        read("--on-failure-overdue-after=4h").onFailure());
+  }
+
+  @Test
+  void theOtherDefaultsCanBeReplicatedWithoutTheOverdueLimit() {
+    String url = "--on-failure-url=" + URL;
+    String limit = "--on-failure-overdue-after=none";
+    assertEquals(NotificationRule.NEVER_OVERDUE, read(url, limit).overdueAfter());
+    assertEquals(read(url), read(url, limit).withoutOverdueAfter());
+    assertEquals(read(), read(limit).withoutOverdueAfter());
   }
 }
