@@ -20,6 +20,12 @@ export const noticeMembers = isFailure => [
   },
   ...isFailure ? [
     { name: 'after', type: 'integer', label: 'After consecutive failures', default: '1' },
+    {
+      name: 'overdue_after',
+      type: 'duration',
+      placeholder: 'such as 4h',
+      description: 'Notifies if an execution has no outcome after this long. `none` turns overdue notifications off',
+    },
     { name: 'routing_key', type: 'text', label: 'PagerDuty routing key', placeholder: '{secret:NAME}', mono: true },
     { name: 'include_output', type: 'boolean', label: 'Include the end of the log' },
   ] : [],

@@ -23,10 +23,12 @@ const STATUS_OPTIONS = [
   ['Failed or timed out', { status: 'failed,timeout' }],
   ['Not finished', { status: 'pending,in_progress,paused' }],
   ['Last execution failed', { last_outcome: 'failed,timeout,missed,unknown' }],
+  ['Unhealthy', { health: 'unhealthy' }],
+  ['Healthy', { health: 'healthy' }],
 ];
 const TYPE_OPTIONS = [['', 'Any type'], ['recurring', 'Recurring'], ['one_time', 'One-time']];
 const SORT_OPTIONS = [['', 'Newest first'], ['next_due', 'Next due first'], ['created', 'Oldest first']];
-const NO_STATUS = { status: '', retrying: '', last_outcome: '' };
+const NO_STATUS = { status: '', retrying: '', last_outcome: '', health: '' };
 
 /** @param {string} executionId */
 function linkTo(executionId) {

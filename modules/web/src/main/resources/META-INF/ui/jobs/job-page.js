@@ -1,7 +1,7 @@
 // A job's page: its problems, history, dependencies, settings, next executions and trends.
 import { html } from '../standalone.module.js';
 import { CopyButton } from '../components/controls.js';
-import { muted } from '../components/data.js';
+import { muted, relativeTime } from '../components/data.js';
 import { titleOf } from '../components/job-summary.js';
 import { loaded, Page, Panel } from '../components/page.js';
 import { usePages } from '../components/paging.js';
@@ -19,6 +19,7 @@ import { Explain } from './explain.js';
 import { JobActions } from './job-actions.js';
 import { loadJob } from './job-api.js';
 import { ExportPanel } from './job-export.js';
+import { UnhealthyNotice } from './job-health.js';
 import { LastFailure, loadLastFailure, MissingSecrets } from './job-problems.js';
 import { JobSettings } from './job-settings.js';
 import { JobTrends } from './job-trends.js';
@@ -62,12 +63,15 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
     const times = next.map(each => each.scheduled_at).filter(time => !started.includes(time));
     return html`
       <${MissingSecrets} job=${job} />
+      ${job.health?.status === 'unhealthy' && html`<${UnhealthyNotice} health=${job.health} zone=${zone} />`}
       ${failure && html`<${LastFailure} job=${job} execution=${failure} />`}
       <div class="row">
         <${JobStatus} job=${job} />
         <span><code>${id}</code><${CopyButton} text=${id} label="the job ID" /></span>
         ${job.reason && html`<bdi class="muted">${job.reason}</bdi>`}
         ${job.paused_until && muted(`until ${dateTime(job.paused_until, zone)}`)}
+        ${job.health?.last_success_at && html`
+          <span class="muted">Last success: ${relativeTime(job.health.last_success_at)}</span>`}
       </div>
       ${job.child_key !== undefined && html`<${Parent} id=${id} at=${job.timestamp} />`}
       <${UndeliveredWarning} jobs=${undelivered} />

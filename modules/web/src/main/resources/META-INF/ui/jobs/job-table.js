@@ -7,6 +7,7 @@ import { JobStatus } from '../components/status.js';
 import { exactName, hostOf, plural } from '../lib/format.js';
 import { jobLink } from '../lib/links.js';
 import { linkOf } from '../lib/namespace.js';
+import { unhealthyLabel } from './job-health.js';
 import { describeSchedule } from './schedule-text.js';
 
 /** @import { JobRow } from './job-search.js' */
@@ -53,8 +54,10 @@ export function JobTable({ jobs, selected, onSelect }) {
       class: 'status',
       cell: job => html`
         <${JobStatus} job=${job} />
+        ${job.health?.status === 'unhealthy' && html`
+          <div><span class="state bad" title=${job.health.detail}>${unhealthyLabel(job.health)}</span></div>`}
         ${job.type !== 'one_time' && job.consecutive_failures && html`
-          <div><span class="state bad">${plural(job.consecutive_failures, 'consecutive failure')}</span></div>`}`,
+          <div>${muted(plural(job.consecutive_failures, 'consecutive failure'))}</div>`}`,
     },
     { label: 'Next execution', cell: nextExecution },
     { label: 'Schedule', class: 'text', cell: describeSchedule },

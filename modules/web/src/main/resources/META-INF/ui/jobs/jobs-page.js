@@ -14,7 +14,7 @@ import { JobTable } from './job-table.js';
 
 /** The filters that bulk actions support. */
 const BULK_FILTERS =
-  ['q', 'status', 'type', 'queue', 'handler', 'parent', 'label', 'last_outcome', 'retrying', ...EXACT_FILTERS];
+  ['q', 'status', 'type', 'queue', 'handler', 'parent', 'label', 'last_outcome', 'health', 'retrying', ...EXACT_FILTERS];
 const FILTERS = [...BULK_FILTERS, 'sort', 'due_from', 'due_to'];
 const FAILED = ['failed', 'timeout'];
 

@@ -1,7 +1,7 @@
 // Notification rules, and warnings about notifications that could not be delivered.
 import { html } from '../standalone.module.js';
 import { get } from '../lib/api.js';
-import { plural, relative } from '../lib/format.js';
+import { duration, plural, relative } from '../lib/format.js';
 import { jobLink, query } from '../lib/links.js';
 import { currentNamespace, linkOf } from '../lib/namespace.js';
 
@@ -20,10 +20,13 @@ const SERVICES = {
 };
 
 /** @param {Api.NoticeRule} rule */
-export const describeRule = ({ url, after = 1, format, headers, include_output: hasOutput }) => html`
+export const describeRule = ({
+  url, after = 1, format, headers, include_output: hasOutput, overdue_after: limit,
+}) => html`
   ${format && `${SERVICES[format] || format}: `}${url ? html`<code>${url}</code>` : 'The inherited URL'}${
   headers && `, with ${Object.keys(headers).join(', ')}`}${after > 1 && `, after ${after} consecutive failures`}${
-  hasOutput && ', including output'}`;
+  hasOutput && ', including output'}${
+  limit && (limit === 'none' ? ', never overdue' : `, overdue after ${duration(limit)}`)}`;
 
 /**
  * Returns the newest notification jobs that failed.
