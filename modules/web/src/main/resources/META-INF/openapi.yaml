@@ -553,6 +553,7 @@ paths:
       tags: [jobs]
       operationId: deleteJob
       summary: Delete a job and its history
+      description: If this ends the schedules of recurring dependent jobs, `Warning` headers name up to ten of them.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
       responses:

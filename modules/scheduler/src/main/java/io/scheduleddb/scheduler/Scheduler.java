@@ -191,7 +191,6 @@ public final class Scheduler {
     JobAdmission admission = new JobAdmission(options, ids, dueTimes, commandClient, callSender);
     ReplicatedJobService jobs =
         new ReplicatedJobService(
-            options,
             commandClient,
             new JobCapacity(options, capacity, store.reader(), replicator),
             dueTimes,

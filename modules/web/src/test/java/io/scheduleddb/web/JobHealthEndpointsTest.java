@@ -4,6 +4,7 @@ import static io.scheduleddb.web.HttpWorker.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
 import java.util.List;
@@ -126,5 +127,31 @@ final class JobHealthEndpointsTest {
         "/queues/q",
         "{'on_success':{'url':'http://a.test/','overdue_after':'1h'}}",
         "not a known field");
+  }
+
+  @Test
+  void theGaugeCountsUnhealthyJobsThatNoUserHasPaused() {
+    client.expect(201, "PUT", "/jobs/a", "{" + NIGHTLY + "}");
+    stall();
+    client.expect(200, "GET", "/metrics", "", "scheduled_db_jobs_unhealthy{reason='no_worker',} 1");
+    client.expect(200, "POST", "/jobs/a/pause", "");
+    http.advance(10);
+    client.expect(200, "GET", "/metrics", "", "scheduled_db_jobs_unhealthy{reason='no_worker',} 0");
+  }
+
+  private boolean warns(int status, String path, String body) {
+    return client.expect(status, "PUT", path, body).headers().firstValue("Warning").isPresent();
+  }
+
+  @Test
+  void aLimitWarnsIfNoRuleSuppliesAUrl() {
+    String limit = "'on_failure':{'overdue_after':'1h'}}";
+    assertTrue(warns(201, "/jobs/a", "{" + NIGHTLY + "," + limit));
+    assertTrue(warns(201, "/queues/q", "{" + limit));
+    assertTrue(warns(201, "/namespaces/n", "{" + limit));
+    assertFalse(warns(200, "/queues/q", "{'on_failure':{'overdue_after':'none'}}"));
+    assertFalse(warns(200, "/queues/q", "{'on_failure':{'overdue_after':'1h','url':'none'}}"));
+    assertFalse(warns(200, "/queues/q", "{'on_failure':{'url':'http://a.test/'}}"));
+    assertFalse(warns(200, "/jobs/a", "{" + NIGHTLY + "," + limit));
   }
 }

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Port for managing jobs. Like all ports in this package, it is implemented by the scheduler and
@@ -61,6 +62,12 @@ public interface JobService {
 
   /// Returns warnings about valid settings that probably won't do what the user expects.
   List<String> warnings(JobDraft draft);
+
+  /// Returns the first few recurring jobs whose schedules would end if `deleted` were deleted. Each
+  /// is mapped to a deleted job that it depends on, directly or not.
+  ///
+  /// @param isDeletedLater selects further jobs to leave out
+  Map<JobId, JobId> endedByDeleting(List<JobId> deleted, Predicate<Job> isDeletedLater);
 
   /// Returns the jobs that [#createAll] would store, each with its first scheduled time.
   List<Preview> previewAll(List<JobDraft> drafts);
@@ -149,6 +156,9 @@ public interface JobService {
   /// Returns the number of pending entries around the current time. Recounted at most once per
   /// second.
   Backlog backlog();
+
+  /// Counts the jobs for which [JobHealth#needsAttention] holds, at most every ten seconds.
+  Map<JobHealth.Reason, Long> unhealthyCounts();
 
   /// Returns the scheduler's current gauges.
   Telemetry.Vitals vitals();

@@ -14,6 +14,12 @@ public interface NotificationService {
   /// Throws if these notification rules contain a URL that the egress rules don't allow.
   void check(JobNotifications rules);
 
+  /// Returns whether a rule without a URL inherits one for failures. Reads the local store.
+  ///
+  /// @param namespace null for the rule of a namespace, which inherits only from the server
+  /// @param queue the qualified name of a job's queue, or null
+  boolean inheritsFailureUrl(@Nullable NamespaceName namespace, @Nullable String queue);
+
   /// Sends one test notification from this node and waits for the response. Nothing is stored.
   TestResult test(NamespaceName namespace, Subject subject, TestEvent event);
 

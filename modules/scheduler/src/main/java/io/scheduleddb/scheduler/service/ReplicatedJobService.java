@@ -57,6 +57,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -81,11 +82,11 @@ public final class ReplicatedJobService implements JobService {
   private final ReplaceCommandFactory replaceCommands;
   private final Supplier<Telemetry.Vitals> vitals;
   private final BacklogCounter backlog;
+  private final CachedValue<Map<JobHealth.Reason, Long>> unhealthyCounts;
   private final RecentRefusals refusals;
   private final AppliedLog log;
 
   public ReplicatedJobService(
-      SchedulerOptions options,
       CommandClient commandClient,
       JobCapacity capacity,
       DueTimes dueTimes,
@@ -94,7 +95,7 @@ public final class ReplicatedJobService implements JobService {
       JobAdmission admission,
       AppliedLog log,
       Supplier<Telemetry.Vitals> vitals) {
-    this.options = options;
+    this.options = capacity.options();
     this.commandClient = commandClient;
     this.reader = commandClient.reader();
     this.capacity = capacity;
@@ -107,6 +108,9 @@ public final class ReplicatedJobService implements JobService {
     this.log = log;
     this.vitals = vitals;
     this.refusals = new RecentRefusals(clock);
+    this.unhealthyCounts =
+        new CachedValue<>(
+            Duration.ofSeconds(10), clock, () -> reader.health().countNeedingAttention());
     this.backlog = new BacklogCounter(reader, options.slots(), clock);
   }
 
@@ -222,6 +226,11 @@ public final class ReplicatedJobService implements JobService {
     }
     List<Instant> next = upcoming(admitted.spec(), admitted.firstDue(), 1, count);
     return new Preview(admitted.spec(), outlook(admitted.spec(), next));
+  }
+
+  @Override
+  public Map<JobId, JobId> endedByDeleting(List<JobId> deleted, Predicate<Job> isDeletedLater) {
+    return new EndedDependents(reader).find(deleted, isDeletedLater);
   }
 
   @Override
@@ -567,6 +576,11 @@ public final class ReplicatedJobService implements JobService {
     return reader.slots(slots.of(from), slots.of(to), MAX_SLOTS).stream()
         .map(load -> new Load(slots.start(load.slot()), slots.end(load.slot()), load.entries()))
         .toList();
+  }
+
+  @Override
+  public Map<JobHealth.Reason, Long> unhealthyCounts() {
+    return unhealthyCounts.now();
   }
 
   @Override

@@ -42,6 +42,15 @@ public record ReplicatedNotificationService(
   }
 
   @Override
+  public boolean inheritsFailureUrl(@Nullable NamespaceName namespace, @Nullable String queue) {
+    NotificationRule rule =
+        namespace == null
+            ? commandClient.reader().notifications().defaults().onFailure()
+            : rules(namespace, JobNotifications.NONE, queue).rule(true);
+    return rule != null && rule.isCalled();
+  }
+
+  @Override
   public TestResult test(NamespaceName namespace, Subject subject, TestEvent event) {
     commandClient.catchUp(Consistency.LINEARIZABLE);
     Recipient to = recipient(namespace, subject, event != TestEvent.COMPLETED);

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A [JobService] for a key that is restricted to some jobs or must not see their headers.
@@ -115,6 +116,12 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   public Preview preview(JobDraft draft, int count) {
     jobs.require(draft);
     return jobs.all().preview(draft, count);
+  }
+
+  @Override
+  public Map<JobId, JobId> endedByDeleting(List<JobId> deleted, Predicate<Job> isDeletedLater) {
+    return jobs.all()
+        .endedByDeleting(deleted, isDeletedLater.or(job -> !jobs.binding().covers(job.spec())));
   }
 
   @Override
@@ -218,6 +225,12 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   public List<Load> slots(Instant from, Instant to, Consistency consistency) {
     jobs.requireAll();
     return jobs.all().slots(from, to, consistency);
+  }
+
+  @Override
+  public Map<JobHealth.Reason, Long> unhealthyCounts() {
+    jobs.requireAll();
+    return jobs.all().unhealthyCounts();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.service.NotificationService;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /// A [NotificationService] for a key that is restricted to some jobs or must not see credentials.
 ///
@@ -15,6 +16,11 @@ record BoundNotificationService(BoundJobs jobs, NotificationService all, SortedS
   @Override
   public void check(JobNotifications rules) {
     all.check(rules);
+  }
+
+  @Override
+  public boolean inheritsFailureUrl(@Nullable NamespaceName namespace, @Nullable String queue) {
+    return all.inheritsFailureUrl(namespace, queue);
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.scheduleddb.web.access.AccessRights;
 import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.endpoint.common.NamespacePages;
+import io.scheduleddb.web.endpoint.common.OverdueWarnings;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -42,7 +43,8 @@ public final class NamespaceEndpoints {
     write(stored.namespace(), exchange.rights(), out.open('{'));
     return ApiResponse.json(stored.created() ? Status.CREATED_201 : Status.OK_200, out.close('}'))
         .with(exchange.location("/namespaces/" + name))
-        .warning(secrets.warnings());
+        .warning(secrets.warnings())
+        .warning(new OverdueWarnings(exchange).ofDefaults(fields.notifications(), null));
   }
 
   /// Responds immediately. The contents of a large namespace are deleted in the background.

@@ -9,6 +9,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.web.binding.SecretWarnings;
+import io.scheduleddb.web.endpoint.common.OverdueWarnings;
 import io.scheduleddb.web.endpoint.common.PauseWarnings;
 import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.endpoint.common.UnknownNames;
@@ -93,6 +94,10 @@ public final class QueueWriteEndpoints {
         new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
     secrets.check(wanted);
     List<String> warnings = new ArrayList<>(secrets.warnings());
+    if (!wanted.notifications().equals(before.notifications())) {
+      warnings.addAll(
+          new OverdueWarnings(exchange).ofDefaults(wanted.notifications(), exchange.namespace()));
+    }
     if (limitsFairKeys(wanted) && !limitsFairKeys(before)) {
       warnings.add(LIMITED_KEYS);
     }

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.observe;
 
 import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.service.JobService.Backlog;
@@ -72,6 +73,14 @@ public final class Gauges {
           "status",
           status.text(),
           () -> value(node -> node.jobs(status)));
+    }
+    for (JobHealth.Reason reason : JobHealth.Reason.values()) {
+      meterFactory.gauge(
+          "scheduled_db_jobs_unhealthy",
+          "Unhealthy jobs that no user has paused, by reason",
+          "reason",
+          reason.text(),
+          () -> value(node -> node.unhealthyJobs().getOrDefault(reason, 0L)));
     }
     entries("current", Backlog::current);
     entries("next", Backlog::next);

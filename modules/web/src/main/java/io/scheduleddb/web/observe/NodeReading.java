@@ -1,6 +1,7 @@
 package io.scheduleddb.web.observe;
 
 import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.service.JobService;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// A sample of the node's state, taken once per scrape and shared by all gauges.
 record NodeReading(
     Map<JobStatus, Long> jobs,
+    Map<JobHealth.Reason, Long> unhealthyJobs,
     JobService.Backlog backlog,
     Telemetry.Vitals vitals,
     DeliveryState deliveries,
@@ -28,6 +30,7 @@ record NodeReading(
   static NodeReading of(NodeServices node) {
     return new NodeReading(
         node.scheduling().counts(),
+        node.scheduling().unhealthyCounts(),
         node.scheduling().backlog(),
         node.scheduling().vitals(),
         node.services().deliveries().storedState(),

@@ -100,6 +100,8 @@ public final class BulkEndpoints {
             node.pauses(),
             node.services().deliveries(),
             node.clock());
+    Map<JobId, JobId> ended =
+        form.action() == BulkForm.Action.DELETE ? endedByDeleting(selection, request) : Map.of();
     Map<JobId, Problem> refusals = new ConcurrentHashMap<>();
     Set<JobId> recurring = new HashSet<>();
     Set<JobId> sleeping = new HashSet<>();
@@ -131,7 +133,18 @@ public final class BulkEndpoints {
       out.name("sleeping").number(sleeping.size());
     }
     affected.write(out);
-    return ApiResponse.ok(out.close('}')).warning(warnings);
+    return ApiResponse.ok(out.close('}'))
+        .warning(warnings)
+        .warning(JobWarnings.ofDeletion(ended, refusals.keySet()));
+  }
+
+  /// Finds the schedules that a deletion ends, except those that its later pages delete.
+  private static Map<JobId, JobId> endedByDeleting(Selection selection, ApiRequest request) {
+    JobFilter later = selection.next == null ? null : JobListEndpoints.filter(request);
+    return request
+        .parts()
+        .scheduling()
+        .endedByDeleting(selection.ids, job -> later != null && later.shows(job));
   }
 
   private static Selection matching(ApiRequest request) {

@@ -14,6 +14,7 @@ import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.web.binding.CallerIdentityCheck;
 import io.scheduleddb.web.binding.SecretWarnings;
+import io.scheduleddb.web.endpoint.common.OverdueWarnings;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import java.time.Instant;
@@ -35,12 +36,14 @@ public final class DraftReview {
   private final QueueService queues;
   private final JobService scheduling;
   private final DuplicateWarnings duplicates;
+  private final OverdueWarnings overdue;
   private int reviewed;
   private final List<String> warnings = new ArrayList<>();
 
   public DraftReview(ApiRequest exchange) {
     secrets = new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
     duplicates = new DuplicateWarnings(exchange.parts().clock());
+    overdue = new OverdueWarnings(exchange);
     identity = exchange.identityCheck();
     scheduling = exchange.parts().scheduling();
     queues = Objects.requireNonNull(exchange.node()).services().queues();
@@ -58,6 +61,7 @@ public final class DraftReview {
       warnings.addAll(scheduling.warnings(draft));
     }
     JobWarnings.of(draft).forEach(this::warn);
+    overdue.ofJob(draft).forEach(this::warn);
     warnIfKeyIsUnlimited(draft);
   }
 

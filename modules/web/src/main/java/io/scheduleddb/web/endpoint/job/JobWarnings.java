@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schema.JobDraft;
@@ -13,6 +14,7 @@ import jakarta.json.stream.JsonParser.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -99,5 +101,19 @@ final class JobWarnings {
                           ? " to run it once, or extend its schedule"
                           : ", change its time, or use unique_key instead of an ID"));
     };
+  }
+
+  /// Returns a warning for each schedule that a deletion ends. The CLI recognizes them by their
+  /// start.
+  ///
+  /// @param ended maps each such job to the deleted job that it depends on
+  /// @param refused the jobs that weren't deleted after all
+  static List<String> ofDeletion(Map<JobId, JobId> ended, Set<JobId> refused) {
+    return ended.entrySet().stream()
+        .filter(each -> !refused.contains(each.getValue()))
+        .map(each ->
+            "the schedule of job %1$s ends, because it depends on %2$s; if you create %2$s again, also store its dependents again, with PUT or apply"
+                .formatted(each.getKey().name(), each.getValue().name()))
+        .toList();
   }
 }

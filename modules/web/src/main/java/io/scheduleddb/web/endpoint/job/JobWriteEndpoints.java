@@ -30,7 +30,9 @@ import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -165,11 +167,13 @@ public final class JobWriteEndpoints {
 
   public static ApiResponse delete(ApiRequest exchange) {
     boolean madeCalls = TakeoverBarrier.appliesTo(exchange, exchange.id());
+    Map<JobId, JobId> ended =
+        exchange.parts().scheduling().endedByDeleting(List.of(exchange.id()), _ -> false);
     exchange.parts().scheduling().delete(exchange.id(), exchange.ifMatch());
     if (madeCalls) {
       TakeoverBarrier.await(exchange);
     }
-    return ApiResponse.noContent();
+    return ApiResponse.noContent().warning(JobWarnings.ofDeletion(ended, Set.of()));
   }
 
   /// Builds a response with the job and its `ETag`.
