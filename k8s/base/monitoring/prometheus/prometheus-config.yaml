@@ -8,8 +8,8 @@ global:
 rule_files:
   - rules/*.yaml
 
-# Alertmanager isn't included. Prometheus discovers one in the same namespace by the label app=alertmanager and a port
-# named http.
+# Alertmanager isn't included. Prometheus discovers one in the same namespace by either label. Its port is named http by
+# the community chart, web by the operator, and http-web by kube-prometheus-stack.
 alerting:
   alertmanagers:
     - kubernetes_sd_configs:
@@ -19,9 +19,15 @@ alerting:
           selectors:
             - role: pod
               label: app=alertmanager
+        - role: pod
+          namespaces:
+            own_namespace: true
+          selectors:
+            - role: pod
+              label: app.kubernetes.io/name=alertmanager,app!=alertmanager
       relabel_configs:
         - source_labels: [__meta_kubernetes_pod_container_port_name]
-          regex: http
+          regex: http|web|http-web
           action: keep
 
 scrape_configs:

@@ -309,3 +309,29 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 70m
         exp_samples: []
+  - name: one job is unhealthy for changing reasons, and recovers
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_jobs_unhealthy{namespace="p",job="scheduled-db",node="n1",reason="failing"}', values: '1x5 0x20'}
+      - {series: 'scheduled_db_jobs_unhealthy{namespace="p",job="scheduled-db",node="n1",reason="failed"}', values: '0x5 1x9 0x10'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbJobsUnhealthy"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 17m
+        exp_samples: []
+  - name: only a lagging node sees an unhealthy job
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_jobs_unhealthy{namespace="p",job="scheduled-db",node="n1",reason="failed"}', values: '1x20'}
+      - {series: 'scheduled_db_jobs_unhealthy{namespace="p",job="scheduled-db",node="n2",reason="failed"}', values: '0x20'}
+      - {series: 'scheduled_db_jobs_unhealthy{namespace="p",job="scheduled-db",node="n3",reason="failed"}', values: '0x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples: []

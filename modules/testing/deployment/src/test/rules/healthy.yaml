@@ -20,6 +20,7 @@ tests:
       - {series: 'scheduled_db_time_zone_data_info{namespace="prod",job="prod-scheduled-db",node="n1",version="2026f"}', values: '1x39 stale _x3 1x196'}
       - {series: 'scheduled_db_time_zone_affected_jobs{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_calendars_expiring{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_jobs_unhealthy{namespace="prod",job="prod-scheduled-db",node="n1",reason="failed"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_raft_has_leader{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '1x39 stale _x3 1x196'}
       - {series: 'scheduled_db_raft_apply_lag_entries{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_follower_lag_entries{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
@@ -84,6 +85,7 @@ tests:
       - {series: 'scheduled_db_time_zone_data_info{namespace="prod",job="prod-scheduled-db",node="n2",version="2026f"}', values: '1x47 stale _x3 1x188'}
       - {series: 'scheduled_db_time_zone_affected_jobs{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_calendars_expiring{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_jobs_unhealthy{namespace="prod",job="prod-scheduled-db",node="n2",reason="failed"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_raft_has_leader{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '1x47 stale _x3 1x188'}
       - {series: 'scheduled_db_raft_apply_lag_entries{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_follower_lag_entries{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
@@ -148,6 +150,7 @@ tests:
       - {series: 'scheduled_db_time_zone_data_info{namespace="prod",job="prod-scheduled-db",node="n3",version="2026f"}', values: '1x55 stale _x3 1x180'}
       - {series: 'scheduled_db_time_zone_affected_jobs{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_calendars_expiring{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_jobs_unhealthy{namespace="prod",job="prod-scheduled-db",node="n3",reason="failed"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_raft_has_leader{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '1x55 stale _x3 1x180'}
       - {series: 'scheduled_db_raft_apply_lag_entries{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_follower_lag_entries{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
