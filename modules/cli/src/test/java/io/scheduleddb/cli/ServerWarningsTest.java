@@ -83,4 +83,13 @@ class ServerWarningsTest extends CommandLineTest {
     assertEquals(0, run("jobs", "create", "a", "-f", file.toString()), this::err);
     assertTrue(err().contains("paused: true was not applied to job/a"), err());
   }
+
+  @Test
+  void omitsEndedSchedulesThatTheCommandAlsoDeletes() {
+    responses.put("DELETE /jobs/a", "{}");
+    responses.put("DELETE /jobs/b", "{}");
+    warnings.add("299 - \"the schedule of job b ends\", 299 - \"the schedule of job b2 ends\"");
+    assertEquals(0, run("jobs", "delete", "a", "b"), this::err);
+    assertEquals("Warning: the schedule of job b2 ends\n", err());
+  }
 }

@@ -101,6 +101,11 @@ final class ChangePlanner {
     ServerResponse stored = stored(queue);
     JsonObject before = stored == null ? JsonValue.EMPTY_JSON_OBJECT : stored.body();
     JsonObject after = preview(queue, queue.body());
+    String url = JsonFields.text(JsonFields.object(after, "on_failure"), "url");
+    if (!url.isEmpty() && !url.equals("none")) {
+      // The dry runs of its jobs don't see this URL yet.
+      server.ignoreWarnings("on_failure.overdue_after in queue " + queue.name() + " ");
+    }
     List<String> state =
         List.of(
             "waiting",

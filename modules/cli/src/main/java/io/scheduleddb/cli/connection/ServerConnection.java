@@ -67,6 +67,12 @@ public final class ServerConnection implements AutoCloseable {
     warnings = new ServerWarnings(sink);
   }
 
+  /// Drops the warnings that start with `prefix`, because another request of this command removes
+  /// their cause.
+  public void ignoreWarnings(String prefix) {
+    warnings.ignore(prefix);
+  }
+
   /// Rewrites the messages of errors that concern fields.
   public void onFieldError(UnaryOperator<String> rewrite) {
     fieldErrors = rewrite;

@@ -16,9 +16,14 @@ final class ServerWarnings {
 
   private final Consumer<String> sink;
   private final Set<String> reported = new HashSet<>();
+  private final Set<String> ignoredPrefixes = new HashSet<>();
 
   ServerWarnings(Consumer<String> sink) {
     this.sink = sink;
+  }
+
+  synchronized void ignore(String prefix) {
+    ignoredPrefixes.add(prefix);
   }
 
   synchronized void report(HttpHeaders headers) {
@@ -26,6 +31,7 @@ final class ServerWarnings {
         .matcher(String.join(", ", headers.allValues("Warning")))
         .results()
         .map(match -> match.group(1))
+        .filter(text -> ignoredPrefixes.stream().noneMatch(text::startsWith))
         .forEach(this::report);
   }
 

@@ -126,6 +126,9 @@ public final class JobChangeCommands {
     if (change == Change.MOVE && invocation.option("--by") == null) {
       throw CliException.usage("missing --by: specify a duration, such as --by 1h");
     }
+    if (change == Change.DELETE) {
+      ids.forEach(id -> invocation.server().ignoreWarnings("the schedule of job " + id + " ends"));
+    }
     boolean waits = invocation.has("--wait") || invocation.has("--wait-timeout");
     if ((waits || invocation.has("--payload")) && ids.size() != 1) {
       throw CliException.usage("--payload and --wait require exactly one job ID");

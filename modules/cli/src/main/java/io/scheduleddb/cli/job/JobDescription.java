@@ -81,6 +81,8 @@ final class JobDescription {
     line("Name", JsonFields.text(job, "name"));
     line("Description", JsonFields.text(job, "description"));
     line("Status", status(job));
+    line("Health", HealthText.describe(job, terminal));
+    line("Succeeded", HealthText.lastSuccess(job, terminal));
     line("Retrying", PendingRetryText.describe(job, terminal));
     leases(job);
     Set<String> suspended = waits(job);

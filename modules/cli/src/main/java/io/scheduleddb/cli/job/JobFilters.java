@@ -16,6 +16,7 @@ public final class JobFilters {
           "--queue",
           "--type",
           "--last-outcome",
+          "--health",
           "--retrying",
           "--after",
           "--parent",
@@ -42,6 +43,7 @@ public final class JobFilters {
             "OUTCOME",
             "filter by the outcome of the last execution, comma-separated: completed, failed,"
                 + " timeout, missed, unknown")
+        .option("--health", "HEALTH", "filter recurring and manual jobs: healthy or unhealthy")
         .flag("--retrying", "only jobs with a failed attempt that will be retried")
         .option("--after", "ID", "only jobs that depend directly on this job")
         .option("--parent", "EXECUTION-ID", "only the children of this execution")
@@ -62,6 +64,7 @@ public final class JobFilters {
         .with("queue", invocation.option("--queue"))
         .with("type", invocation.option("--type"))
         .with("last_outcome", invocation.option("--last-outcome"))
+        .with("health", invocation.option("--health"))
         .with("retrying", invocation.has("--retrying") ? true : null)
         .with("parent", invocation.option("--parent"))
         .with("after", invocation.option("--after"))

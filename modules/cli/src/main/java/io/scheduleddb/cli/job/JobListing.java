@@ -46,6 +46,20 @@ final class JobListing {
                 TableColumn.wide("HANDLER", job -> JsonFields.text(job, "handler")),
                 TableColumn.field("NAME", "name").as(Role.TEXT),
                 TableColumn.of("WORK", job -> jobWork(job, showsUrl)).as(Role.TEXT)));
+    // Scripts may rely on the positions of the columns.
+    boolean asksForHealth = invocation.has("--health");
+    if (asksForHealth
+        || showsUrl
+        || (invocation.format() == OutputFormat.WIDE && terminal.isInteractive())) {
+      columns.add(2, TableColumn.of("UNHEALTHY", HealthText::reason));
+      columns.add(
+          3,
+          new TableColumn(
+              "LAST-SUCCESS",
+              !asksForHealth,
+              Role.VALUE,
+              job -> HealthText.lastSuccess(job, terminal)));
+    }
     if (invocation.has("--parent")) {
       columns.add(1, TableColumn.field("KEY", "child_key"));
     }
