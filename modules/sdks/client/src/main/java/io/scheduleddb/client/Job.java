@@ -88,6 +88,14 @@ public final class Job extends ApiObject {
         .map(word -> EnumNames.constant(Outcome.class, word, Outcome.UNRECOGNIZED));
   }
 
+  /**
+   * Returns the job's health. It is empty for a one-time or finished job, and until all nodes run
+   * release 1.4 or later.
+   */
+  public Optional<JobHealth> health() {
+    return json().object("health").map(JobHealth::new);
+  }
+
   /** Returns the number of consecutive executions that have failed. */
   public int consecutiveFailures() {
     return json().integer("consecutive_failures").map(Math::toIntExact).orElse(0);

@@ -39,6 +39,11 @@ public final class JobFilter {
     return parameter("retrying", retrying);
   }
 
+  /** Selects the healthy or the unhealthy jobs, among those that have a {@link Job#health}. */
+  public JobFilter healthy(boolean healthy) {
+    return parameter("health", healthy ? "healthy" : "unhealthy");
+  }
+
   /** Matches jobs with this label. If called repeatedly, all labels must match. */
   public JobFilter label(String key, String value) {
     return parameter("label", key + ":" + value);

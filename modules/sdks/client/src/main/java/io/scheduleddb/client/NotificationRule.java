@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -13,20 +14,29 @@ import org.jspecify.annotations.Nullable;
  * headers, they are merged into the previous rule's headers.
  */
 public final class NotificationRule {
-  private final String url;
+  private final @Nullable String url;
   private final Map<String, String> headers = new LinkedHashMap<>();
   private @Nullable NotificationFormat format;
   private @Nullable String routingKey;
   private @Nullable Integer after;
   private @Nullable Boolean includeOutput;
+  private @Nullable String overdueAfter;
 
-  private NotificationRule(String url) {
+  private NotificationRule(@Nullable String url) {
     this.url = url;
   }
 
   /** Creates a rule that sends CloudEvents to a URL. */
   public static NotificationRule to(String url) {
     return new NotificationRule(url);
+  }
+
+  /**
+   * Creates a failure rule that uses the destination of the queue, the namespace or the server. Set
+   * {@link #after}, {@link #overdueAfter} or {@link #neverOverdue} on it.
+   */
+  public static NotificationRule toInheritedUrl() {
+    return new NotificationRule(null);
   }
 
   /** Sets the service that the URL belongs to. */
@@ -50,6 +60,23 @@ public final class NotificationRule {
   /** Sends a notification only after a recurring job has failed this many times in a row. */
   public NotificationRule after(int failures) {
     after = failures;
+    return this;
+  }
+
+  /**
+   * Sends the event {@code overdue} if an execution has no outcome after this long. The execution
+   * continues. A {@link JobChange} keeps the previous value unless you set it.
+   *
+   * @param limit from one minute to 30 days
+   */
+  public NotificationRule overdueAfter(Duration limit) {
+    overdueAfter = limit.toString();
+    return this;
+  }
+
+  /** Turns off the event {@code overdue}, also for a stalled schedule or an inherited limit. */
+  public NotificationRule neverOverdue() {
+    overdueAfter = "none";
     return this;
   }
 
@@ -83,6 +110,9 @@ public final class NotificationRule {
     Map<String, @Nullable Object> fields = destination();
     if (failures || after != null) {
       fields.put("after", after);
+    }
+    if (overdueAfter != null) {
+      fields.put("overdue_after", overdueAfter);
     }
     if (includeOutput != null) {
       fields.put("include_output", includeOutput);

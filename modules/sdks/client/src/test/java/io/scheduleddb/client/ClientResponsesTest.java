@@ -127,6 +127,28 @@ class ClientResponsesTest {
   }
 
   @Test
+  void readsTheHealthOfAJob() throws IOException {
+    String page =
+        "{\"jobs\":[{\"health\":{\"status\":\"unhealthy\",\"reason\":\"no_worker\"}},{}]}";
+    try (ScriptedNode node = new ScriptedNode(response(200, page))) {
+      List<Job> jobs = jobs(node).list(new JobFilter().healthy(false)).toList();
+      assertEquals("GET /jobs?health=unhealthy HTTP/1.1", node.onlyRequest().line());
+      JobHealth health = jobs.get(0).health().orElseThrow();
+      assertFalse(health.isHealthy());
+      assertEquals(JobHealth.Reason.NO_WORKER, health.reason().orElseThrow());
+      assertFalse(jobs.get(1).health().isPresent());
+    }
+  }
+
+  @Test
+  void sendsAnOverdueLimitOnlyIfItIsSet() {
+    NotificationRule rule = NotificationRule.toInheritedUrl();
+    assertFalse(rule.fields(true).containsKey("overdue_after"));
+    assertEquals("PT4H", rule.overdueAfter(Duration.ofHours(4)).fields(true).get("overdue_after"));
+    assertEquals("none", rule.neverOverdue().fields(true).get("overdue_after"));
+  }
+
+  @Test
   void throwsTheProblemDetailsOfTheServer() throws IOException {
     String problem =
         "{\"type\":\"/problems/invalid-request\",\"status\":400,\"detail\":\"/a is wrong\",\"errors\":"
