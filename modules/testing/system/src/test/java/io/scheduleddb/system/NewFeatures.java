@@ -102,7 +102,7 @@ final class NewFeatures implements AutoCloseable {
         () ->
             ReleasedRequests.send(
                 node.api(),
-                "POST /jobs {\"delay\":\"1h\",\"unique_key\":\"u\",\"unique_release\":\"failed\"}"),
+                "POST /jobs {\"delay\":\"1h\",\"on_failure\":{\"overdue_after\":\"1h\"}}"),
         it -> it.isOk());
     assertEquals(404, node.api().get("/jobs/new-first").status(), "a refused batch stores nothing");
     assertEach(node, Response::isOk);
