@@ -40,18 +40,28 @@ export interface Envelope {
   after?: Predecessor[];
 }
 
-/** The body of a notification in the format `cloudevents`. A `digest` or `test` has no fields about a job */
+/**
+ * The body of a notification in the format `cloudevents`. A `test` has no fields about a job. Neither has a `digest`,
+ * unless it reports a backlog of overdue executions and describes the oldest
+ */
 export interface Notification {
   /** A human-readable summary. The job's name in it isn't escaped */
   text: string;
-  /** `failed`, `missed`, `recovered`, `paused`, `completed`, `digest` or `test` */
-  event: 'failed' | 'missed' | 'recovered' | 'paused' | 'completed' | 'digest' | 'test' | (string & {});
+  /**
+   * `failed`, `missed`, `overdue`, `recovered`, `paused`, `completed`, `digest` or `test`. An overdue execution has no
+   * `outcome`
+   */
+  event: 'failed' | 'missed' | 'recovered' | 'paused' | 'completed' | 'digest' | 'test' | 'overdue' | (string & {});
   job_id?: string;
-  /** Omitted in the default namespace and in a `digest` */
+  /** Omitted in the default namespace and in a `digest` of notifications */
   namespace?: string;
   name?: string;
   scheduled_at?: string;
   outcome?: Outcome;
+  /** The `state` of an overdue execution, as in the list of executions */
+  state?: string;
+  /** What an overdue execution waits for, as in the list of executions */
+  waiting_for?: string;
   consecutive_failures?: number;
   reason?: string;
   attempts?: number;
@@ -69,9 +79,9 @@ export interface Notification {
   labels?: Record<string, string>;
   /** The related page of the dashboard, if `PUBLIC_URL` is set */
   link?: string;
-  /** In a `digest`: the number of notifications that it combines */
+  /** In a `digest`: the number of notifications that it combines, or of overdue executions */
   count?: number;
-  /** In a `digest`: the time of the first notification */
+  /** In a `digest`: the time of the first notification, or the scheduled time of the oldest overdue execution */
   from?: string;
 }
 
@@ -522,6 +532,7 @@ export interface Job {
   child_key?: string;
   /** The number of consecutive failed executions. Omitted if the latest one didn't fail */
   consecutive_failures?: number;
+  health?: JobHealth;
   created_at: string;
   updated_at: string;
   revision: number;
@@ -1355,9 +1366,14 @@ export interface NoticeRule {
   url?: string;
   /**
    * Only in `on_failure`: the number of consecutive failed executions of a recurring job that triggers a notification,
-   * from 1 to 1000. Default: 1
+   * from 1 to 1000. Default: 1, or the inherited value if the rule has only `overdue_after`
    */
   after?: number;
+  /**
+   * Only in `on_failure`: how long an execution may go without an outcome before the event `overdue` is sent, from 1
+   * minute to 30 days. The execution continues. `none` turns that event off. If omitted, it is inherited
+   */
+  overdue_after?: string;
   /**
    * The service that the URL belongs to: `cloudevents`, `slack`, `teams`, `discord`, `google_chat`, and in `on_failure`
    * also `pagerduty` or `alertmanager`. Default: `cloudevents`
@@ -1391,6 +1407,20 @@ export interface RetryPolicy {
 export interface DueInstant {
   scheduled_at: string;
   local_time: string;
+}
+
+/** Whether the work of a recurring or manual job is being done. One-time and finished jobs have no health */
+export interface JobHealth {
+  /** `healthy` or `unhealthy` */
+  status: 'healthy' | 'unhealthy' | (string & {});
+  /** Why the job is unhealthy: `failed`, `failing`, `no_worker`, `blocked`, `overdue` or `paused` */
+  reason?: 'failed' | 'failing' | 'no_worker' | 'blocked' | 'overdue' | 'paused' | (string & {});
+  /** When the problem began */
+  since?: string;
+  /** A human-readable description of the problem, as it was found. Omitted for `failed` */
+  detail?: string;
+  /** When an execution last completed. Omitted if none has under release 1.4 or later */
+  last_success_at?: string;
 }
 
 export interface ProblemError {
@@ -1859,6 +1889,8 @@ export interface ListJobsQuery {
   retrying?: boolean;
   /** Only the jobs that depend directly on the job with this ID */
   after?: string;
+  /** Only jobs with this `health.status`. One-time and finished jobs match neither value */
+  health?: 'healthy' | 'unhealthy';
   /**
    * `created`: oldest first. `-created`: newest first. `next_due`: earliest first, omitting jobs that have no next
    * scheduled time. With `next_due`, a page can be short or empty and still have a `next_cursor`
@@ -1896,6 +1928,7 @@ export interface ChangeJobsQuery {
   last_outcome?: string[];
   retrying?: boolean;
   after?: string;
+  health?: 'healthy' | 'unhealthy';
   /** The `next_cursor` of the previous page */
   cursor?: string;
   /** The maximum number of jobs to change */
