@@ -431,6 +431,18 @@ spec:
             description: '{{ $value | humanizePercentage }} of its attempts have failed in the last 10 minutes.'
             runbook: docs/alerts.md#scheduleddbhandlerfails
 
+        # The reasons are added up, so that the alert continues when a job's reason changes. The median ignores a node
+        # that is catching up.
+        - alert: ScheduledDbJobsUnhealthy
+          expr: quantile by (namespace, job, environment) (0.5, sum without (reason) (scheduled_db_jobs_unhealthy)) >= 1
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: Jobs of {{ $labels.job }} are failing or stalled
+            description: "Unhealthy jobs: {{ $value }}. Run: scheduled-db jobs list --health unhealthy"
+            runbook: docs/alerts.md#scheduleddbjobsunhealthy
+
         - alert: ScheduledDbMissed
           expr: |
             quantile by (namespace, job, environment) (
@@ -452,8 +464,8 @@ spec:
           annotations:
             summary: Notifications of {{ $labels.job }} could not be delivered
             description: >-
-              About {{ $value | humanize }} notifications failed permanently in the last hour, so job failures may have
-              gone unreported.
+              About {{ $value | humanize }} notifications could not be delivered in the last hour, so job failures may be
+              unreported.
             runbook: docs/alerts.md#scheduleddbnotificationsfailed
 
         - alert: ScheduledDbInFlightLimit
