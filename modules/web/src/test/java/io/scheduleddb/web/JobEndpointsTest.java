@@ -119,6 +119,7 @@ final class JobEndpointsTest {
             + "{\"scheduled_at\":\"2030-01-07T08:00:00.000Z\","
             + "\"local_time\":\"2030-01-07T09:00:00.000+01:00\"}],\"status\":\"pending\","
             + "\"next_due\":\"2030-01-01T08:00:00.000Z\","
+            + "\"health\":{\"status\":\"healthy\"},"
             + STATE
             + "\"revision\":1,\"paused\":false}",
         created.body());
