@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler;
 
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.Job;
@@ -99,6 +100,19 @@ class HealthWatchTest {
     simulation.advance(Duration.ofSeconds(30));
 
     assertEquals(3, simulation.store().reader().count(JobFilter.ALL, 9));
+  }
+
+  /// An older node would reject a job that a client has copied with that field.
+  @Test
+  void healthIsShownOnlyAfterARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_3;
+    create(Duration.ofMinutes(10), 200);
+    assertNull(simulation.scheduler().services().jobs().health(simulation.job("a")));
+
+    simulation.format = LogFormat.NEWEST;
+    simulation.advance(Duration.ofSeconds(10));
+
+    assertTrue(simulation.scheduler().services().jobs().health(simulation.job("a")).isHealthy());
   }
 
   @Test

@@ -211,7 +211,7 @@ class RetryTest {
       simulation.sleep(Duration.between(simulation.now(), in(2 * 86_400 + 60 * minutes + 2)));
       simulation.crash();
       simulation.advance(MINUTE);
-      assertEquals(List.of(Outcome.CANCELLED, Outcome.COMPLETED), simulation.outcomes(id));
+      assertEquals(List.of(Outcome.FAILED, Outcome.COMPLETED), simulation.outcomes(id));
       close();
       simulation = new Simulation(directory.resolve(id), 1);
     }

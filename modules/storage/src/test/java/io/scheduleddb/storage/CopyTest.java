@@ -20,6 +20,7 @@ import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
+import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -30,6 +31,7 @@ import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.NotificationRule;
@@ -133,6 +135,9 @@ class CopyTest {
           .notifications()
           .add(new Notification(place, Notification.Kind.MISSED, Outcome.MISSED, 2, at(2)));
       writer.notifications().defaults(new JobNotifications(new NotificationRule("http://b"), null));
+      Notification closed = new Notification(place, Notification.Kind.CLOSED, null, 0, at(2));
+      writer.health().put(Incident.of(new JobId("gone"), closed, at(3)).queued(closed, at(4)));
+      writer.health().reportedUntil("q", Duration.ofHours(1), at(5));
       KeySecret secret = new KeySecret("00", "ff", null);
       writer
           .apiKeys()

@@ -46,7 +46,7 @@ class LongValueMigrationTest {
   private static final int[] REPEATS = {0, 1, 23, 24, 47, 82, 93, 94, 140, 600};
 
   /// Room for the first page of each table and index that later schemas add.
-  private static final long NEW_TABLES_BYTES = 10 * 4_096;
+  private static final long NEW_TABLES_BYTES = 17 * 4_096;
 
   @TempDir Path directory;
 

@@ -85,7 +85,7 @@ class OverdueAfterTest extends HealthFixture {
   void aParentIsReportedInsteadOfItsChildren() {
     limitQueue();
     JsonObject parent = worker.start("parent", "");
-    worker.children(parent, "", "1", "2");
+    worker.children(parent, WORKER, "1", "2");
     worker.awaitChildren(parent);
     hours(3);
     expect("overdue parent");

@@ -254,7 +254,7 @@ class StalledScheduleTest extends HealthFixture {
     create("a", HOURLY + WORKER + RULE);
     hours(1);
     JsonObject parent = worker.take();
-    worker.children(parent, "", "1", "2", "3", "4", "5", "6");
+    worker.children(parent, WORKER, "1", "2", "3", "4", "5", "6");
     worker.awaitChildren(parent);
     for (int i = 0; i < 5; i++) {
       minutes(40);

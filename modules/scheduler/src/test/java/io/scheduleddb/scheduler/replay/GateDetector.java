@@ -53,6 +53,7 @@ public final class GateDetector implements Predicate<String> {
           "BacklogTurnsTest#aResumeEndsAllHoldsAtOnceDuringARollingUpgrade",
           "DiagnosticsUpgradeTest#requestsSucceedWithoutDiagnosticsDuringARollingUpgrade",
           "HealthWatchTest#aNamespaceHasOneOverflowJobDuringARollingUpgrade",
+          "HealthWatchTest#healthIsShownOnlyAfterARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",
