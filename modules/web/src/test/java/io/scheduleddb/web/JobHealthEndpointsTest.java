@@ -3,7 +3,6 @@ package io.scheduleddb.web;
 import static io.scheduleddb.web.HttpWorker.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
@@ -32,6 +31,11 @@ final class JobHealthEndpointsTest {
     return client.expect(200, "GET", "/jobs/a", "").headers().firstValue("ETag").orElseThrow();
   }
 
+  private int conditionalGet(String tag) {
+    var get = client.server().request("/jobs/a").header("Authorization", "Bearer " + client.key());
+    return client.server().send(get.header("If-None-Match", tag)).statusCode();
+  }
+
   private void stall() {
     client.expect(202, "POST", "/jobs/a/trigger", "");
     http.advance(4_200);
@@ -48,18 +52,18 @@ final class JobHealthEndpointsTest {
     assertEquals(
         "{'status':'healthy'}",
         at(http.send(201, "PUT", "/jobs/a", "{" + NIGHTLY + "}"), "/health"));
-    String created = tag();
+    assertEquals(304, conditionalGet(tag()));
     stall();
     JsonObject health = http.get("/jobs/a").getJsonObject("health");
     assertEquals("'unhealthy' 'no_worker'", at(health, "/status", "/reason"));
     assertEquals(Set.of("status", "reason", "since", "detail"), health.keySet());
     String stalled = tag();
-    assertNotEquals(created, stalled);
+    assertEquals(200, conditionalGet(stalled));
 
     http.report(200, http.take(), "complete", "{}");
     assertEquals(
         Set.of("status", "last_success_at"), http.get("/jobs/a").getJsonObject("health").keySet());
-    assertFalse(Set.of(created, stalled).contains(tag()));
+    assertEquals(200, conditionalGet(stalled));
     var delete =
         client
             .server()

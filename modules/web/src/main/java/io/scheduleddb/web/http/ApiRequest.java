@@ -13,8 +13,8 @@ import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.cluster.ClusterService;
+import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
@@ -175,16 +175,12 @@ public record ApiRequest(
     return new Precondition.Revision(Long.parseLong(revision.group(1)));
   }
 
-  /// Returns a job's `ETag`. The revision is followed by a number for the failures and the health,
-  /// which can change while the revision stays the same. `If-Match` compares only the revision.
+  /// Returns a job's `ETag`. Besides the revision, the tag includes the number of consecutive
+  /// failures, which can change while the revision stays the same. `If-Match` compares only the
+  /// revision.
   public static String tag(Job job) {
-    int state = job.streak().failures();
-    JobHealth health = JobHealth.of(job);
-    if (health != null && (health.lastSuccess() != null || health.detail() != null)) {
-      // A string has the same hash on every node. Older nodes accept at most nine digits.
-      state = 1 + Math.floorMod((state + " " + health).hashCode(), 999_999_999);
-    }
-    return "\"" + job.revision() + (state == 0 ? "" : "." + state) + "\"";
+    int failures = job.streak().failures();
+    return "\"" + job.revision() + (failures == 0 ? "" : "." + failures) + "\"";
   }
 
   /// Returns whether the client's copy of the job is current: `If-None-Match` is `*` or lists the
@@ -195,7 +191,16 @@ public record ApiRequest(
     }
     String tags = String.join(",", request.headers().values(HeaderNames.IF_NONE_MATCH));
     return tags.strip().equals("*")
-        || ETAG.matcher(tags).results().anyMatch(tag -> tag.group().endsWith(tag(job)));
+        || (!hasNewerHealth(job)
+            && ETAG.matcher(tags).results().anyMatch(tag -> tag.group().endsWith(tag(job))));
+  }
+
+  /// Returns whether a job's health may have changed since its revision, which its tag doesn't
+  /// show.
+  private static boolean hasNewerHealth(Job job) {
+    HealthRecord health = job.healthRecord();
+    return health.stall() != null
+        || (health.lastSuccess() != null && health.lastSuccess().isAfter(job.updatedAt()));
   }
 
   /// Like [#ifMatch], but also accepts `If-None-Match: *`, which allows only creating the job.
