@@ -68,6 +68,10 @@ final class HealthCheck {
     deadlines.add(until);
   }
 
+  boolean hasLargeBacklog() {
+    return oneTime.hasLargeBacklog();
+  }
+
   boolean isDone() {
     return lastWithIncident == null;
   }

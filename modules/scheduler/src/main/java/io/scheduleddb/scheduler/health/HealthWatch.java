@@ -7,8 +7,10 @@ import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.leader.LeaderTask;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs a [HealthCheck] once a minute. It logs only what has changed, and never resends a command,
 /// because the next check finds again whatever was lost.
 public final class HealthWatch implements LeaderTask {
-  static final Duration INTERVAL = Duration.ofMinutes(1);
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
 
   /// How long work may catch up after an outage or a delivery pause.
   private static final Duration CATCH_UP = Duration.ofMinutes(5);
@@ -31,6 +33,8 @@ public final class HealthWatch implements LeaderTask {
 
   private static final Duration REST_PER_JOB = Duration.ofMillis(1);
 
+  private static final int MAX_SLOW_CHECKS = 8;
+
   /// How often a test clock repeats a check that keeps finding something.
   private static final int MAX_CHECKS_PER_INSTANT = 8;
 
@@ -39,6 +43,12 @@ public final class HealthWatch implements LeaderTask {
   private final Sightings sightings = new Sightings();
   private final Map<String, Instant> restingQueues = new HashMap<>();
   private @Nullable HealthCheck check;
+
+  /// The checks that count a large backlog. They continue one at a time between the others, so that
+  /// they delay no other queue's report.
+  private final Deque<HealthCheck> slowChecks = new ArrayDeque<>();
+
+  private Instant nextSlowPageAt = Instant.MIN;
   private Instant nextAt = Instant.MIN;
   private Instant caughtUpAt = Instant.MIN;
 
@@ -57,7 +67,7 @@ public final class HealthWatch implements LeaderTask {
 
   @Override
   public void lead(Inbox.Message.Leading epoch, Instant now) {
-    check = null;
+    abandonChecks();
     lastCommand = CompletableFuture.completedFuture(null);
     nextAt = now.plus(INTERVAL);
     activeAt = epoch.since().equals(Instant.MAX) ? Instant.MIN : epoch.since();
@@ -71,7 +81,7 @@ public final class HealthWatch implements LeaderTask {
     if (context.reader().deliveryState() instanceof DeliveryState.Active(Instant resumedAt)
         && resumedAt != null) {
       caughtUpAt = OpenExecution.latest(caughtUpAt, resumedAt.plus(CATCH_UP));
-      check = null;
+      abandonChecks();
     }
   }
 
@@ -86,24 +96,50 @@ public final class HealthWatch implements LeaderTask {
   public @Nullable Instant step(Instant now) {
     if (now.isAfter(activeAt.plus(MAX_SILENCE)) || now.plus(MAX_SILENCE).isBefore(activeAt)) {
       caughtUpAt = now.plus(CATCH_UP);
-      check = null;
+      abandonChecks();
       nextAt = now;
     }
     activeAt = now;
     if (!now.isBefore(nextAt) && context.fence().log().tracksHealth()) {
       proceed(check == null ? newCheck(now, now) : check, now);
     }
+    if (check == null && !slowChecks.isEmpty()) {
+      if (!now.isBefore(nextSlowPageAt)) {
+        readPage(slowChecks.element(), now);
+        slowChecks.removeIf(HealthCheck::isDone);
+        nextSlowPageAt = now.plus(PAGE_INTERVAL);
+      }
+      return nextSlowPageAt;
+    }
     // Between checks, the dispatcher's idle steps are frequent enough.
     return check == null ? null : nextAt;
   }
 
-  private void proceed(HealthCheck current, Instant now) {
+  private void abandonChecks() {
+    if (check != null || !slowChecks.isEmpty()) {
+      restingQueues.clear();
+    }
+    check = null;
+    slowChecks.clear();
+    nextSlowPageAt = Instant.MIN;
+  }
+
+  private void readPage(HealthCheck current, Instant now) {
     if (lastCommand.isDone()) {
       current
           .proceed(now)
           .forEach(command -> lastCommand = context.commandSender().submit(command));
     }
-    check = current.isDone() ? null : current;
+  }
+
+  private void proceed(HealthCheck current, Instant now) {
+    readPage(current, now);
+    if (!current.isDone() && current.hasLargeBacklog() && slowChecks.size() < MAX_SLOW_CHECKS) {
+      slowChecks.add(current);
+      check = newCheck(now, now);
+    } else {
+      check = current.isDone() ? null : current;
+    }
     nextAt =
         check != null
             ? now.plus(PAGE_INTERVAL)
@@ -134,6 +170,8 @@ public final class HealthWatch implements LeaderTask {
     if (!target.isBefore(nextAt)
         && context.fence().log().tracksHealth()
         && context.reader().deliveryState() instanceof DeliveryState.Active) {
+      nextAt = check == null ? nextAt : now.plus(INTERVAL);
+      abandonChecks();
       HealthCheck whole = newCheck(now, target);
       List<IncidentCommand> commands = new ArrayList<>();
       while (!whole.isDone()) {
@@ -143,8 +181,6 @@ public final class HealthWatch implements LeaderTask {
         commands.forEach(context.commandSender()::sendOnce);
         return now;
       }
-      nextAt = check == null ? nextAt : now.plus(INTERVAL);
-      check = null;
       stop = Collections.min(List.of(target, OpenExecution.latest(nextAt, whole.nextDeadline())));
     }
     checksAtThisInstant = 0;

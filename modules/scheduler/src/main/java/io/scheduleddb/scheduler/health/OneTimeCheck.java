@@ -37,6 +37,9 @@ final class OneTimeCheck {
 
   private static final Duration MAX_REST = ReportBacklog.MIN_INTERVAL;
 
+  /// The executions of a queue that take a check a few seconds.
+  private static final int LARGE_BACKLOG = 6_000;
+
   private static final class Backlog {
     final NotificationRules rules;
     final Duration limit;
@@ -57,8 +60,10 @@ final class OneTimeCheck {
   private final Map<String, Instant> restingUntil;
   private final Set<String> skipped;
   private final Map<String, Backlog> backlogs = new TreeMap<>();
+  private boolean hasLargeBacklog;
 
-  /// @param restingUntil the queues whose size has earned them a break; this check updates it
+  /// @param restingUntil the queues that checks skip for a while because of their size; this check
+  ///   updates it
   OneTimeCheck(Instant now, Deadlines deadlines, Map<String, Instant> restingUntil) {
     this.now = now;
     this.deadlines = deadlines;
@@ -70,6 +75,11 @@ final class OneTimeCheck {
   /// Returns the queues whose executions with an inherited limit need no further examination.
   Set<String> skippedQueues() {
     return skipped;
+  }
+
+  /// Returns whether it is counting a large queue, which later checks leave to it.
+  boolean hasLargeBacklog() {
+    return hasLargeBacklog;
   }
 
   /// Returns whether an execution must be reported by itself, and otherwise counts it if it is
@@ -120,7 +130,10 @@ final class OneTimeCheck {
       }
       backlogs.put(queue, backlog);
     }
-    backlog.examined++;
+    if (++backlog.examined == LARGE_BACKLOG) {
+      restingUntil.put(queue, now.plus(MAX_REST));
+      hasLargeBacklog = true;
+    }
     return backlog;
   }
 
@@ -156,7 +169,7 @@ final class OneTimeCheck {
     backlogs.forEach((queue, backlog) -> {
       Duration rest =
           Collections.min(List.of(REST_PER_EXECUTION.multipliedBy(backlog.examined), MAX_REST));
-      if (rest.compareTo(HealthWatch.INTERVAL) > 0) {
+      if (backlog.examined >= LARGE_BACKLOG) {
         restingUntil.put(queue, now.plus(rest));
       }
       backlog.groups.keySet().retainAll(backlog.withNews);
