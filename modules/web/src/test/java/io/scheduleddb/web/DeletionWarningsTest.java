@@ -50,7 +50,13 @@ final class DeletionWarningsTest {
   }
 
   @Test
-  void aScheduleEndsWithItsLastPredecessor() {
+  void aScheduleEndsWithAnyPredecessorThatItNeeds() {
+    assertEquals(List.of("end"), delete("left"));
+  }
+
+  @Test
+  void aScheduleThatAcceptsAnyOutcomeEndsWithItsLastPredecessor() {
+    client.expect(200, "PUT", "/jobs/end", "{'after':['left','right'],'after_outcome':'any'}");
     assertEquals(List.of(), delete("left"));
     assertEquals(List.of("end"), delete("right"));
   }

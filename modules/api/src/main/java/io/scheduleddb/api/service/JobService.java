@@ -63,8 +63,8 @@ public interface JobService {
   /// Returns warnings about valid settings that probably won't do what the user expects.
   List<String> warnings(JobDraft draft);
 
-  /// Returns the first few recurring jobs whose schedules would end if `deleted` were deleted. Each
-  /// is mapped to a deleted job that it depends on, directly or not.
+  /// Returns the first few recurring jobs whose schedules would end if `deleted` were deleted or
+  /// cancelled. Each is mapped to a deleted job that it depends on, directly or not.
   ///
   /// @param isDeletedLater selects further jobs to leave out
   Map<JobId, JobId> endedByDeleting(List<JobId> deleted, Predicate<Job> isDeletedLater);

@@ -16,10 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// The `apply` command, which updates the server to match a set of files.
 public final class ApplyCommand {
+  private static final int MAX_BULK_IDS = 1_000;
+
   private final Invocation invocation;
   private final Terminal terminal;
   private final boolean dryRun;
@@ -70,6 +74,9 @@ public final class ApplyCommand {
     for (int i = 0; i < changes.size(); i++) {
       terminal.progress("Applying", i, changes.size());
       apply(changes.get(i));
+    }
+    if (dryRun && !obsolete.isEmpty()) {
+      previewDeletion(obsolete, resources);
     }
     for (int i = 0; i < obsolete.size(); i++) {
       terminal.progress("Pruning", i, obsolete.size());
@@ -179,6 +186,29 @@ public final class ApplyCommand {
     return obsolete.values().stream().anyMatch(job -> !JobDocuments.names(job, "after").isEmpty())
         ? sorted.reversed()
         : sorted;
+  }
+
+  /// Shows the server's warnings about schedules that pruning would end. The jobs in the files
+  /// don't count, because they would no longer depend on a pruned job.
+  private void previewDeletion(List<String> obsolete, List<Resource> resources) {
+    Stream.concat(
+            obsolete.stream(),
+            resources.stream().filter(each -> each.kind() == Resource.Kind.JOB).map(Resource::name))
+        .forEach(id -> invocation.server().ignoreWarnings("the schedule of job " + id + " ends"));
+    try {
+      for (List<String> ids :
+          obsolete.stream().gather(Gatherers.windowFixed(MAX_BULK_IDS)).toList()) {
+        JsonObject body =
+            JsonDocuments.JSON
+                .createObjectBuilder()
+                .add("action", "delete")
+                .add("ids", JsonDocuments.JSON.createArrayBuilder(ids))
+                .build();
+        invocation.server().send("POST", RequestUrl.of("jobs", "bulk").with("dry_run", true), body);
+      }
+    } catch (RefusedException e) {
+      terminal.say("Could not check for dependents of the pruned jobs: " + e.detail());
+    }
   }
 
   private void delete(String id) {

@@ -126,7 +126,7 @@ public final class JobChangeCommands {
     if (change == Change.MOVE && invocation.option("--by") == null) {
       throw CliException.usage("missing --by: specify a duration, such as --by 1h");
     }
-    if (change == Change.DELETE) {
+    if (change == Change.DELETE || change == Change.CANCEL) {
       ids.forEach(id -> invocation.server().ignoreWarnings("the schedule of job " + id + " ends"));
     }
     boolean waits = invocation.has("--wait") || invocation.has("--wait-timeout");

@@ -4,6 +4,8 @@ import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.GraphNode;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.schedule.AfterOutcome;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
 import java.util.ArrayDeque;
@@ -15,7 +17,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the recurring jobs that a deletion leaves without a predecessor that can run. The result
+/// Finds the recurring jobs that a deletion leaves without a predecessor that they need. The result
 /// is for warnings, so it may be incomplete in a large graph. An instance serves one search.
 final class EndedDependents {
   private static final int MAX_FOUND_JOBS = 10;
@@ -67,6 +69,12 @@ final class EndedDependents {
   private boolean ends(long job) {
     if (!keepsRunning(graph.node(job))) {
       return false;
+    }
+    Job dependent = reader.job(job);
+    if (dependent != null
+        && dependent.spec().schedule() instanceof Schedule.After after
+        && after.outcome() == AfterOutcome.COMPLETED) {
+      return true;
     }
     List<Dependency> edges = graph.predecessors(job);
     edgesLeft -= edges.size();

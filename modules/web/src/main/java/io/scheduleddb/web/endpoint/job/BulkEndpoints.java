@@ -101,7 +101,9 @@ public final class BulkEndpoints {
             node.services().deliveries(),
             node.clock());
     Map<JobId, JobId> ended =
-        form.action() == BulkForm.Action.DELETE ? endedByDeleting(selection, request) : Map.of();
+        form.action() == BulkForm.Action.DELETE || form.action() == BulkForm.Action.CANCEL
+            ? endedByDeleting(selection, request)
+            : Map.of();
     Map<JobId, Problem> refusals = new ConcurrentHashMap<>();
     Set<JobId> recurring = new HashSet<>();
     Set<JobId> sleeping = new HashSet<>();

@@ -156,13 +156,17 @@ public final class JobWriteEndpoints {
 
   public static ApiResponse cancel(ApiRequest exchange) {
     String reason = ControlForm.read(exchange.content().text(), "reason").reason;
+    Map<JobId, JobId> ended =
+        exchange.parts().scheduling().endedByDeleting(List.of(exchange.id()), _ -> false);
     Reply.Cancelled cancelled =
         exchange.parts().scheduling().cancel(exchange.id(), reason, exchange.ifMatch());
     JsonBuffer out = new JsonBuffer().open('{');
     LocalNames.write("job_id", cancelled.job().id().value(), out);
     out.name("status").text(cancelled.inFlight() ? "in_flight" : "cancelled");
     JobWriter.writeState(cancelled.job(), out);
-    return ApiResponse.ok(out.close('}')).with(etag(cancelled.job()));
+    return ApiResponse.ok(out.close('}'))
+        .with(etag(cancelled.job()))
+        .warning(JobWarnings.ofDeletion(ended, Set.of()));
   }
 
   public static ApiResponse delete(ApiRequest exchange) {
