@@ -38,7 +38,8 @@ class HealthStoreTest extends StoreContract {
     return StoreSamples.hourly(number)
         .as(status)
         .withHealth(
-            new HealthRecord(at(1), at(2), at(3), at(4), stall, at(6), 7, 8, at(9), at(10)));
+            new HealthRecord(
+                at(1), at(2), at(3), at(4), stall, at(6), 7, 8, at(9), at(10), at(11)));
   }
 
   private static SlotEntry entry(Instant start, long job, int due, int attempt) {

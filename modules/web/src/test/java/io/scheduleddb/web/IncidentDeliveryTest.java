@@ -66,15 +66,16 @@ class IncidentDeliveryTest extends HealthFixture {
 
   @Test
   @Tag("extended")
-  void aLostDigestIsRepeatedForAllOfItsSchedules() {
+  void aLostDigestIsRepeatedForAllOfItsJobs() {
     scheduler.receiver.respondAt(ALARMS, 404);
     for (int i = 0; i < 30; i++) {
       createFailing("j" + i, NIGHTLY + RULE);
+      createFailing("once" + i, "'delay':'1h'" + RULE);
     }
     hours(2);
     scheduler.receiver.respondAt(ALARMS, 200);
     hours(12);
-    assertEquals(30, received().stream().mapToInt(body -> body.getInt("count", 1)).sum());
+    assertEquals(60, received().stream().mapToInt(body -> body.getInt("count", 1)).sum());
   }
 
   @Test
@@ -150,5 +151,16 @@ class IncidentDeliveryTest extends HealthFixture {
         "{" + HOURLY + WEBHOOK + rule("'after':2,'overdue_after':'4h'") + "}");
     hours(3);
     expect();
+  }
+
+  @Test
+  @Tag("extended")
+  void theAlertOfADependentIsResolvedWhenItsScheduleEnds() {
+    create("a", HOURLY + WORKER);
+    create("b", "'after':['a']" + WEBHOOK + PAGERDUTY);
+    hours(4);
+    http.send(204, "DELETE", "/jobs/a", "");
+    hours(48);
+    expect("trigger", "resolve");
   }
 }

@@ -315,4 +315,79 @@ class StalledScheduleTest extends HealthFixture {
     hours(4);
     expect();
   }
+
+  @Test
+  @Tag("extended")
+  void aJoinThatLosesOnePredecessorWarnsAndIsReported() {
+    create("a", HOURLY + WEBHOOK + RULE);
+    create("b", "'after':['a']" + WEBHOOK + RULE);
+    create("join", "'after':['a','b']" + WEBHOOK + RULE);
+    assertHas("the schedule of job join ends", worker.warning(200, "/jobs/b/cancel"));
+    hours(5);
+    expect("overdue join");
+  }
+
+  @Test
+  @Tag("extended")
+  void aDependentIsReportedBehindARootThatKeepsFailingOrSkipsNothing() {
+    respond("a", 400);
+    create("a", HOURLY + WEBHOOK);
+    create("b", "'after':['a']" + WEBHOOK + RULE);
+    hours(1);
+    expect();
+    hours(2);
+    expect("overdue b");
+    create("c", "'fixed_delay':'1h'" + WORKER);
+    create("d", "'after':['c']" + WEBHOOK + RULE);
+    hours(3);
+    expect("overdue d");
+  }
+
+  @Test
+  @Tag("extended")
+  void leasesThatExpireAfterTheirReplacementAreFailures() {
+    respond("a", 202);
+    create(
+        "a",
+        "'interval':'PT30M','completion':'callback','overlap_policy':'replace'" + WEBHOOK + RULE);
+    hours(5);
+    expect("overdue a");
+    assertEquals("failing", health("a"));
+  }
+
+  @ParameterizedTest
+  @Tag("extended")
+  @ValueSource(strings = {"PT1H", "PT5M"})
+  void aBacklogAtTheCallRateHidesNeitherTheScheduleNorItsReport(String interval) {
+    http.send(201, "PUT", "/namespaces/t", "{'call_rate':{'starts':2,'per':'1h'}}");
+    for (int i = 0; i < 30; i++) {
+      http.send(201, "POST", "/namespaces/t/jobs", "{'delay':'0s'" + WEBHOOK + "}");
+    }
+    http.send(
+        201,
+        "PUT",
+        "/namespaces/t/jobs/a",
+        "{'interval':'" + interval + "'" + WEBHOOK + RULE + "}");
+    hours(3);
+    expect("overdue a");
+  }
+
+  @Test
+  @Tag("extended")
+  void aStallEndsWhenItsExecutionContinuesOrIsCancelled() {
+    create("a", NIGHTLY + WORKER + RULE);
+    create("b", "'manual':true,'queue':'q','handler':'other'");
+    String due = http.send(202, "POST", "/jobs/b/trigger", "").getString("scheduled_at");
+    hours(3);
+    expect("overdue a");
+    assertEquals("no_worker", health("b"));
+
+    worker.sleep(worker.take(), "5h");
+    worker.post("/jobs/b/executions/" + due + "/cancel", "");
+    minutes(2);
+    assertEquals(List.of("healthy", "healthy"), List.of(health("a"), health("b")));
+    hours(5);
+    work();
+    expect("recovered a");
+  }
 }

@@ -43,6 +43,11 @@ public record Notification(
     return place.isAboutFailures() ? name : name + "-ok";
   }
 
+  /// Returns whether a job delivers a notification that isn't known to be from `on_success`.
+  public static boolean mayReportTrouble(JobId job) {
+    return job.isNotification() && !job.value().endsWith("-ok");
+  }
+
   /// Returns the IDs of the overflow jobs, which deliver a namespace's notifications while it is at
   /// a limit. Each destination uses one at a time.
   public static List<JobId> overflowJobs(NamespaceName namespace) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lostTimes the number of executions that were skipped or replaced because of another
 /// @param replacedSince the start of the first of the executions that have replaced each other
 /// @param failingSince since when the attempts of those executions have failed without progress
+/// @param expiredAt when the lease of the last of them expired, or null if it ended otherwise
 public record HealthRecord(
     @Nullable Instant lastSuccess,
     @Nullable Instant recoveredAt,
@@ -25,9 +26,10 @@ public record HealthRecord(
     int supersededFailures,
     int lostTimes,
     @Nullable Instant replacedSince,
-    @Nullable Instant failingSince) {
+    @Nullable Instant failingSince,
+    @Nullable Instant expiredAt) {
   public static final HealthRecord NONE =
-      new HealthRecord(null, null, null, null, null, null, 0, 0, null, null);
+      new HealthRecord(null, null, null, null, null, null, 0, 0, null, null, null);
 
   /// Returns the record after a success.
   public HealthRecord succeeded(Instant now) {
@@ -58,7 +60,8 @@ public record HealthRecord(
     });
   }
 
-  /// Returns the record after a pause, resume or cancel, which keeps only what outcomes have shown.
+  /// Returns the record after a stall has ended without a success, which keeps only what outcomes
+  /// have shown.
   public HealthRecord restarted() {
     return copy(
             it -> {
@@ -69,11 +72,17 @@ public record HealthRecord(
         .withoutReplaced();
   }
 
+  /// Counts a lost time, up to the most that a rule needs, so that a long stall stops writing.
+  public HealthRecord withLostTime() {
+    return copy(it -> it.lostTimes = Math.min(lostTimes + 1, NotificationRule.MOST_FAILURES));
+  }
+
   /// Returns a copy in which the next execution doesn't continue any that were replaced.
   public HealthRecord withoutReplaced() {
     return copy(it -> {
       it.replacedSince = null;
       it.failingSince = null;
+      it.expiredAt = null;
     });
   }
 
@@ -89,6 +98,7 @@ public record HealthRecord(
     public int lostTimes = HealthRecord.this.lostTimes;
     public @Nullable Instant replacedSince = HealthRecord.this.replacedSince;
     public @Nullable Instant failingSince = HealthRecord.this.failingSince;
+    public @Nullable Instant expiredAt = HealthRecord.this.expiredAt;
 
     private Changes() {}
   }
@@ -107,6 +117,7 @@ public record HealthRecord(
         it.supersededFailures,
         it.lostTimes,
         it.replacedSince,
-        it.failingSince);
+        it.failingSince,
+        it.expiredAt);
   }
 }

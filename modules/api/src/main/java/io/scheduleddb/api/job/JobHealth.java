@@ -1,5 +1,6 @@
 package io.scheduleddb.api.job;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,9 @@ public record JobHealth(
     @Nullable Instant since,
     @Nullable String detail,
     @Nullable Instant lastSuccess) {
+
+  /// How long work may be stuck before its job is unhealthy.
+  public static final Duration PATIENCE = Duration.ofHours(1);
 
   /// Why a job is unhealthy. The names are stored, so they must never change.
   public enum Reason {

@@ -9,6 +9,7 @@ import io.scheduleddb.api.schema.HealthCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The commands with which the leader reports work that isn't happening. None changes an execution.
 public sealed interface IncidentCommand extends Command {
@@ -22,8 +23,9 @@ public sealed interface IncidentCommand extends Command {
     }
   }
 
+  /// @param stall null if the job's stall has ended
   /// @param since when the stall began
-  record Finding(long job, Stall stall, Instant since) {}
+  record Finding(long job, @Nullable Stall stall, Instant since) {}
 
   /// Reports the executions of a queue that have exceeded an inherited `limit` by `until`. Applies
   /// only if the last such report is an hour older.
@@ -82,13 +84,13 @@ public sealed interface IncidentCommand extends Command {
 
     private static void writeFinding(ProtoWriter out, Finding finding) {
       out.number(1, finding.job());
-      out.message(2, finding.stall(), HealthCodec::writeStall);
+      out.maybeMessage(2, finding.stall(), HealthCodec::writeStall);
       out.time(3, finding.since());
     }
 
     private static Finding readFinding(ProtoReader reader) {
       ProtoFields in = reader.fields();
-      return new Finding(in.number(1), in.message(2, HealthCodec::readStall), in.time(3));
+      return new Finding(in.number(1), in.maybeMessage(2, HealthCodec::readStall), in.time(3));
     }
 
     private static void writeBacklog(ProtoWriter out, ReportBacklog report) {

@@ -28,6 +28,7 @@ public final class HealthCodec {
     out.number(8, record.lostTimes());
     out.maybeTime(9, record.replacedSince());
     out.maybeTime(10, record.failingSince());
+    out.maybeTime(11, record.expiredAt());
     return out.toBytes();
   }
 
@@ -46,7 +47,8 @@ public final class HealthCodec {
         in.small(7),
         in.small(8),
         in.maybeTime(9),
-        in.maybeTime(10));
+        in.maybeTime(10),
+        in.maybeTime(11));
   }
 
   public static void writeStall(ProtoWriter out, Stall stall) {

@@ -1,8 +1,9 @@
 package io.scheduleddb.scheduler.dispatch;
 
-import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
@@ -28,6 +29,10 @@ final class NamespaceLimiter implements CallLimit {
   /// Distinguishes the scope of a namespace from that of a host. A host name never contains a
   /// space.
   static final String PREFIX = "namespace ";
+
+  /// Reports of trouble are counted separately, so that they never wait for the backlog that they
+  /// report.
+  private static final String ALERTS = " (alerts)";
 
   private static final int PAGE = 1_000;
 
@@ -60,7 +65,8 @@ final class NamespaceLimiter implements CallLimit {
     while (!page.isEmpty()) {
       for (Namespace namespace : page) {
         if (namespace.quota().limitsCalls()) {
-          all.put(scope(namespace.name()), namespace.quota());
+          all.put(PREFIX + namespace.name(), namespace.quota());
+          all.put(PREFIX + namespace.name() + ALERTS, namespace.quota());
         }
       }
       page = store.namespaces(page.getLast().name().value(), PAGE);
@@ -82,13 +88,13 @@ final class NamespaceLimiter implements CallLimit {
     if (quotas.isEmpty()) {
       return null;
     }
-    String scope = scope(job.id().namespace());
+    String scope = scope(job.id());
     return quotas.containsKey(scope) ? scope : null;
   }
 
-  /// Returns the scope of a namespace, whether or not it limits calls.
-  static String scope(NamespaceName namespace) {
-    return PREFIX + namespace;
+  /// Returns the scope of a job's calls, whether or not its namespace limits them.
+  static String scope(JobId job) {
+    return PREFIX + job.namespace() + (Notification.mayReportTrouble(job) ? ALERTS : "");
   }
 
   /// Returns the limiter for the namespaces' permits and waiting entries. It treats each namespace

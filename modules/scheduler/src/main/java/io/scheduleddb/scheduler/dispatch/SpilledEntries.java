@@ -194,7 +194,7 @@ final class SpilledEntries {
     if (wanted.containsKey(search)) {
       return search;
     }
-    String quota = NamespaceLimiter.scope(namespace);
+    String quota = NamespaceLimiter.scope(job.id());
     return wanted.containsKey(quota)
         ? quota
         : lane(HostLimiter.host(job.spec().target()), namespace);

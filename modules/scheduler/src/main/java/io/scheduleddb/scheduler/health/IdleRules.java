@@ -10,8 +10,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
@@ -24,11 +24,11 @@ import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.policy.FailedAttempts;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import io.scheduleddb.scheduler.step.StepRecords;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +36,6 @@ import org.jspecify.annotations.Nullable;
 /// Decides whether an open execution is idle: nothing works on it, and it doesn't wait on purpose.
 /// An instance lasts for one page of a check.
 final class IdleRules {
-  /// How long an execution may be idle before its job is unhealthy.
-  static final Duration PATIENCE = Duration.ofHours(1);
-
-  /// A shorter lease may be just one round of snoozing or releasing.
-  private static final Duration MIN_WORK = Duration.ofMinutes(1);
-
   /// The open children that stand for those of a parent, and the same limit for all descendants.
   private static final int MAX_CHILDREN = 8;
 
@@ -86,21 +80,20 @@ final class IdleRules {
           case ExecutionProgress.Retrying _, ExecutionProgress.SuspendedInPause _ -> null;
         };
     if (state.kind() == ExecutionProgress.Kind.SLEEPING
-        || (idle != null && !idle.since.plus(PATIENCE).isAfter(now))) {
+        || (idle != null && !idle.since.plus(JobHealth.PATIENCE).isAfter(now))) {
       return idle;
     }
     FailedAttempts failed = FailedAttempts.of(job, entry, reader.notes(), reader::attempts);
     // An attempt that is running or about to start may yet succeed, so its time doesn't count.
     return failed != null
             && (state instanceof ExecutionProgress.Retrying
-                || !failed.first().plus(PATIENCE).isAfter(failed.last()))
+                || !failed.first().plus(JobHealth.PATIENCE).isAfter(failed.last()))
         ? new Idle(JobHealth.Reason.FAILING, failed.first(), open)
         : idle;
   }
 
   private @Nullable Idle running(OpenExecution open, Sightings.Seen seen) {
-    StoredLease lease = open.lease();
-    if (lease == null || lease.timing().leasedAt().plus(MIN_WORK).isBefore(now)) {
+    if (open.lease() == null || open.hasLongLease(now)) {
       seen.working = now;
     }
     return null;
@@ -117,9 +110,18 @@ final class IdleRules {
     }
     QueueTicket ticket = entry.state() == ExecutionState.Untimed.QUEUED ? open.ticket() : null;
     if (ticket == null) {
+      // A call limit can make each execution wait until the misfire policy drops it for the next.
+      Instant first =
+          open.job().spec().policies().overlap() == Policies.Overlap.REPLACE
+                  || !entry.due().equals(open.job().nextDue())
+              ? null
+              : open.job().healthRecord().replacedSince();
       return entry.at().isAfter(now)
           ? null
-          : new Idle(JobHealth.Reason.BLOCKED, latest(entry.at(), seen.working), open);
+          : new Idle(
+              JobHealth.Reason.BLOCKED,
+              latest(Objects.requireNonNullElse(first, entry.at()), seen.working),
+              open);
     }
     // An execution takes over the place of one that it replaces.
     Instant since = entry.isFirst() && open.lease() == null ? ticket.since() : ticket.asked();

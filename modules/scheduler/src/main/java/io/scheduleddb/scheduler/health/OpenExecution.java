@@ -14,13 +14,15 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An open execution with its job, and the times from which its delays count.
 record OpenExecution(Job job, SlotEntry entry, JobStore.Reader reader) {
+
+  /// A shorter lease may be just one round of snoozing or releasing.
+  private static final Duration MIN_WORK = Duration.ofMinutes(1);
 
   /// Returns the latest of the times that aren't null.
   static Instant latest(Instant first, @Nullable Instant... others) {
@@ -35,7 +37,8 @@ record OpenExecution(Job job, SlotEntry entry, JobStore.Reader reader) {
   /// before the job's last resume.
   Instant start(Instant now) {
     HealthRecord record = job.healthRecord();
-    Instant due = Objects.requireNonNullElse(record.replacedSince(), entry.due());
+    Instant first = record.replacedSince();
+    Instant due = first != null && first.isBefore(entry.due()) ? first : entry.due();
     Instant planned =
         switch (entry.cause().origin()) {
           case SCHEDULED ->
@@ -103,6 +106,13 @@ record OpenExecution(Job job, SlotEntry entry, JobStore.Reader reader) {
         .flatMap(step -> Stream.ofNullable(step.endedAt()))
         .max(Instant::compareTo)
         .orElse(null);
+  }
+
+  boolean hasLongLease(Instant now) {
+    StoredLease lease = lease();
+    return lease != null
+        && lease.phase().isOpen()
+        && lease.timing().leasedAt().plus(MIN_WORK).isBefore(now);
   }
 
   /// Returns whether it is suspended, and hasn't been woken.

@@ -15,6 +15,7 @@ import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.health.IdleRules.Idle;
 import io.scheduleddb.scheduler.notification.NotificationRules;
 import io.scheduleddb.scheduler.notification.OpenState;
+import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// Decides whether an open execution makes its recurring job unhealthy, and whether the job's rule
 /// calls for a notification.
 record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlines) {
-  /// A schedule that waits for its execution has no times to lose, so each day counts as one.
+  /// Without a next time, each day counts as a lost one. If the job can't advance past that time,
+  /// each hour does.
   private static final Duration LOST_PERIOD = Duration.ofDays(1);
 
   /// Returns what has to be logged about an execution, or null if the job's health shows it
@@ -33,16 +35,19 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
     Job job = open.job();
     NotificationRules rules = NotificationRules.of(job, open.reader());
     Duration limit = rules.overdueAfter();
-    Idle idle = stalled(open);
+    Idle found = idleRules.of(open);
+    Idle idle = found == null ? null : stalled(open, found);
     Instant overdueAt = limit != null && limit.isPositive() ? exceeded(open, limit) : null;
+    Stall known = job.healthRecord().stall();
     if (idle == null && overdueAt == null) {
-      return null;
+      return found == null && known != null && hasEnded(known, open)
+          ? new IncidentCommand.Finding(job.number(), null, progress.now())
+          : null;
     }
     boolean notifies =
         limit == null && idle != null
             ? job.streak().failures() + lostTimes(open, idle, rules.after()) + 1 >= rules.after()
             : overdueAt != null;
-    Stall known = job.healthRecord().stall();
     if (known != null && (known.notifies() || !notifies) && !hasNewReason(open, idle, known)) {
       return null;
     }
@@ -56,6 +61,13 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
         job.number(), stall, idle == null ? Objects.requireNonNull(overdueAt) : idle.since());
   }
 
+  /// Returns whether a stalled execution, which is no longer idle, will take a while to succeed.
+  private boolean hasEnded(Stall known, OpenExecution open) {
+    return known.due().equals(open.entry().due())
+        && (open.isSuspended()
+            || (known.reason() != JobHealth.Reason.FAILING && open.hasLongLease(progress.now())));
+  }
+
   /// Several stalled executions must not take turns in changing the reason.
   private static boolean hasNewReason(OpenExecution open, @Nullable Idle idle, Stall known) {
     return idle != null
@@ -65,11 +77,7 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
   }
 
   /// Returns the state of an execution that has been idle for too long, or null.
-  private @Nullable Idle stalled(OpenExecution open) {
-    Idle found = idleRules.of(open);
-    if (found == null) {
-      return null;
-    }
+  private @Nullable Idle stalled(OpenExecution open, Idle found) {
     HealthRecord record = open.job().healthRecord();
     SlotEntry entry = open.entry();
     Idle idle =
@@ -77,7 +85,7 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
             found.reason(),
             latest(found.since(), record.lastSuccess(), record.resumedAt()),
             found.culprit());
-    if (!deadlines.hasPassed(idle.since().plus(IdleRules.PATIENCE)) || isOvertaken(open, found)) {
+    if (!deadlines.hasPassed(idle.since().plus(JobHealth.PATIENCE)) || isOvertaken(open, found)) {
       return null;
     }
     boolean isHarmless =
@@ -93,7 +101,7 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
   private static boolean isOvertaken(OpenExecution open, Idle idle) {
     Instant recoveredAt = open.job().healthRecord().recoveredAt();
     return recoveredAt != null
-        && idle.since().plus(IdleRules.PATIENCE).isBefore(recoveredAt)
+        && idle.since().plus(JobHealth.PATIENCE).isBefore(recoveredAt)
         && open.entry().state() != ExecutionState.Untimed.QUEUED
         && (open.job().spec().policies().overlap() == Policies.Overlap.ALLOW
             || open.entry().cause().origin().isRedeliveryOrBackfill());
@@ -125,12 +133,16 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
                 .limit(enough)
                 .count();
     if (lost >= enough
-        || (job.nextDue() != null && job.nextDue().isAfter(now))
+        || (job.nextDue() != null
+            && job.spec().startOf(job.nextDue()).plus(MisfireRules.GRACE).isAfter(now)
+            && !job.nextDue().equals(open.entry().due()))
         || job.spec().schedule() instanceof Schedule.After) {
       return lost;
     }
     Duration period =
-        job.spec().schedule() instanceof Schedule.FixedDelay(Duration delay) ? delay : LOST_PERIOD;
+        job.spec().schedule() instanceof Schedule.FixedDelay(Duration delay)
+            ? delay
+            : job.nextDue() == null ? LOST_PERIOD : JobHealth.PATIENCE;
     long periods = Duration.between(idle.since(), now).dividedBy(period);
     if (lost + periods < enough) {
       deadlines.add(idle.since().plus(period.multipliedBy(periods + 1)));

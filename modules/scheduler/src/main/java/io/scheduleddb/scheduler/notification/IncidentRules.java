@@ -194,11 +194,16 @@ public record IncidentRules(
     boolean isGone =
         job == null
             || job.number() != latest.place().job()
-            || (!incident.isOver()
-                && (job.status() == JobStatus.CANCELLED || !job.spec().schedule().recurring()));
+            || (!incident.isOver() && (isMoot(job, latest) || !job.spec().schedule().recurring()));
     return isGone && latest.kind() != Kind.CLOSED && latest.place().isRecurringAlert()
         ? incident.with(new Notification(latest.place(), Kind.CLOSED, null, 0, now))
         : incident;
+  }
+
+  /// Returns whether a job has ended in a way that leaves nothing to repair.
+  private static boolean isMoot(Job job, Notification latest) {
+    return job.status() == JobStatus.CANCELLED
+        || (job.status().isFinal() && latest.kind() == Kind.OVERDUE);
   }
 
   /// Passes an undelivered notification to the corrected destination, if [#trouble] doesn't.
@@ -229,7 +234,7 @@ public record IncidentRules(
     if (job == null || job.number() != latest.place().job()) {
       return false;
     }
-    if (job.status() == JobStatus.CANCELLED && !incident.isOver()) {
+    if (!incident.isOver() && isMoot(job, latest)) {
       return hasNews(incident) && !isFormer(incident);
     }
     if (!job.spec().schedule().recurring() && !incident.isOver()) {

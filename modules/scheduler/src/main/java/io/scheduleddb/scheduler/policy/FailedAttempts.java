@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// have failed without progress. The times are the ends of the first and the last failure.
 public record FailedAttempts(Instant first, Instant last) {
 
-  /// Returns null if the execution has had no failure since its last progress.
+  /// Returns null if there has been no failure since the last progress. A first attempt starts
+  /// anew, unless the lease before it expired without a retry.
   ///
   /// @param attempts reads the attempts of an execution
   public static @Nullable FailedAttempts of(
@@ -23,12 +24,15 @@ public record FailedAttempts(Instant first, Instant last) {
       BiFunction<Long, Instant, List<Attempt>> attempts) {
     int count = entry.isFirst() ? 0 : ShutdownReturns.countedAttempt(notes, entry) - 1;
     List<Attempt> all = count <= 0 ? List.of() : attempts.apply(entry.job(), entry.due());
+    Instant inherited = job.healthRecord().failingSince();
     if (all.isEmpty()) {
-      return null;
+      Instant expiredAt = job.healthRecord().expiredAt();
+      return inherited == null || expiredAt == null || !entry.isFirst()
+          ? null
+          : new FailedAttempts(inherited, expiredAt);
     }
     // The history doesn't tell which attempts a shutdown has ended, so the earliest are left out.
     Instant first = all.get(Math.max(0, all.size() - count)).result().endedAt();
-    Instant inherited = job.healthRecord().failingSince();
     boolean hasProgress = ShutdownReturns.beforeBudget(notes, entry) > 0;
     return new FailedAttempts(
         inherited == null || hasProgress || first.isBefore(inherited) ? first : inherited,

@@ -1,19 +1,16 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.dependency.Dependency;
+import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.job.Streak;
-import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.scheduler.notification.NotificationRules;
-import io.scheduleddb.scheduler.notification.OpenState;
 import io.scheduleddb.scheduler.policy.FailedAttempts;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
@@ -52,7 +49,8 @@ final class HealthTransitions {
       boolean isLost =
           event.outcome() == Outcome.SKIPPED
               && !context.open(job.number()).regular().before(event.due()).isEmpty();
-      update(job, streak, isLost ? lost(record) : record, context);
+      HealthRecord other = event.outcome() == Outcome.SKIPPED ? record.withoutReplaced() : record;
+      update(job, streak, isLost ? record.withLostTime() : other, context);
     }
   }
 
@@ -73,10 +71,12 @@ final class HealthTransitions {
     FailedAttempts failed =
         FailedAttempts.of(job, entry, context.notes(), context.writer()::attempts);
     HealthRecord record =
-        lost(job.healthRecord())
+        job.healthRecord()
+            .withLostTime()
             .copy(it -> {
               it.replacedSince = Objects.requireNonNullElse(it.replacedSince, entry.due());
               it.failingSince = failed == null ? null : failed.first();
+              it.expiredAt = failed == null ? null : it.expiredAt;
             });
     return update(job, job.streak(), record, context);
   }
@@ -87,56 +87,53 @@ final class HealthTransitions {
     boolean isPassed = event.outcome() == Outcome.SKIPPED && !event.concluded();
     Job job = isCancelled || isPassed ? context.writer().job(event.job()) : null;
     if (job != null && isCancelled) {
-      cancelled(job, context);
+      cancelled(job, event, context);
     } else if (job != null) {
-      dependentSkipped(job, event.due(), context);
+      BlockedDependents.skipped(job, event.due(), context);
     }
   }
 
-  /// Forgets the replaced executions once the last of them has been cancelled without a successor.
-  private static void cancelled(Job job, ApplyContext context) {
-    if (job.healthRecord().replacedSince() != null
-        && context.open(job.number()).regular().before(context.now().plusSeconds(1)).isEmpty()) {
-      update(job, job.streak(), job.healthRecord().withoutReplaced(), context);
-    }
-  }
-
-  /// Passes a stall on to a dependent job that has lost a run because of it. That notifies only a
-  /// destination that the predecessor doesn't.
-  private static void dependentSkipped(Job job, Instant due, ApplyContext context) {
-    if (job.status() != JobStatus.PENDING
-        || !(job.spec().schedule() instanceof Schedule.After after)
-        || !after.recurring()
-        || after.outcome().isFailure()) {
+  /// Ends a stall whose last execution was cancelled, or follows a replaced lease to its end.
+  private static void cancelled(Job job, ExecutionEvents.Ended event, ApplyContext context) {
+    HealthRecord record = job.healthRecord();
+    if ((record.replacedSince() == null && record.stall() == null)
+        || job.status() == JobStatus.PAUSED) {
       return;
     }
-    for (Dependency edge : context.dependencies().predecessors(job.number())) {
-      Job predecessor = context.writer().job(edge.predecessor());
-      if (predecessor != null && predecessor.healthRecord().stall() != null) {
-        blockedBy(predecessor, job, due, context);
-        return;
+    // A trigger's scheduled time can be a few milliseconds ahead.
+    if (context.open(job.number()).regular().before(context.now().plusSeconds(1)).isEmpty()) {
+      update(job, job.streak(), record.restarted(), context);
+    } else if (event.concluded() && record.replacedSince() != null) {
+      for (Attempt last : context.writer().lastAttempts(job.number(), event.due(), 1)) {
+        boolean hasFailed = last.result().errorType() == ErrorType.LEASE_EXPIRED;
+        Instant since =
+            hasFailed
+                ? Objects.requireNonNullElse(record.failingSince(), context.now())
+                : last.number() > 1 ? record.failingSince() : null;
+        update(
+            job,
+            job.streak(),
+            record.copy(it -> {
+              it.failingSince = since;
+              it.expiredAt = hasFailed ? context.now() : null;
+            }),
+            context);
       }
     }
   }
 
-  private static void blockedBy(Job predecessor, Job job, Instant due, ApplyContext context) {
-    NotificationRules rules = new PendingNotifications(job, context).rules();
-    HealthRecord record = lost(job.healthRecord());
-    boolean notifies =
-        record.lostTimes() + job.streak().failures() >= rules.after()
-            && !Objects.equals(
-                rules.address(true),
-                new PendingNotifications(predecessor, context).rules().address(true));
-    String detail =
-        OpenState.detail(
-            due,
-            "was skipped, because its predecessor \"" + predecessor.id().name() + "\" is stalled");
-    update(
-        job,
-        job.streak(),
-        record.stalled(new Stall(JobHealth.Reason.BLOCKED, due, detail, notifies), context.now()),
-        context);
-    IncidentTransitions.reconcile(job.id(), context);
+  /// Notes an execution that was missed in favor of a newer one, which may have to wait just as
+  /// long.
+  static void overtaken(Job job, ApplyContext context) {
+    if (job.spec().schedule().recurring()
+        && job.healthRecord().replacedSince() == null
+        && context.tracksHealth()) {
+      update(
+          job,
+          job.streak(),
+          job.healthRecord().copy(it -> it.replacedSince = context.now()),
+          context);
+    }
   }
 
   /// Reports a recurring job that the server has paused.
@@ -156,12 +153,6 @@ final class HealthTransitions {
     return context.tracksHealth()
         ? job.withHealth(job.healthRecord().restarted().copy(it -> it.resumedAt = context.now()))
         : job;
-  }
-
-  /// No rule needs a higher count, so a long stall stops changing the record.
-  private static HealthRecord lost(HealthRecord record) {
-    return record.copy(
-        it -> it.lostTimes = Math.min(it.lostTimes + 1, NotificationRule.MOST_FAILURES));
   }
 
   private static Job update(Job job, Streak streak, HealthRecord record, ApplyContext context) {

@@ -27,7 +27,7 @@ final class IncidentTransitions {
   private static final int MAX_PER_OUTCOME = 1_000;
 
   /// The one-time jobs of a digest that are reported again if it is lost.
-  private static final int MAX_ONE_TIME_JOBS = 10;
+  private static final int MAX_ONE_TIME_JOBS = 1_000;
 
   /// The limit for the incidents of a namespace's deleted jobs, which no quota covers.
   private static final int MAX_ENDED_PER_NAMESPACE = 10_000;

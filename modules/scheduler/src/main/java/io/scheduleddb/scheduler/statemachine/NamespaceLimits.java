@@ -55,7 +55,7 @@ public final class NamespaceLimits {
       return refused(
           Problem.limited(
               Problem.Code.MAX_JOBS_REACHED,
-              "max_jobs of namespace \"%s\" is %d, and it has %d; delete jobs or raise max_jobs. Failed jobs count until they expire, and so do other finished jobs unless early purging is on"
+              "max_jobs of namespace \"%s\" is %d, and it has %d; delete jobs or raise max_jobs. Failed jobs, including undelivered notifications, count until they expire, and so do other finished jobs unless early purging is on"
                   .formatted(name, quota.maxJobs(), jobs),
               RETRY_AFTER));
     }

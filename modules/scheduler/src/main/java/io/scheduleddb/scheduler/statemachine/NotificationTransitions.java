@@ -39,7 +39,13 @@ final class NotificationTransitions {
         (event.concluded() || HealthTransitions.isSuperseded(event))
             && context.has(LogFeature.NOTIFICATIONS);
     Job job = counts ? context.writer().job(event.job()) : null;
-    if (job == null || isExpectedMiss(job, outcome, event.reason(), context)) {
+    if (job == null) {
+      return;
+    }
+    if (isExpectedMiss(job, outcome, event.reason(), context)) {
+      if (!Pause.REASON.equals(event.reason())) {
+        HealthTransitions.overtaken(job, context);
+      }
       return;
     }
     if (job.id().isNotification()) {

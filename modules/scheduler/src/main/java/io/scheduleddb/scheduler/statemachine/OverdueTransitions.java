@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.HealthStore;
@@ -24,22 +25,30 @@ final class OverdueTransitions {
   static Reply stalls(IncidentCommand.ReportStalls report, ApplyContext context) {
     for (IncidentCommand.Finding finding : report.findings()) {
       Job job = context.writer().job(finding.job());
-      SlotEntry entry = job == null ? null : context.entry(job, finding.stall().due());
-      if (job == null || entry == null || !isCurrent(job, report.checkedAt())) {
-        continue;
-      }
-      if (job.spec().schedule().recurring()) {
-        context
-            .writer()
-            .update(
-                job, job.withHealth(job.healthRecord().stalled(finding.stall(), finding.since())));
-        IncidentTransitions.reconcile(job.id(), context);
-      } else if (context.note(entry, ExecutionNote.OVERDUE) == null) {
-        context.putNote(entry, ExecutionNote.OVERDUE, "");
-        new PendingNotifications(job, context).add(Notification.Kind.OVERDUE, entry.due(), null, 0);
+      if (job != null && isCurrent(job, report.checkedAt())) {
+        store(job, finding, context);
       }
     }
     return new Reply.Done();
+  }
+
+  private static void store(Job job, IncidentCommand.Finding finding, ApplyContext context) {
+    Stall stall = finding.stall();
+    if (stall == null) {
+      context.writer().update(job, job.withHealth(job.healthRecord().restarted()));
+      return;
+    }
+    SlotEntry entry = context.entry(job, stall.due());
+    if (entry != null && job.spec().schedule().recurring()) {
+      context
+          .writer()
+          .update(job, job.withHealth(job.healthRecord().stalled(stall, finding.since())));
+      IncidentTransitions.reconcile(job.id(), context);
+      BlockedDependents.stalled(job, stall.due(), context);
+    } else if (entry != null && context.note(entry, ExecutionNote.OVERDUE) == null) {
+      context.putNote(entry, ExecutionNote.OVERDUE, "");
+      new PendingNotifications(job, context).add(Notification.Kind.OVERDUE, entry.due(), null, 0);
+    }
   }
 
   private static boolean isCurrent(Job job, Instant checkedAt) {
