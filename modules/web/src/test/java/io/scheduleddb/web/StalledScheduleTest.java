@@ -116,6 +116,32 @@ class StalledScheduleTest extends HealthFixture {
 
   @Test
   @Tag("extended")
+  void aFailedRedeliveryOfEndedRetriesCountsTowardAPause() {
+    create("a", NIGHTLY + WORKER + RETRIES + ",'pause_after_failures':2");
+    hours(1);
+    JsonObject lease = null;
+    for (int i = 0; i < 6; i++) {
+      lease = worker.take();
+      http.report(200, lease, "fail", "{}");
+      minutes(5);
+    }
+    hours(24);
+    JsonObject next = worker.take();
+    http.report(200, next, "release", "{}");
+    String executions = "/jobs/a/executions/";
+    http.send(200, "POST", executions + next.getString("scheduled_at") + "/cancel", "");
+    http.send(202, "POST", executions + lease.getString("scheduled_at") + "/redeliver", "");
+    minutes(1);
+    worker.fail(worker.take());
+    assertEquals("pending", worker.status("a"));
+
+    hours(24);
+    worker.fail(worker.take());
+    assertEquals("paused", worker.status("a"));
+  }
+
+  @Test
+  @Tag("extended")
   void afterCountsTheLostTimes() {
     create("a", NIGHTLY + WORKER + rule("'after':3"));
     create("b", "'fixed_delay':'20h'" + WORKER + rule("'after':4"));

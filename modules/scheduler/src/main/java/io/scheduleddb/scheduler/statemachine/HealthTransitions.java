@@ -27,6 +27,13 @@ final class HealthTransitions {
     return !event.concluded() && event.outcome() == Outcome.FAILED;
   }
 
+  /// Returns the part of a job's streak that counts toward `pause_after_failures`.
+  static Streak towardPause(Job job) {
+    Streak all = job.streak();
+    return new Streak(
+        all.last(), all.failures() - job.healthRecord().supersededFailures(), all.notified());
+  }
+
   /// Records and reports the outcome of a recurring job's execution.
   static void concluded(Job job, ExecutionEvents.Ended event, ApplyContext context) {
     Streak before = job.streak();
@@ -45,6 +52,10 @@ final class HealthTransitions {
               job, streak, record.failed(event.due(), isSuperseded(event), context.now()), context),
           event,
           context);
+    } else if (towardPause(job).then(event.outcome(), true).failures()
+        > towardPause(job).failures()) {
+      // A failed redelivery doesn't lengthen the streak, but can be its first failure that counts.
+      update(job, streak, record.copy(it -> it.supersededFailures--), context);
     } else {
       boolean isLost =
           event.outcome() == Outcome.SKIPPED

@@ -116,10 +116,11 @@ final class NotificationTransitions {
   /// Returns whether this outcome makes the job reach its `pause_after_failures`.
   static boolean isLastFailure(Job job, SlotEntry entry, Outcome outcome) {
     int most = job.spec().policies().pauseAfterFailures();
-    Streak after = job.streak().then(outcome, entry.cause().origin().isRedeliveryOrBackfill());
+    Streak before = HealthTransitions.towardPause(job);
+    Streak after = before.then(outcome, entry.cause().origin().isRedeliveryOrBackfill());
     return most > 0
-        && after.failures() - job.healthRecord().supersededFailures() >= most
-        && after.failures() > job.streak().failures()
+        && after.failures() >= most
+        && after.failures() > before.failures()
         && job.spec().schedule().recurring()
         && job.status() != JobStatus.PAUSED
         && !job.status().isFinal();
