@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
+import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.namespace.Quota;
@@ -33,7 +34,7 @@ public final class RandomHistory implements AutoCloseable {
   private static final int MAX_QUEUE_WAIT_SECONDS = 3;
   private static final int STEPS = 40;
   private static final int FAILOVERS = 10;
-  private static final int MAX_NOTIFICATION_WAITS = 90;
+  private static final int MAX_NOTIFICATION_WAITS = 900;
   private static final Duration QUIET = Duration.ofSeconds(60);
 
   /// A job whose next execution is later than this is still catching up.
@@ -253,17 +254,24 @@ public final class RandomHistory implements AutoCloseable {
     }
   }
 
-  /// Waits for notifications that are still to be retried or to be sent in a digest. If one of them
-  /// never finishes, [LeftoverCheck] reports it.
+  /// Waits for notifications that are still to be retried, repeated or sent in a digest. If one of
+  /// them never finishes, [LeftoverCheck] reports it.
   private void awaitNotifications(SimulatedNode leader) {
     JobStore.Reader reader = leader.reader();
     for (int waits = 0; waits < MAX_NOTIFICATION_WAITS; waits++) {
       if (reader.notifications().recipients(1).isEmpty()
+          && !hasUndeliveredIncident(reader)
           && reader.slots(Long.MIN_VALUE, Long.MAX_VALUE, 1).isEmpty()) {
         return;
       }
       cluster.advance(Duration.ofSeconds(10));
     }
+  }
+
+  private static boolean hasUndeliveredIncident(JobStore.Reader reader) {
+    return reader.health().jobsWithIncidents("", Integer.MAX_VALUE).stream()
+        .flatMap(id -> reader.health().incidents(id).stream())
+        .anyMatch(incident -> incident.phase() != Incident.Phase.DELIVERED || incident.isOver());
   }
 
   private static Duration millis(int count) {

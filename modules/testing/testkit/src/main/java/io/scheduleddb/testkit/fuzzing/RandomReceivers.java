@@ -36,7 +36,7 @@ final class RandomReceivers {
       response = new Response(0, timeout);
     }
     if (SeenNotification.isNotification(delivery)) {
-      recorder.notified(SeenNotification.of(delivery));
+      recorder.notified(delivery, response.status());
       return response;
     }
     recorder.arrived(node, delivery, response.status(), response.after());

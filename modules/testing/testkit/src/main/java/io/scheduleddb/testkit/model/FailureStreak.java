@@ -1,9 +1,14 @@
 package io.scheduleddb.testkit.model;
 
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.Reply;
+import java.time.Instant;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// A lower bound on the number of a recurring job's consecutive failures, and whether that bound is
@@ -16,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class FailureStreak {
   private int failures;
   private boolean inexact;
+  private int maxSuperseded;
+
+  /// The scheduled times of the executions whose last attempt was to be retried.
+  private final NavigableSet<Instant> retried = new TreeSet<>();
 
   /// Returns the outcome of the execution that `logged` ended, or null if it ended none.
   public static @Nullable Outcome outcome(LoggedCommand logged) {
@@ -38,7 +47,9 @@ public final class FailureStreak {
 
   void log(LoggedCommand logged) {
     Outcome outcome = outcome(logged);
+    followRetries(logged);
     if (outcome == Outcome.COMPLETED) {
+      maxSuperseded = 0;
       failures = 0;
       inexact = false;
     } else if (outcome == Outcome.MISSED || outcome == Outcome.UNKNOWN) {
@@ -52,6 +63,30 @@ public final class FailureStreak {
               ? Math.max(failures, 1)
               : failures + 1;
     }
+  }
+
+  private void followRetries(LoggedCommand logged) {
+    if (!(logged.reply() instanceof Reply.Done)) {
+      return;
+    }
+    switch (logged.command()) {
+      case ExecutionCommand.RecordAttempt(var entry, _, Verdict.Retry _, _) ->
+          retried.add(entry.due());
+      case ExecutionCommand.RecordAttempt record -> retried.remove(record.entry().due());
+      case ExecutionCommand.ReplaceExecutions replace -> {
+        Set<Instant> ended = retried.headSet(replace.entry().due());
+        maxSuperseded +=
+            replace.entry().cause().origin() == SlotEntry.Origin.SCHEDULED ? ended.size() : 0;
+        ended.retainAll(replace.inFlight());
+      }
+      default -> {}
+    }
+  }
+
+  /// Returns an upper bound on further failures: retries that the next scheduled time has ended.
+  /// They count toward notifications, but not toward `pause_after_failures`.
+  public int maxSuperseded() {
+    return maxSuperseded;
   }
 
   public int atLeast() {

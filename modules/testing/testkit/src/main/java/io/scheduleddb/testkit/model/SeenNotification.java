@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// A notification as its receiver sees it.
 ///
 /// @param id stays the same across retries
-/// @param event `completed`, `failed`, `missed`, `paused`, `recovered` or `digest`
+/// @param event `completed`, `failed`, `missed`, `overdue`, `paused`, `recovered` or `digest`
 /// @param job the id of the job; null for a digest
 /// @param time when the execution ended, according to the log. PagerDuty's `resolve` event has no
 ///   timestamp, so for that event this is when the notification was created
@@ -27,14 +27,14 @@ public record SeenNotification(
     @Nullable String job,
     Instant time,
     NotificationDestination destination) {
-  /// The address that all simulated jobs notify.
+  /// The address that simulated jobs notify, or the start of it.
   public static final String URL = "http://notifications.test/";
 
   /// The prefix of the names of custom headers.
   public static final String CUSTOM_HEADER = "X-";
 
   public static boolean isNotification(Delivery delivery) {
-    return delivery.target().url().equals(URL);
+    return delivery.target().url().startsWith(URL);
   }
 
   public static SeenNotification of(Delivery delivery) {
@@ -53,6 +53,11 @@ public record SeenNotification(
     return body.startsWith("[")
         ? alert(delivery, Json.object(body.substring(1, body.length() - 1)))
         : pagerDutyEvent(delivery, Json.object(body));
+  }
+
+  /// Returns whether it reports a recovery or resolves an alert.
+  public boolean isRecovery() {
+    return event.equals("recovered");
   }
 
   private static SeenNotification alert(Delivery delivery, Map<String, @Nullable Object> alert) {
@@ -86,7 +91,7 @@ public record SeenNotification(
         delivery.target().headers().stream()
             .filter(header -> header.name().startsWith(CUSTOM_HEADER))
             .toList();
-    return new NotificationDestination(URL, format, custom, routingKey);
+    return new NotificationDestination(delivery.target().url(), format, custom, routingKey);
   }
 
   private static String text(Map<String, @Nullable Object> object, String name) {

@@ -35,6 +35,7 @@ final class AllPromises {
         new RedeliveriesAreMade(),
         new FailingJobsArePaused(),
         new NotificationsArrive(),
+        new StreaksAreReported(),
         new AlertsStayInOrder(),
         new SecretsStayCurrent(),
         new BulkActionsHitTheirJobs(),

@@ -20,9 +20,11 @@ import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.NaiveCalendars;
+import io.scheduleddb.testkit.model.NotificationLog;
 import io.scheduleddb.testkit.model.PurgedSuccesses;
 import io.scheduleddb.testkit.model.SeenCall;
 import io.scheduleddb.testkit.model.SeenNotification;
+import io.scheduleddb.testkit.model.SentNotification;
 import io.scheduleddb.testkit.simulation.ExemptionCounts;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
@@ -67,6 +69,7 @@ public final class EventRecorder implements SimulationObserver {
   private final Map<JobId, NavigableMap<Long, JobHistory>> incarnations = new HashMap<>();
 
   private final NaiveCalendars calendars = new NaiveCalendars();
+  private final NotificationLog notifications = new NotificationLog();
   private final List<LoggedCommand> fresh = new ArrayList<>();
   private final TreeSet<String> recovering = new TreeSet<>();
   private final Map<Long, String> leaders = new HashMap<>();
@@ -99,15 +102,17 @@ public final class EventRecorder implements SimulationObserver {
     return current == null ? history(delivery.job()) : current.getValue();
   }
 
-  public void notified(SeenNotification notification) {
-    trace.note(cluster.now(), "arrives", notification);
+  /// Records the arrival of a notification, which its receiver answers with `status`.
+  public void notified(Delivery delivery, int status) {
+    SentNotification notification = notifications.arrive(delivery, status);
+    trace.note(cluster.now(), "arrives", status, notification.seen());
     all(promise -> promise.notified(notification));
   }
 
   /// Runs the checks that require all jobs to be cancelled and no notification to be pending. Call
   /// it after [#end].
   public void drained() {
-    all(promise -> promise.drained(histories()));
+    all(promise -> promise.drained(histories(), notifications.all()));
   }
 
   private void all(Consumer<Promise> action) {
@@ -173,6 +178,7 @@ public final class EventRecorder implements SimulationObserver {
         }
         trace.note(cluster.now(), node, entry.position(), command, replies.get(i));
         fresh.add(new LoggedCommand(command, replies.get(i), entry.position(), entry.time()));
+        notifications.log(fresh.getLast(), node.reader());
       }
     }
   }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 
 /// A job is paused as soon as a failed attempt brings its consecutive failures to
-/// `pause_after_failures`, and not earlier.
+/// `pause_after_failures`, and not earlier. Retries that the next scheduled time ends don't count.
 final class FailingJobsArePaused extends Promise {
   private static final String REASON = "in a row have failed";
 

@@ -9,7 +9,7 @@ import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
-import io.scheduleddb.testkit.model.SeenNotification;
+import io.scheduleddb.testkit.model.SentNotification;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.util.Arrays;
 import java.util.List;
@@ -29,10 +29,10 @@ abstract class Promise {
 
   /// Called when a notification arrives. The HTTP calls that deliver notifications aren't passed to
   /// the other methods.
-  void notified(SeenNotification notification) {}
+  void notified(SentNotification notification) {}
 
   /// Called when all jobs have been cancelled and no notification is pending.
-  void drained(List<JobHistory> histories) {}
+  void drained(List<JobHistory> histories, List<SentNotification> notifications) {}
 
   /// Called whenever a node applies an entry, including replays.
   void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {}

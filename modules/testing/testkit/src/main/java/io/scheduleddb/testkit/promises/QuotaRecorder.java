@@ -30,8 +30,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Observes a history with one namespace that has quotas, and passes its events to [QuotasHold] and
-/// [CallQuotasHold]. It also checks that no notification is lost because of a quota.
+/// Observes a history with one namespace that has quotas, and passes its events to [QuotasHold],
+/// [CallQuotasHold] and [OverflowIsBounded]. It also checks that no notification is lost because of
+/// a quota.
 public final class QuotaRecorder implements SimulationObserver {
   private static final Pattern DIGEST = Pattern.compile("\"count\":(\\d+)");
 
@@ -39,6 +40,7 @@ public final class QuotaRecorder implements SimulationObserver {
   private final SimulationTrace trace;
   private final QuotasHold stored;
   private final CallQuotasHold calls;
+  private final OverflowIsBounded overflow = new OverflowIsBounded();
   private long newest = -1;
   private final Set<String> received = new HashSet<>();
 
@@ -69,6 +71,7 @@ public final class QuotaRecorder implements SimulationObserver {
       Reply reply = replies.get(i);
       trace.note(cluster.now(), node, entry.position(), command, reply);
       stored.observe(command, reply, entry.time());
+      overflow.observe(command, reply, node.reader());
       followPurging(node, command, reply);
       deleted |= command instanceof NamespaceCommand.DeleteNamespace;
     }
