@@ -45,6 +45,7 @@ public enum HistoryKind {
   LATE_WAKES(160, 122, setup -> new LateWakesHistory(setup).play()),
   FAILING_PIPELINE(160, 138, setup -> new FailingPipelineHistory(setup).play()),
   MAX_AGE(160, 154, setup -> new MaxAgeHistory(setup).play()),
+  HEALTH(160, 26, setup -> new HealthHistory(setup).play()),
   UNQUEUED_WORK(160, 106, setup -> new UnqueuedWorkHistory(setup).play());
 
   private final int everyNthSeed;

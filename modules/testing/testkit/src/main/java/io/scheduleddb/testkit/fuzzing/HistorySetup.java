@@ -57,6 +57,15 @@ final class HistorySetup implements AutoCloseable {
   }
 
   SimulatedCluster start(int nodes, boolean skewed, boolean delegation) {
+    SimulatedCluster started =
+        startWithoutOperator(nodes, skewed, delegation, Duration.ofSeconds(10));
+    operator = new RandomOperator(started, conditions, trace);
+    return started;
+  }
+
+  /// Starts a cluster that has background faults, but no [Conditions].
+  SimulatedCluster startWithoutOperator(
+      int nodes, boolean skewed, boolean delegation, Duration slotGap) {
     List<Duration> clocks =
         Stream.generate(() -> skewed ? SimulationSettings.drawClock(random) : Duration.ZERO)
             .limit(nodes)
@@ -64,14 +73,7 @@ final class HistorySetup implements AutoCloseable {
     cluster =
         new SimulatedCluster(
             new SimulationSettings(
-                random,
-                SimulatedCluster.START,
-                Duration.ofSeconds(10),
-                clocks,
-                stores,
-                schedulers,
-                delegation));
-    operator = new RandomOperator(cluster, conditions, trace);
+                random, SimulatedCluster.START, slotGap, clocks, stores, schedulers, delegation));
     return cluster;
   }
 

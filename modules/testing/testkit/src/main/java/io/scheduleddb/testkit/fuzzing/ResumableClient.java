@@ -12,10 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the requests of resumable handlers and their users, each once and to any node.
+/// Sends the requests of resumable handlers and their users, each to any node.
 record ResumableClient(SimulatedCluster cluster) {
   static JobDraft draft(JobValues job) {
     return new JobDraft(job, null, null, NamespaceName.DEFAULT);
@@ -24,6 +25,20 @@ record ResumableClient(SimulatedCluster cluster) {
   /// Sends a request without waiting for its response.
   void ask(Function<Services, Object> request) {
     cluster.after(Duration.ZERO, () -> cluster.someNode().await(request));
+  }
+
+  /// Repeats a request in the background until it succeeds, and passes its response to `then`.
+  <T> void insist(Function<Services, T> request, Consumer<T> then) {
+    cluster.after(
+        Duration.ZERO,
+        () -> {
+          T response = cluster.someNode().await(request);
+          if (response == null) {
+            cluster.after(Duration.ofSeconds(2), () -> insist(request, then));
+          } else {
+            then.accept(response);
+          }
+        });
   }
 
   void report(GrantedLease lease, LeaseReport.Action action) {
