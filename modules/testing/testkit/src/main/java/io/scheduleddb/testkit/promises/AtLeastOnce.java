@@ -15,6 +15,7 @@ import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
 import io.scheduleddb.testkit.simulation.Exemption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,12 @@ import org.jspecify.annotations.Nullable;
 /// An execution goes undelivered only because of the job's policies or a user's request. An
 /// execution that is recorded as completed was delivered.
 final class AtLeastOnce extends Promise {
+
+  private static final String REPLACED = "replaced by the execution scheduled at ";
+
+  /// A retry that is due this soon may have been started by a deposed leader.
+  private static final Duration DEPOSED_REACH = Duration.ofMillis(6_250);
+
   /// Each outcome is checked once, against the version that its job had at the time.
   private final Set<Finished> checked = new HashSet<>();
 
@@ -81,15 +88,45 @@ final class AtLeastOnce extends Promise {
           policies.delivery() == Guarantee.AT_MOST_ONCE
               || history.exemptions().covers(due, Exemption.JOB_CANCELLED);
       case CANCELLED ->
-          policies.overlap() == Overlap.REPLACE
+          (policies.overlap() == Overlap.REPLACE && !hadRetriesEnded(execution, history))
               || history.wasCancelled(due)
               || history.lifecycle().endedByCancellation(execution)
               || history
                   .exemptions()
                   .covers(due, Exemption.JOB_CANCELLED, Exemption.REPLACED_BY_TRIGGER)
               || wasSuperseded(execution, history)
-              || (history.spec().retry().isDefault() && !execution.attempts().isEmpty());
+              || (hadDefaultRetries(execution, history) && yieldedToRequest(execution, history));
     };
+  }
+
+  private static boolean hadDefaultRetries(Execution execution, JobHistory history) {
+    return history.spec().retry().isDefault() && !execution.attempts().isEmpty();
+  }
+
+  /// Returns whether a trigger, or the new time of a one-time job, has replaced an execution.
+  private static boolean yieldedToRequest(Execution execution, JobHistory history) {
+    Instant successor = successor(execution);
+    return successor != null && (!history.recurring() || !history.isScheduled(successor));
+  }
+
+  /// Returns whether a scheduled time has replaced an execution during a backoff of the default
+  /// policy, which must give `failed`.
+  private static boolean hadRetriesEnded(Execution execution, JobHistory history) {
+    return hadDefaultRetries(execution, history)
+        && successor(execution) != null
+        && !yieldedToRequest(execution, history)
+        && history
+            .attempts()
+            .retryAt(execution.due())
+            .isAfter(Objects.requireNonNull(execution.recordedAt()).plus(DEPOSED_REACH));
+  }
+
+  /// Returns the scheduled time of the execution that has replaced one, or null.
+  private static @Nullable Instant successor(Execution execution) {
+    String reason = execution.reason();
+    return reason != null && reason.startsWith(REPLACED)
+        ? Instant.parse(reason.substring(REPLACED.length()))
+        : null;
   }
 
   private static boolean needsNoCall(Instant due, JobHistory history) {
