@@ -114,10 +114,14 @@ public record JobFilter(
                 && spec.schedule().predecessors().contains(after.name())))
         && (lastOutcomes.isEmpty()
             || (job.lastOutcome() != null && lastOutcomes.contains(job.lastOutcome())))
-        && (healthy == null
-            || (JobHealth.of(job) instanceof JobHealth health && healthy == health.isHealthy()))
+        && (healthy == null || hasHealth(job, healthy))
         && (text == null || ContentFilter.Fields.of(spec).hasInNames(text.toLowerCase(Locale.ROOT)))
         && content.matches(ContentFilter.Fields.of(spec));
+  }
+
+  private static boolean hasHealth(Job job, boolean healthy) {
+    JobHealth health = JobHealth.of(job);
+    return health != null && health.isHealthy() == healthy;
   }
 
   public JobFilter {

@@ -100,8 +100,11 @@ record OpenExecution(Job job, SlotEntry entry, JobStore.Reader reader) {
 
   /// Returns when the last of some of its steps and waits has ended, or null.
   @Nullable Instant lastEnd(Predicate<StoredStep> which) {
-    return Stream.ofNullable(steps())
-        .flatMap(records -> records.steps().stream())
+    StepRecords records = steps();
+    if (records == null) {
+      return null;
+    }
+    return records.steps().stream()
         .filter(which)
         .flatMap(step -> Stream.ofNullable(step.endedAt()))
         .max(Instant::compareTo)
