@@ -2,8 +2,10 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Command;
@@ -40,6 +42,7 @@ public final class QuotaRecorder implements SimulationObserver {
   private final SimulationTrace trace;
   private final QuotasHold stored;
   private final CallQuotasHold calls;
+  private final CallQuotasHold overflowCalls;
   private final OverflowIsBounded overflow = new OverflowIsBounded();
   private long newest = -1;
   private final Set<String> received = new HashSet<>();
@@ -58,6 +61,7 @@ public final class QuotaRecorder implements SimulationObserver {
     this.trace = trace;
     this.stored = new QuotasHold(name);
     this.calls = new CallQuotasHold(callLimits);
+    this.overflowCalls = new CallQuotasHold(callLimits);
   }
 
   @Override
@@ -110,7 +114,7 @@ public final class QuotaRecorder implements SimulationObserver {
   @Override
   public void started(SimulatedNode node, CallSender.Delivery delivery) {
     if (!deleted) {
-      calls.start(leader(node, delivery), node.clock());
+      limits(delivery).start(leader(node, delivery), node.clock());
     }
   }
 
@@ -123,8 +127,14 @@ public final class QuotaRecorder implements SimulationObserver {
       notified += digest.find() ? Long.parseLong(digest.group(1)) : 1;
     }
     if (!deleted) {
-      calls.occupy(leader(node, delivery), cluster.now(), cluster.now().plus(duration));
+      limits(delivery).occupy(leader(node, delivery), cluster.now(), cluster.now().plus(duration));
     }
+  }
+
+  /// Overflow jobs share the separate allowance of failure notifications, which this history lacks.
+  private CallQuotasHold limits(CallSender.Delivery delivery) {
+    JobId job = delivery.job();
+    return Notification.overflowJobs(job.namespace()).contains(job) ? overflowCalls : calls;
   }
 
   private String leader(SimulatedNode node, CallSender.Delivery delivery) {
@@ -136,6 +146,7 @@ public final class QuotaRecorder implements SimulationObserver {
     trace.note(cluster.now(), node, what);
     if (what.equals(EventRecorder.CALLS_ABORTED)) {
       calls.aborted();
+      overflowCalls.aborted();
     }
   }
 
