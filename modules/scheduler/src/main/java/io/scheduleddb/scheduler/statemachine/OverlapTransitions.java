@@ -113,8 +113,15 @@ final class OverlapTransitions {
         && job.spec().retry().stopsAtNextExecution()
         && replace.entry().cause().origin() == SlotEntry.Origin.SCHEDULED
         && context.tracksHealth()
-        && ExecutionPhase.of(job, open, replace.inFlight(), context)
-            instanceof ExecutionPhase.InBackoff;
+        && awaitsRetry(job, open, ExecutionPhase.of(job, open, replace.inFlight(), context));
+  }
+
+  /// A retry that a failover has made uncertain would be made again, unless it is at-most-once.
+  private static boolean awaitsRetry(Job job, SlotEntry open, ExecutionPhase phase) {
+    return phase instanceof ExecutionPhase.InBackoff
+        || (phase instanceof ExecutionPhase.PossiblyCalling
+            && !open.isFirst()
+            && job.spec().policies().delivery() == Guarantee.AT_LEAST_ONCE);
   }
 
   private static List<SlotEntry> replacedBy(SlotEntry entry, Job job, ApplyContext context) {
