@@ -42,6 +42,7 @@ public final class DispatchRules {
   private final OverlapRules overlaps;
   private final OneTimeOverlapRules oneTimeOverlaps;
   private final InFlightCalls calls;
+  private final AppliedLog log;
   private Instant since = Instant.MAX;
   private Instant begun = Instant.EPOCH;
   private Instant outageEnd = Instant.EPOCH;
@@ -50,6 +51,7 @@ public final class DispatchRules {
       JobStore.Reader reader, DueTimes dueTimes, InFlightCalls calls, AppliedLog log) {
     this.reader = reader;
     this.calls = calls;
+    this.log = log;
     this.dueTimes = dueTimes;
     this.misfires = new MisfireRules(dueTimes);
     this.overlaps = new OverlapRules(reader, dueTimes, calls);
@@ -181,7 +183,11 @@ public final class DispatchRules {
       return new DispatchDecision.Hold();
     }
     if (job.nextDue() != null && overlaps.isReplaced(entry, job, now) && newestMayReplace(job)) {
-      return skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
+      return OverlapRules.failsAtNextTime(entry, job)
+              && !reader.leases().isSuspended(entry)
+              && log.tracksHealth()
+          ? skip(job, entry, Outcome.FAILED, OverlapRules.RETRIES_ENDED)
+          : skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
     }
     String exclusion = uncertain ? null : exclusion(entry, job);
     if (exclusion != null && !wasTried(entry, job)) {

@@ -22,11 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class HealthTransitions {
   private HealthTransitions() {}
 
-  /// Returns whether an event is that of retries that the next scheduled time has ended.
-  static boolean isSuperseded(ExecutionEvents.Ended event) {
-    return !event.concluded() && event.outcome() == Outcome.FAILED;
-  }
-
   /// Returns the part of a job's streak that counts toward `pause_after_failures`.
   static Streak towardPause(Job job) {
     Streak all = job.streak();
@@ -49,7 +44,10 @@ final class HealthTransitions {
     } else if (streak.failures() > before.failures()) {
       failed(
           update(
-              job, streak, record.failed(event.due(), isSuperseded(event), context.now()), context),
+              job,
+              streak,
+              record.failed(event.due(), event.isSuperseded(), context.now()),
+              context),
           event,
           context);
     } else if (towardPause(job).then(event.outcome(), true).failures()
@@ -67,7 +65,7 @@ final class HealthTransitions {
 
   private static void failed(Job job, ExecutionEvents.Ended event, ApplyContext context) {
     if (job.streak().failures() >= new PendingNotifications(job, context).rules().after()
-        && !(isSuperseded(event) && job.status() == JobStatus.PAUSED)) {
+        && !(event.isSuperseded() && job.status() == JobStatus.PAUSED)) {
       Notification.Kind kind =
           event.outcome() == Outcome.MISSED ? Notification.Kind.MISSED : Notification.Kind.FAILED;
       IncidentTransitions.raise(job, kind, event.due(), event.outcome(), context);

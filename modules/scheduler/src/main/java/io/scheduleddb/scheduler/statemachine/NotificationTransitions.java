@@ -36,8 +36,7 @@ final class NotificationTransitions {
   static void ended(ExecutionEvents.Ended event, ApplyContext context) {
     Outcome outcome = event.outcome();
     boolean counts =
-        (event.concluded() || HealthTransitions.isSuperseded(event))
-            && context.has(LogFeature.NOTIFICATIONS);
+        (event.concluded() || event.isSuperseded()) && context.has(LogFeature.NOTIFICATIONS);
     Job job = counts ? context.writer().job(event.job()) : null;
     if (job == null) {
       return;

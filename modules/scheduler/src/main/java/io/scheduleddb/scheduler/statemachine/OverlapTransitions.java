@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
+import io.scheduleddb.scheduler.policy.OverlapRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
@@ -80,13 +81,7 @@ final class OverlapTransitions {
       }
       if (isSuperseded) {
         QueueTickets.inherit(open, entry, context);
-        StepOperations.cancelChildrenOf(job, open, context);
-        context
-            .executions()
-            .drop(
-                open,
-                Outcome.FAILED,
-                "not retried, because the next execution was due at " + entry.due());
+        context.executions().drop(open, Outcome.FAILED, OverlapRules.RETRIES_ENDED);
       } else if (newest && context.isSuspended(open)) {
         context.executions().remove(open);
         ExecutionTransitions.end(job, open, Outcome.CANCELLED, replace.reason(), context);
@@ -109,18 +104,16 @@ final class OverlapTransitions {
   /// scheduled time that replaces it.
   private static boolean isSuperseded(
       Job job, SlotEntry open, ExecutionCommand.ReplaceExecutions replace, ApplyContext context) {
-    return job.spec().schedule().recurring()
-        && job.spec().retry().stopsAtNextExecution()
+    return OverlapRules.failsAtNextTime(open, job)
         && replace.entry().cause().origin() == SlotEntry.Origin.SCHEDULED
         && context.tracksHealth()
-        && awaitsRetry(job, open, ExecutionPhase.of(job, open, replace.inFlight(), context));
+        && awaitsRetry(job, ExecutionPhase.of(job, open, replace.inFlight(), context));
   }
 
   /// A retry that a failover has made uncertain would be made again, unless it is at-most-once.
-  private static boolean awaitsRetry(Job job, SlotEntry open, ExecutionPhase phase) {
+  private static boolean awaitsRetry(Job job, ExecutionPhase phase) {
     return phase instanceof ExecutionPhase.InBackoff
         || (phase instanceof ExecutionPhase.PossiblyCalling
-            && !open.isFirst()
             && job.spec().policies().delivery() == Guarantee.AT_LEAST_ONCE);
   }
 

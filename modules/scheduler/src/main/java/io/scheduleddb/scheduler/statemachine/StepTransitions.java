@@ -26,7 +26,9 @@ final class StepTransitions {
   static void ended(ExecutionEvents.Ended event, ApplyContext context) {
     Job job = context.writer().job(event.job());
     if (job != null) {
-      endSteps(job, event.due(), event.outcome(), context);
+      // The next execution takes over, so the children of a superseded one must stop.
+      endSteps(
+          job, event.due(), event.isSuperseded() ? Outcome.CANCELLED : event.outcome(), context);
       notifyParent(job, event.due(), event.outcome(), event.reason(), context);
     }
   }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.policy.OverlapRules;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -31,7 +32,13 @@ public final class ExecutionEvents {
       SlotEntry.Cause cause,
       Outcome outcome,
       @Nullable String reason,
-      boolean concluded) {}
+      boolean concluded) {
+
+    /// Returns whether the next scheduled time has ended the execution's retries.
+    public boolean isSuperseded() {
+      return outcome == Outcome.FAILED && OverlapRules.RETRIES_ENDED.equals(reason);
+    }
+  }
 
   public final Deque<Ended> ended = new ArrayDeque<>();
 

@@ -73,6 +73,8 @@ public final class FailureStreak {
       case ExecutionCommand.RecordAttempt(var entry, _, Verdict.Retry _, _) ->
           retried.add(entry.due());
       case ExecutionCommand.RecordAttempt record -> retried.remove(record.entry().due());
+      case ExecutionCommand.SkipExecutions skip when skip.outcome() == Outcome.FAILED ->
+          maxSuperseded += retried.remove(skip.entry().due()) ? 1 : 0;
       case ExecutionCommand.ReplaceExecutions replace -> {
         Set<Instant> ended = retried.headSet(replace.entry().due());
         maxSuperseded +=
