@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// What one destination has to learn about a job, and how far the delivery has come. It has at most
-/// one notification under way, so an outage of the destination leaves no backlog.
+/// one notification in flight, so an outage of the destination leaves no backlog.
 ///
 /// It is stored under the job's ID, as alerts are. It thus outlasts a deleted job, and a new job
 /// with that ID takes it over.

@@ -107,7 +107,7 @@ public record Notification(
     OVERDUE,
     /// Several executions of a queue are overdue. The place names the oldest.
     BACKLOG,
-    /// The job of an open alert was deleted or cancelled. Only alerting services are told.
+    /// The job of an open alert was deleted or cancelled. Only alerting services get it.
     CLOSED;
 
     /// Returns the name used in the API.

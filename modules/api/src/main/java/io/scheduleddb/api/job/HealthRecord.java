@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What is stored about a job's [JobHealth], in addition to its [Streak]. A one-time job has only
+/// The stored part of a job's [JobHealth], in addition to its [Streak]. A one-time job has only
 /// `resumedAt`. A success clears `unhealthySince` and all later components.
 ///
 /// @param recoveredAt when a success last made the job healthy again

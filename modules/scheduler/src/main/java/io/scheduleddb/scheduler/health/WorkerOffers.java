@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Tells when a handler last had a worker, from the polls that this node has applied.
+/// Determines when a handler last had a worker, from the polls that this node has applied.
 ///
 /// A poll is logged whenever its worker has room and one of its handlers has work. So a handler
 /// with waiting work has a worker only if it is being offered, or if a worker that offered it is
@@ -82,7 +82,7 @@ final class WorkerOffers {
   }
 
   /// A worker that shares its slots among queues doesn't poll one while others fill them. Any later
-  /// lease of it shows that it had room, and passed over the handler.
+  /// lease of it shows that it had room, and skipped the handler.
   private boolean isBusyElsewhere(QueueHandler handler, Set<String> workers) {
     List<QueueTicket> first = reader.leases().ready(handler.queue(), List.of(handler.handler()), 1);
     NamespaceName namespace = NamespaceName.of(handler.queue());

@@ -31,7 +31,7 @@ public record FailedAttempts(Instant first, Instant last) {
           ? null
           : new FailedAttempts(inherited, expiredAt);
     }
-    // The history doesn't tell which attempts a shutdown has ended, so the earliest are left out.
+    // The history doesn't show which attempts a shutdown has ended, so the earliest are left out.
     Instant first = all.get(Math.max(0, all.size() - count)).result().endedAt();
     boolean hasProgress = ShutdownReturns.beforeBudget(notes, entry) > 0;
     return new FailedAttempts(

@@ -52,7 +52,7 @@ final class IncidentTransitions {
       ApplyContext context) {
     IncidentRules rules = rules(job.id(), job, context);
     Notification event = rules.event(kind, due, outcome);
-    // A cancellation has resolved the alert for good, even if a call in flight fails afterward.
+    // A cancellation has resolved the alert permanently, even if a call in flight fails afterward.
     if (event != null
         && !(job.status() == JobStatus.CANCELLED && event.place().isRecurringAlert())) {
       store(rules, rules.raised(stored(job.id(), context), event), context);

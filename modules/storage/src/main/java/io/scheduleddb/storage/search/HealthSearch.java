@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds unhealthy jobs, and the executions that may be overdue. Entries that aren't selected are
-/// passed over within SQLite, a window at a time, without decoding their jobs.
+/// skipped within SQLite, a window at a time, without decoding their jobs.
 public record HealthSearch(Session session) {
   /// The entries per call, which take about two milliseconds if none is selected.
   static final int WINDOW = 2_000;

@@ -85,7 +85,7 @@ public final class SentNotification {
     return accepted && place.index() >= index;
   }
 
-  /// Returns whether it was under way throughout a range of the log.
+  /// Returns whether it was in flight throughout a range of the log.
   public boolean spans(long from, long to) {
     return firstIndex <= from && finishedIndex >= to;
   }

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Each failure streak of a recurring job is reported once, unless it passes while an earlier
-/// notification is under way. In the end, the destination has accepted the job's current state, and
+/// notification is in flight. In the end, the destination has accepted the job's current state, and
 /// the alert of a cancelled or deleted job is resolved.
 final class StreaksAreReported extends Promise {
 
