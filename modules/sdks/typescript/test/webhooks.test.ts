@@ -101,6 +101,9 @@ describe('webhooks', () => {
     });
     await client.jobs.create({ webhook_url: hook.url, after: ['a'], after_outcome: 'any', retry: job.retry });
     await client.jobs.createMany(Array(25).fill({ ...job, delay: '1s' }));
+    const unserved = { queue: 'idle', handler: 'h', delay: '20m' };
+    await client.queues.put('idle', { on_failure: { url: alarms.url, overdue_after: '10m' } });
+    await client.jobs.createMany([unserved, unserved, { ...unserved, on_failure: { overdue_after: '5m' } }]);
     await client.request('POST', '/notifications/test', { body: { job: 'a' } });
     await node().advance('90m');
     status = 200;
