@@ -55,6 +55,8 @@ class DependenciesIT {
           job/c unchanged
           scheduled-db: job/b runs after a, which --prune would delete; nothing was changed
           scheduled-db: the dependencies form a cycle: c after b after a after c; nothing was changed
+          Warning: the schedule of job b ends, because it depends on a; if you create a again, also store its dependents again, with PUT or apply
+          Warning: the schedule of job c ends, because it depends on a; if you create a again, also store its dependents again, with PUT or apply
           job/a deleted
           job/a created
           job/b changed
