@@ -17,7 +17,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a [JobStore] that finds work that may be overdue, and stores what has been reported.
+/// The part of a [JobStore] that finds work that may be overdue, and stores which of it was
+/// reported.
 public interface HealthStore {
 
   /// Returns the qualified name of a job's queue, whose local part is empty if it has none.

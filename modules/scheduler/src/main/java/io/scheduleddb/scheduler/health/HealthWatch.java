@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a [HealthCheck] once a minute. It logs only what has changed, and never resends a command,
-/// because the next check finds again whatever was lost.
+/// Runs a [HealthCheck] once a minute. It logs only changes, and never resends a command, because
+/// the next check repeats a lost finding.
 public final class HealthWatch implements LeaderTask {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
 

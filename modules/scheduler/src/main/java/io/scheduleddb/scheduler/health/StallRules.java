@@ -29,8 +29,7 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
   /// each hour does.
   private static final Duration LOST_PERIOD = Duration.ofDays(1);
 
-  /// Returns what has to be logged about an execution, or null if the job's health shows it
-  /// already.
+  /// Returns the finding for an execution, or null if the job's health shows it already.
   IncidentCommand.@Nullable Finding check(OpenExecution open) {
     Job job = open.job();
     NotificationRules rules = NotificationRules.of(job, open.reader());

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Compares what is true of a job with what its destinations have received. The state machine
+/// Compares a job's state with the one that its destinations have received. The state machine
 /// carries out the result, and the leader uses the same rules to find out when it must ask for
 /// that.
 ///

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record FailedAttempts(Instant first, Instant last) {
 
   /// Returns null if there has been no failure since the last progress. A first attempt starts
-  /// anew, unless the lease before it expired without a retry.
+  /// again, unless the lease before it expired without a retry.
   ///
   /// @param attempts reads the attempts of an execution
   public static @Nullable FailedAttempts of(

@@ -151,7 +151,7 @@ final class IncidentTransitions {
     }
   }
 
-  /// Records the result of a notification job, and queues what has happened meanwhile.
+  /// Records the result of a notification job, and queues any newer state.
   static void carrierEnded(Job carrier, ApplyContext context) {
     context
         .writer()
