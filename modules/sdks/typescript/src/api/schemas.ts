@@ -160,6 +160,8 @@ export interface LeaseReport {
   waits?: Wait[];
   /** Asks for the waits that have ended with a higher `order` */
   after?: number;
+  /** Texts of printable ASCII that are added to the `marks` of later leases. Send it only if the lease has `marks` */
+  marks?: string[];
   /** The end of a sleep, instead of `delay` */
   until?: string;
   /** The name of the group to wait for */
@@ -1196,6 +1198,13 @@ export interface GrantedLease {
   /** The highest `order` so far. Present once all nodes support several waits, events and `use` */
   last_order?: number;
   /**
+   * What earlier leases have recorded about concurrent calls, in no particular order. Present once all nodes support
+   * it, and `use` for events
+   */
+  marks?: string[];
+  /** The first step that has failed an attempt, and has stored no result or failure since */
+  failed_step?: string;
+  /**
    * Present and true if the retry policy allows no further attempt. `retry.max_age` or the next execution of a
    * recurring job can also end the retries without this notice
    */
@@ -1249,6 +1258,8 @@ export interface LeaseReportResult {
   order?: number;
   /** The sleeps, groups and events that `after` asks for */
   steps?: Step[];
+  /** With `after`, whether progress has reset the retry budget in this attempt. Present if the lease has `marks` */
+  budget_reset?: boolean;
   /** When to ask again which waits have ended. Omitted if none is open */
   check_after_ms?: number;
   problem?: Problem;
@@ -1685,6 +1696,10 @@ export interface Attempt {
   details_omitted?: boolean;
   /** The name of the step whose error failed the attempt */
   failed_step?: string;
+  /**
+   * For a successful attempt, a step that failed an earlier one and was not reached again, so its work may be missing
+   */
+  unreached_step?: string;
   /** The attempt's trace, if it was sampled */
   trace_id?: string;
   /** The link that `TRACE_URL_TEMPLATE` defines */

@@ -4765,6 +4765,8 @@ components:
         restarts: {type: integer, format: int32, description: 'How often a redelivery has discarded the steps'}
         failures: {type: integer, format: int32, description: 'How many earlier attempts count toward `max_attempts`. Progress resets it'}
         last_order: {type: integer, format: int32, description: 'The highest `order` so far. Present once all nodes support several waits, events and `use`'}
+        marks: {type: array, items: {type: string}, description: 'What earlier leases have recorded about concurrent calls, in no particular order. Present once all nodes support it, and `use` for events'}
+        failed_step: {type: string, description: 'The first step that has failed an attempt, and has stored no result or failure since'}
         last_attempt: {type: boolean, description: 'Present and true if the retry policy allows no further attempt. `retry.max_age` or the next execution of a recurring job can also end the retries without this notice'}
         at_most_once: {type: boolean, description: 'Present and true if the job has this `delivery`, which rules out steps and waits'}
         priority: {type: integer, format: int32, description: 'The priority of the job. Its children inherit it'}
@@ -4885,6 +4887,7 @@ components:
         event: {type: string, minLength: 1, maxLength: 128, description: 'The name of the event to wait for. Requires `timeout`'}
         waits: {type: array, maxItems: 1000, x-nullable: true, items: {$ref: '#/components/schemas/Wait'}, description: 'Waits that begin together, unless they have begun before'}
         after: {type: integer, format: int32, minimum: 0, description: 'Asks for the waits that have ended with a higher `order`'}
+        marks: {type: array, maxItems: 4000, x-nullable: true, items: {type: string, minLength: 1, maxLength: 64}, description: 'Texts of printable ASCII that are added to the `marks` of later leases. Send it only if the lease has `marks`'}
         until: {type: string, format: date-time, description: 'The end of a sleep, instead of `delay`'}
         children: {type: string, minLength: 1, maxLength: 128, description: 'The name of the group to wait for'}
         timeout: {type: string, description: 'How long to wait for the group or event. By default, the wait for a group ends only if its children have been inactive for 24 hours'}
@@ -4910,6 +4913,7 @@ components:
         result_truncated: {type: boolean, description: 'True if `result` was too large, or storage was short. Only its excerpt was kept'}
         order: {type: integer, format: int32, description: 'The position of the step in the order of finishing'}
         steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: 'The sleeps, groups and events that `after` asks for'}
+        budget_reset: {type: boolean, description: 'With `after`, whether progress has reset the retry budget in this attempt. Present if the lease has `marks`'}
         check_after_ms: {type: integer, format: int64, description: 'When to ask again which waits have ended. Omitted if none is open'}
         problem: {$ref: '#/components/schemas/Problem'}
         result: {description: The stored result of a step}
@@ -4921,6 +4925,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 128}
         use: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Which use of the name is meant, for a name in a loop. The default is 1'}
         after: {type: integer, format: int32, minimum: 0, description: 'Asks for the waits that have ended with a higher `order`'}
+        marks: {type: array, maxItems: 4000, x-nullable: true, items: {type: string, minLength: 1, maxLength: 64}, description: 'Texts of printable ASCII that are added to the `marks` of later leases. Send it only if the lease has `marks`'}
         result: {description: Any JSON value of at most 256 KB}
         failure: {type: boolean, description: 'Whether the step threw an error, which `result` describes. It gets the kind `failure`'}
 
@@ -4933,6 +4938,7 @@ components:
         result: {description: The stored result}
         order: {type: integer, format: int32, description: 'The position of the step in the order of finishing'}
         steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: 'The sleeps, groups and events that `after` asks for'}
+        budget_reset: {type: boolean, description: 'With `after`, whether progress has reset the retry budget in this attempt. Present if the lease has `marks`'}
         expires_at: {type: string, format: date-time}
         stop: {type: string, x-extensible-enum: [cancelled, replaced], description: 'Why the holder should stop: `cancelled` or `replaced`'}
 
@@ -4955,6 +4961,7 @@ components:
       properties:
         waits: {type: array, maxItems: 1000, x-nullable: true, items: {$ref: '#/components/schemas/Wait'}, description: 'Waits that begin together, unless they have begun before'}
         after: {type: integer, format: int32, minimum: 0, description: 'Asks for the waits that have ended with a higher `order`'}
+        marks: {type: array, maxItems: 4000, x-nullable: true, items: {type: string, minLength: 1, maxLength: 64}, description: 'Texts of printable ASCII that are added to the `marks` of later leases. Send it only if the lease has `marks`'}
 
     WaitReceipt:
       type: object
@@ -4962,6 +4969,7 @@ components:
       required: [expires_at]
       properties:
         steps: {type: array, items: {$ref: '#/components/schemas/Step'}, description: 'The sleeps, groups and events that `after` asks for'}
+        budget_reset: {type: boolean, description: 'With `after`, whether progress has reset the retry budget in this attempt. Present if the lease has `marks`'}
         check_after_ms: {type: integer, format: int64, description: 'When to ask again which waits have ended. Omitted if none is open'}
         expires_at: {type: string, format: date-time}
         stop: {type: string, x-extensible-enum: [cancelled, replaced], description: 'Why the holder should stop: `cancelled` or `replaced`'}
@@ -5005,6 +5013,7 @@ components:
         timeout: {type: string, description: 'How long to wait for the group or event. By default, the wait for a group ends only if its children have been inactive for 24 hours'}
         delay: {type: string, description: 'The length of a sleep or, without `name`, of a snooze. With `waits`, it can be 0'}
         checkpoint: {description: The checkpoint of a snooze}
+        marks: {type: array, maxItems: 4000, x-nullable: true, items: {type: string, minLength: 1, maxLength: 64}, description: 'Texts of printable ASCII that are added to the `marks` of later leases. Send it only if the lease has `marks`'}
         log: {type: string, description: 'The last lines of the log of this lease'}
 
     ChildrenRequest:
@@ -5651,6 +5660,7 @@ components:
         log_url: {type: string, description: The link that `LOG_URL_TEMPLATE` defines}
         details_omitted: {type: boolean, description: 'True if the details are available only with `?attempt=`'}
         failed_step: {type: string, description: 'The name of the step whose error failed the attempt'}
+        unreached_step: {type: string, description: 'For a successful attempt, a step that failed an earlier one and was not reached again, so its work may be missing'}
         trace_id: {type: string, description: 'The attempt''s trace, if it was sampled'}
         trace_url: {type: string, description: 'The link that `TRACE_URL_TEMPLATE` defines'}
     Probe:

@@ -114,6 +114,15 @@ final class LeaseSamples {
                     id,
                     new LeaseReport.AwaitAny(waits, new LeaseReport.Snooze(minute, "4")),
                     null))));
+    LeaseReport.SaveStep step = new LeaseReport.SaveStep("charge", "1");
+    LeaseCommand.Report saved = new LeaseCommand.Report(id, step, null);
+    all.put(
+        "report-marks",
+        new LeaseCommand.ReportLeases(
+            List.of(
+                saved.withReplayFields(new LeaseReport("", step)),
+                saved.withReplayFields(
+                    new LeaseReport("", step, AttemptOutput.NONE, 0, null, List.of("a", "b"))))));
     JobId job = new JobId("export");
     all.put("send-event", new ManualRunCommand.SendEvent(job, time, "approval", "true"));
     String trace = "4bf92f3577b34da6a3ce929d0e0e4736";

@@ -163,7 +163,9 @@ class WorkerAvailabilityTest {
                   new LeaseRequest(
                       "work", ResumableHandlers.offered(List.of("run")), "w1", 1, null))
               .getFirst();
-      assertEquals(isUpgraded ? StepList.EMPTY.withLastOrder(0) : null, lease.steps());
+      assertEquals(
+          isUpgraded ? StepList.EMPTY.forLease(0, new StepList.Replay(List.of(), null)) : null,
+          lease.steps());
       assertEquals(isUpgraded, lease.acceptsOutput());
       LeaseReport report =
           new LeaseReport(

@@ -48,6 +48,7 @@ function attemptPanels({ execution, input, results }, index) {
           <${ResponseView} response=${response} />
           ${facts([
             ['Failed step', attempt.failed_step && html`<bdi>${attempt.failed_step}</bdi>`],
+            ['Unreached step', attempt.unreached_step && html`<bdi>${attempt.unreached_step}</bdi>`],
             ['Worker', handler && workerLink(attempt.worker)],
             ['Handler', handler],
             ['Started', dateTime((firstPass ?? attempt).started_at, undefined, true)],

@@ -114,6 +114,16 @@ function failedStep(attempt, steps) {
   }];
 }
 
+/** @type {(attempt: Api.Attempt) => Span[]} */
+function unreachedStep(attempt) {
+  const { end } = interval(attempt, 0);
+  return attempt.unreached_step === undefined ? [] : [{
+    key: `unreached ${attempt.attempt}`, depth: 1, icon: 'cross', color: 'warn', name: attempt.unreached_step,
+    state: 'Not reached', start: end, end,
+    message: 'This step failed earlier, and the handler completed without reaching it again. Work may be missing.',
+  }];
+}
+
 /** @type {(number: number, history: History, now: number) => Span[]} a step is stored only when it has finished */
 function unfinishedWork(number, { execution, steps }, now) {
   const pass = execution.passes?.find(each => each.attempt === number && !each.ended_at);
@@ -158,7 +168,7 @@ function attemptSpans(number, history, now) {
       note: attempt.worker ?? (attempt.http_status ? `HTTP ${attempt.http_status}` : ''),
       message: attempt.error_type && !attempt.failed_step ? resultOf(attempt) : '',
       attemptIndex: index, traceUrl: attempt.trace_url,
-    }, ...steps, ...failedStep(attempt, steps)];
+    }, ...steps, ...failedStep(attempt, steps), ...unreachedStep(attempt)];
   }
   const state = stateOf(execution);
   return [number < nextAttempt(execution) ? span : {

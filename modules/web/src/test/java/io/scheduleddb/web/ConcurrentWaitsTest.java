@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Test;
 /// Tests the order of steps, several waits at once, numbered names and the retry budget.
 @Tag("extended")
 final class ConcurrentWaitsTest {
-  private static final String TWO_ATTEMPTS =
-      ",'retry':{'max_attempts':2,'initial_backoff':'10s','multiplier':10,'jitter':'none'}";
   private final HttpWorker worker = new HttpWorker(KeyedClient.administrator());
 
   @AfterEach
@@ -161,7 +159,6 @@ final class ConcurrentWaitsTest {
             "{'waits':[]}",
             "{'waits':[{'name':'a','delay':'1s'},{'event':'a','timeout':'1s'}]}",
             "{'waits':[{'event':'e'}]}",
-            "{'waits':[{'event':'e','timeout':'1s','use':2}]}",
             "{'waits':[{'delay':'1s'}]}",
             "{'waits':[],'name':'a','delay':'1s'}",
             "{'name':'a\\u00002','delay':'1s'}")) {
@@ -264,42 +261,6 @@ final class ConcurrentWaitsTest {
     worker.advance(1);
 
     assertEquals("a=- b=2", orders(worker.resume()));
-  }
-
-  /// Fails a lease, and returns the next one. The delay must not have grown.
-  private JsonObject retry(JsonObject lease) {
-    assertEquals("-", at(worker.report(200, lease, "fail", ""), "/outcome"));
-    worker.advance(11);
-    return worker.resume();
-  }
-
-  @Test
-  void aNewStepOrAnEndedWaitResetsTheRetryBudgetAndTheBackoff() {
-    JsonObject lease = start(TWO_ATTEMPTS);
-    for (int i = 0; i < 3; i++) {
-      worker.report(200, lease, "step", "{'name':'s" + i + "'}");
-      lease = retry(lease);
-    }
-    worker.report(200, lease, "suspend", "{'name':'nap','delay':'1s'}");
-    worker.advance(2);
-    lease = retry(worker.resume());
-
-    assertEquals("5 1 true", at(lease, "/attempt", "/failures", "/last_attempt"));
-    assertEquals("'failed'", at(worker.report(200, lease, "fail", ""), "/outcome"));
-  }
-
-  @Test
-  void aRepeatedStepAStoredFailureASnoozeAndAnUnawaitedEventAreNoProgress() {
-    JsonObject lease = start(TWO_ATTEMPTS);
-    worker.report(200, lease, "step", "{'name':'a'}");
-    lease = retry(lease);
-    worker.report(200, lease, "step", "{'name':'a'}");
-    worker.report(200, lease, "step", "{'name':'b','failure':true}");
-    worker.send(200, "POST", "/jobs/p/events", "{'name':'e'}");
-    worker.report(200, lease, "suspend", "{'delay':'1s'}");
-    worker.advance(2);
-
-    assertEquals("'failed'", at(worker.report(200, worker.resume(), "fail", ""), "/outcome"));
   }
 
   @Test

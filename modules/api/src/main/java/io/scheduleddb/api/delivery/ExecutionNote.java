@@ -57,6 +57,9 @@ public record ExecutionNote(String key) {
   /// The number of the last attempt before the one in which it last made progress.
   public static final ExecutionNote PROGRESS = new ExecutionNote("!progress");
 
+  /// The first step that has failed one of its attempts, and hasn't been stored since.
+  public static final ExecutionNote FAILED_STEP = new ExecutionNote("!failedstep");
+
   /// The leases that have ended in a suspension; see `Passes`.
   public static final ExecutionNote PASSES = new ExecutionNote("!passes");
 

@@ -13,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 /// @param token as the holder sent it, so it may be forged or malformed
 /// @param after asks for the waits that have ended after this `StoredStep.order`; null for none
 /// @param failedStep the step whose error has failed the attempt, or null
+/// @param marks texts that a step, wait or suspension adds to those of its execution
 public record LeaseReport(
     String token,
     Action action,
     AttemptOutput output,
     @Nullable Integer after,
-    @Nullable String failedStep) {
+    @Nullable String failedStep,
+    List<String> marks) {
   public static final int MAX_CHECKPOINT_BYTES = 4_096;
   public static final int MAX_MESSAGE_LENGTH = 1_024;
 
@@ -34,7 +36,14 @@ public record LeaseReport(
   }
 
   public LeaseReport(String token, Action action, AttemptOutput output, @Nullable Integer after) {
-    this(token, action, output, after, null);
+    this(token, action, output, after, null, List.of());
+  }
+
+  /// Returns whether it is a step or wait without any field that release 1.3 has added.
+  public boolean isLegacy() {
+    return (action instanceof SaveStep || action instanceof Wait)
+        && after == null
+        && marks.isEmpty();
   }
 
   /// What the holder reports.

@@ -21,15 +21,27 @@ public sealed interface ReportResult {
   /// @param value null in the state machine's reply, to save memory
   /// @param order its position in the order of finishing
   /// @param ended the waits that [LeaseReport#after] asks for, or null
+  /// @param isBudgetReset whether the retry budget begins with this attempt because of progress;
+  ///   null without [LeaseReport#after], and during a rolling upgrade
   record StepSaved(
-      boolean applied, @Nullable String value, Extended lease, int order, @Nullable StepList ended)
+      boolean applied,
+      @Nullable String value,
+      Extended lease,
+      int order,
+      @Nullable StepList ended,
+      @Nullable Boolean isBudgetReset)
       implements ReportResult {}
 
   /// Waits have begun, and the lease continues.
   ///
   /// @param checkAfter when to ask again which waits have ended; null if none is open
   /// @param ended as in [StepSaved]
-  record WaitsBegun(Extended lease, @Nullable Duration checkAfter, @Nullable StepList ended)
+  /// @param isBudgetReset as in [StepSaved]
+  record WaitsBegun(
+      Extended lease,
+      @Nullable Duration checkAfter,
+      @Nullable StepList ended,
+      @Nullable Boolean isBudgetReset)
       implements ReportResult {}
 
   /// A completion, failure, release or suspension was accepted.

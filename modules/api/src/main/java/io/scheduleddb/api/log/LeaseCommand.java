@@ -43,15 +43,19 @@ public sealed interface LeaseCommand extends Command {
   /// A report whose token has been verified.
   ///
   /// @param retry for a failure, what the job's retry policy decides; otherwise null
+  /// @param marks see [LeaseReport#marks]
+  /// @param isLegacy see [LeaseReport#isLegacy]
   record Report(
       LeaseId lease,
       LeaseReport.Action action,
       @Nullable Verdict retry,
       AttemptOutput output,
-      AttemptDiagnostics diagnostics) {
+      AttemptDiagnostics diagnostics,
+      List<String> marks,
+      boolean isLegacy) {
     public Report(
         LeaseId lease, LeaseReport.Action action, @Nullable Verdict retry, AttemptOutput output) {
-      this(lease, action, retry, output, AttemptDiagnostics.NONE);
+      this(lease, action, retry, output, AttemptDiagnostics.NONE, List.of(), false);
     }
 
     public Report(LeaseId lease, LeaseReport.Action action, @Nullable Verdict retry) {
@@ -59,7 +63,16 @@ public sealed interface LeaseCommand extends Command {
     }
 
     public Report with(AttemptDiagnostics other) {
-      return new Report(lease, action, retry, output, other);
+      return new Report(lease, action, retry, output, other, marks, isLegacy);
+    }
+
+    public Report with(AttemptOutput other) {
+      return new Report(lease, action, retry, other, diagnostics, marks, isLegacy);
+    }
+
+    /// Returns a copy with the fields of `sent` that need [LogFeature#CHECKED_REPLAY].
+    public Report withReplayFields(LeaseReport sent) {
+      return new Report(lease, action, retry, output, diagnostics, sent.marks(), sent.isLegacy());
     }
   }
 

@@ -64,6 +64,8 @@ final class LeaseReportCodec {
     out.maybeText(15, report.output().result());
     out.maybeText(22, report.diagnostics().traceId());
     out.maybeText(23, report.diagnostics().failedStep());
+    report.marks().forEach(mark -> out.maybeText(24, mark));
+    out.flag(25, report.isLegacy());
   }
 
   private static void writeWait(ProtoWriter out, LeaseReport.Wait wait) {
@@ -126,7 +128,9 @@ final class LeaseReportCodec {
         readAction(in),
         ExecutionCommand.Types.readVerdict(in),
         new AttemptOutput(in.maybeText(13), in.maybeText(14), in.maybeText(15)),
-        new AttemptDiagnostics(in.maybeText(22), in.maybeText(23)));
+        new AttemptDiagnostics(in.maybeText(22), in.maybeText(23)),
+        in.all(24, ProtoReader::text),
+        in.flag(25));
   }
 
   private static LeaseReport.Action readAction(ProtoFields report) {

@@ -137,7 +137,12 @@ public enum LogFeature {
   PASSES(VERSION_1_3),
   /// Jobs have a health, which is reported until the destination has received it. Retries that the
   /// next scheduled time ends have failed, and a namespace has several overflow jobs.
-  JOB_HEALTH(VERSION_1_4);
+  JOB_HEALTH(VERSION_1_4),
+
+  /// An execution keeps its workers' marks and the step that failed, and can wait for an event
+  /// again. Steps that handle an error, and the workers of release 1.2, don't reset its retry
+  /// budget.
+  CHECKED_REPLAY(VERSION_1_4);
 
   private final int since;
 

@@ -16,6 +16,11 @@ public final class StepLimits {
   public static final int MAX_DEPTH = 5;
   public static final int MAX_TOTAL_CHILD_RESULT_BYTES = 16 << 20;
 
+  /// The limits of the texts in which workers record the order of concurrent calls.
+  public static final int MAX_MARKS = 4_000;
+
+  public static final int MAX_MARK_LENGTH = 64;
+
   /// How many attempts before its last progress an execution keeps, besides its first.
   public static final int KEPT_ATTEMPTS = 100;
 

@@ -79,6 +79,11 @@ final class AttemptText {
     if (attempt.containsKey("failed_step")) {
       terminal.show("    Failed step: " + JsonFields.text(attempt, "failed_step"));
     }
+    if (attempt.containsKey("unreached_step")) {
+      terminal.show(
+          "    Completed without reaching the step that failed earlier: "
+              + JsonFields.text(attempt, "unreached_step"));
+    }
     section("Stack trace", attempt.get("stack_trace"), terminal);
     section("Log", attempt.get("log"), terminal);
     JsonObject result = JsonFields.object(attempt, "result");

@@ -40,6 +40,10 @@ public final class AppliedLog {
     return has(LogFeature.JOB_HEALTH);
   }
 
+  public boolean checksReplay() {
+    return has(LogFeature.CHECKED_REPLAY);
+  }
+
   /// Returns whether the last entry lacked `feature`. It is false until an entry has been applied.
   public boolean isKnownToLack(LogFeature feature) {
     return format != LogFormat.FIRST && !has(feature);

@@ -60,7 +60,7 @@ public record LeaseReporter(
       commandClient.catchUp(Consistency.LINEARIZABLE);
     }
     List<ReportResult> results = new ArrayList<>(reports.size());
-    StepReports steps = new StepReports(commandClient.reader(), tokens);
+    StepReports steps = new StepReports(commandClient.reader(), tokens, log);
     int bytes = 0;
     for (int end = 1; end <= reports.size(); end++) {
       LeaseReport report = reports.get(end - 1);
@@ -69,7 +69,7 @@ public record LeaseReporter(
           || end - results.size() == MAX_PER_COMMAND
           || bytes >= MAX_OUTPUT_BYTES
           || dependsOnEarlier(reports.get(end), reports.subList(results.size(), end))) {
-        results.addAll(submit(reports.subList(results.size(), end)));
+        results.addAll(submit(reports.subList(results.size(), end), steps));
         bytes = 0;
       }
     }
@@ -96,7 +96,7 @@ public record LeaseReporter(
     return report.action() instanceof LeaseReport.Fail && tokens.verify(report.token()) != null;
   }
 
-  private List<ReportResult> submit(List<LeaseReport> reports) {
+  private List<ReportResult> submit(List<LeaseReport> reports, StepReports steps) {
     ReportResult[] results = new ReportResult[reports.size()];
     List<LeaseCommand.Report> valid = new ArrayList<>(reports.size());
     ReportDiagnostics diagnostics = new ReportDiagnostics(traces, commandClient);
@@ -104,7 +104,7 @@ public record LeaseReporter(
     for (int i = 0; i < results.length; i++) {
       LeaseReport.Action action = reports.get(i).action();
       LeaseId id = tokens.verify(reports.get(i).token());
-      Problem problem = StepReports.obstacle(action, capacity);
+      Problem problem = steps.obstacle(reports.get(i), capacity);
       if (id == null) {
         results[i] = new ReportResult.UnknownToken();
       } else if (action instanceof LeaseReport.Release && !id.isOfWorker()) {
@@ -116,10 +116,11 @@ public record LeaseReporter(
       } else if (problem != null) {
         results[i] = new ReportResult.Rejected(problem);
       } else {
-        valid.add(
+        LeaseCommand.Report report =
             diagnostics.prepare(
                 limiter.fit(prepared(id, action, reports.get(i).output())),
-                reports.get(i).failedStep()));
+                reports.get(i).failedStep());
+        valid.add(log.checksReplay() ? report.withReplayFields(reports.get(i)) : report);
       }
     }
     List<ReportResult> applied = apply(valid);

@@ -58,22 +58,15 @@ final class OutputLimiter {
       AttemptOutput shortened =
           new AttemptOutput(output.log(), output.stackTrace(), result)
               .limitedTo(AttemptOutput.SHORT_TEXT_BYTES);
-      return new LeaseCommand.Report(report.lease(), report.action(), report.retry(), shortened);
+      return report.with(shortened);
     }
     return switch (report.action()) {
       case LeaseReport.Fail fail when isRetried ->
           new LeaseCommand.Report(
               report.lease(), fail.brief(BRIEF_ERROR_BYTES), report.retry(), noted(output, null));
-      case LeaseReport.Fail _, LeaseReport.Complete _ ->
-          new LeaseCommand.Report(
-              report.lease(), report.action(), report.retry(), noted(output, result));
+      case LeaseReport.Fail _, LeaseReport.Complete _ -> report.with(noted(output, result));
       // A note would replace or interrupt the log that the attempt has stored so far.
-      default ->
-          new LeaseCommand.Report(
-              report.lease(),
-              report.action(),
-              report.retry(),
-              new AttemptOutput(null, null, result));
+      default -> report.with(new AttemptOutput(null, null, result));
     };
   }
 

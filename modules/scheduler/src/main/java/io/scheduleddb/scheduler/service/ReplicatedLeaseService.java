@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -233,9 +234,18 @@ public final class ReplicatedLeaseService implements LeaseService {
             ? StepRecords.of(reader.notes(), job.number(), taken.lease().due())
             : null;
     StepList list = records == null ? StepList.EMPTY : records.list();
-    return log.has(LogFeature.CONCURRENT_WAITS)
-        ? list.withLastOrder(records == null ? 0 : records.state().lastOrder())
-        : list;
+    if (!log.has(LogFeature.CONCURRENT_WAITS)) {
+      return list;
+    }
+    StoredLease lease = taken.lease();
+    StepList.Replay replay =
+        new StepList.Replay(
+            records == null ? List.of() : records.marks(),
+            lease.attempt() == 1
+                ? null
+                : reader.notes().note(lease.job(), lease.due(), ExecutionNote.FAILED_STEP));
+    return list.forLease(
+        records == null ? 0 : records.state().lastOrder(), log.checksReplay() ? replay : null);
   }
 
   @Override

@@ -78,7 +78,7 @@ public record ReplicatedStepService(
         values.computeIfPresent(step.name(), (_, error) -> DiagnosticText.clean(error));
       }
     }
-    return new StepList(list.restarts(), list.steps(), values, list.failures(), null);
+    return new StepList(list.restarts(), list.steps(), values, list.failures());
   }
 
   @Override
@@ -173,7 +173,10 @@ public record ReplicatedStepService(
       return new Event(true, value);
     }
     StepRecords records = records(sent.job(), execution);
-    String stored = records == null || records.state().isCompleted ? null : records.value(name);
+    String stored =
+        records == null || records.state().isCompleted
+            ? null
+            : records.value(records.currentEvent(name));
     return new Event(false, stored == null ? null : LeaseTokenMask.mask(stored));
   }
 

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.Utf8Text;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.ReportResult;
@@ -10,6 +11,7 @@ import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.util.List;
@@ -17,7 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Handles the values of reported steps outside the state machine.
-record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
+record StepReports(JobStore.Reader reader, LeaseTokens tokens, AppliedLog log) {
   /// An estimate of a step or wait in a command or response, without its value.
   private static final int STEP_BYTES = 512;
 
@@ -29,12 +31,14 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
 
   /// Estimates what the steps and waits of a report add to a command.
   int bytes(LeaseReport report) {
-    return switch (report.action()) {
-      case LeaseReport.SaveStep step -> Utf8Text.size(step.value());
-      case LeaseReport.BeginWaits(var waits) -> waitBytes(waits.size(), report.token());
-      case LeaseReport.Suspend suspend -> waitBytes(suspend.waits().size(), report.token());
-      default -> 0;
-    };
+    int markBytes = report.marks().size() * (STEP_BYTES / 4);
+    return markBytes
+        + switch (report.action()) {
+          case LeaseReport.SaveStep step -> Utf8Text.size(step.value());
+          case LeaseReport.BeginWaits(var waits) -> waitBytes(waits.size(), report.token());
+          case LeaseReport.Suspend suspend -> waitBytes(suspend.waits().size(), report.token());
+          default -> 0;
+        };
   }
 
   /// Includes a share for the stored steps, because the command reads all that are open waits.
@@ -44,8 +48,13 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
   }
 
   /// Returns why a report isn't logged, or null. Unlike other reports, a step adds data.
-  static @Nullable Problem obstacle(LeaseReport.Action action, Capacity capacity) {
-    if (!(action instanceof LeaseReport.SaveStep step)) {
+  @Nullable Problem obstacle(LeaseReport report, Capacity capacity) {
+    if ((!report.marks().isEmpty() || repeatsEvent(report.action())) && !log.checksReplay()) {
+      return Problem.of(
+          Problem.Kind.UNAVAILABLE,
+          "marks and repeated waits for an event need release 1.4 on all nodes of the cluster");
+    }
+    if (!(report.action() instanceof LeaseReport.SaveStep step)) {
       return null;
     }
     int bytes = Utf8Text.size(step.value());
@@ -60,6 +69,17 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
     return shortage != null && capacity.headroom().isSpent()
         ? Problem.of(Problem.Kind.CAPACITY, shortage)
         : null;
+  }
+
+  private static boolean repeatsEvent(LeaseReport.Action action) {
+    List<LeaseReport.Wait> waits =
+        switch (action) {
+          case LeaseReport.BeginWaits begin -> begin.waits();
+          case LeaseReport.Suspend suspend -> suspend.waits();
+          default -> List.of();
+        };
+    return waits.stream()
+        .anyMatch(wait -> wait instanceof LeaseReport.AwaitEvent && StepNames.use(wait.name()) > 1);
   }
 
   /// Adds the stored values, and the waits that have ended, to the results of steps and waits.
@@ -86,7 +106,9 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
       if (asksForWaits && ended == null) {
         result = NO_ROOM;
       } else if (result instanceof ReportResult.WaitsBegun begun) {
-        result = new ReportResult.WaitsBegun(begun.lease(), begun.checkAfter(), ended);
+        result =
+            new ReportResult.WaitsBegun(
+                begun.lease(), begun.checkAfter(), ended, isBudgetReset(report));
       } else if (result instanceof ReportResult.StepSaved saved
           && report.action() instanceof LeaseReport.SaveStep step) {
         String value =
@@ -96,11 +118,28 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens) {
             value == null
                 ? NO_ROOM
                 : new ReportResult.StepSaved(
-                    saved.applied(), value, saved.lease(), saved.order(), ended);
+                    saved.applied(),
+                    value,
+                    saved.lease(),
+                    saved.order(),
+                    ended,
+                    isBudgetReset(report));
       }
       results.set(i, result);
     }
     return results;
+  }
+
+  private @Nullable Boolean isBudgetReset(LeaseReport report) {
+    LeaseId lease =
+        report.after() != null && log.checksReplay() ? tokens.verify(report.token()) : null;
+    if (lease == null) {
+      return null;
+    }
+    return lease.attempt() > 1
+        && Objects.equals(
+            reader.notes().note(lease.job(), lease.due(), ExecutionNote.PROGRESS),
+            Integer.toString(lease.attempt() - 1));
   }
 
   /// Returns the size of the waits in a response, plus a share for the steps that were read to find

@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.ManualRunCommand.SendEvent;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -41,14 +42,32 @@ final class EventTransitions {
     }
   }
 
+  /// Throws unless a wait is the first for its event, or follows one that has timed out.
+  static void checkRepetition(String wait, StepRecords records) {
+    int use = StepNames.use(wait);
+    StoredStep previous =
+        use == 1 ? null : records.step(StepNames.of(StepNames.plain(wait), use - 1));
+    if (use > 1 && (previous == null || !previous.isExpiredEvent())) {
+      throw LeasedSteps.conflict(
+          "the wait for the event %s can begin only after use %d has timed out; an event has one value, so use a new name for another"
+              .formatted(StepNames.quoted(wait), use - 1));
+    }
+  }
+
   /// Returns false if the name already has a value.
   private static boolean store(Job job, SendEvent event, ApplyContext context) {
     StepRecords records = context.stepsOrEmpty(job.number(), event.due());
-    StoredStep step = records.step(event.name());
+    StoredStep step = records.step(records.currentEvent(event.name()));
     LeasedSteps.checkKind(step, StoredStep.Kind.EVENT);
     if (step != null && step.isExpiredEvent()) {
       throw LeasedSteps.conflict(
-          "the wait for the event \"%s\" timed out at %s".formatted(event.name(), step.until()));
+          "the wait for the event \"%s\" timed out at %s%s"
+              .formatted(
+                  event.name(),
+                  step.until(),
+                  context.checksReplay() && context.entry(job, event.due()) != null
+                      ? "; the event can be sent again if the handler repeats the wait"
+                      : ""));
     }
     if (step != null && step.isDone()) {
       return false;
@@ -74,7 +93,7 @@ final class EventTransitions {
               job.id().namespace(), LeasedSteps.RECORD_BYTES + (long) bytes, context));
     }
     WriteBudgetTransitions.chargeSteps(LeasedSteps.RECORD_BYTES + (long) bytes, 0, context);
-    records.putValue(context.notes(), event.name(), event.value());
+    records.putValue(context.notes(), step.name(), event.value());
     if (records.isOpenWait(step)) {
       Waits.end(step, records, context);
       Suspensions.update(records, true, context);

@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the reports of workers and callback receivers.
@@ -60,8 +61,8 @@ final class LeaseReportTransitions {
 
   private static ReportResult apply(LeaseCommand.Report report, ApplyContext context) {
     StoredLease lease = Leases.open(report.lease(), context);
-    if (lease == null && Suspensions.wakeOnRequest(report, context)) {
-      return new ReportResult.Accepted(true, null, null);
+    if (lease == null && Suspensions.isWakeRequest(report, context)) {
+      return wake(report, context);
     }
     return lease == null ? applyWithoutLease(report, context) : apply(report, lease, context);
   }
@@ -80,32 +81,36 @@ final class LeaseReportTransitions {
     return switch (report.action()) {
       case LeaseReport.Heartbeat(var fraction, var message, var checkpoint) ->
           extend(lease, lease.progress().updated(fraction, message, checkpoint), context);
-      case LeaseReport.SaveStep(var name, var value, var isFailure) ->
+      case LeaseReport.SaveStep step ->
           withSteps(
+              report,
               lease,
               context,
               steps -> {
-                LeasedSteps.Saved saved = steps.saveValue(name, value, isFailure);
+                LeasedSteps.Saved saved = steps.saveValue(step, report.isLegacy());
                 return new ReportResult.StepSaved(
                     saved.applied(),
                     null,
                     extend(lease, lease.progress(), context),
                     saved.order(),
+                    null,
                     null);
               });
       case LeaseReport.BeginWaits(var waits) ->
           withSteps(
+              report,
               lease,
               context,
               steps -> {
                 Duration checkAfter = Suspensions.beginAndContinue(steps, waits, context);
                 return new ReportResult.WaitsBegun(
-                    extend(lease, lease.progress(), context), checkAfter, null);
+                    extend(lease, lease.progress(), context), checkAfter, null, null);
               });
       case LeaseReport.Suspend _ when lease.isOfWorker() && lease.phase().stop() != null ->
           release(lease, Duration.ZERO, context);
       case LeaseReport.Suspend wait ->
           withSteps(
+              report,
               lease,
               context,
               steps -> {
@@ -119,7 +124,7 @@ final class LeaseReportTransitions {
       case LeaseReport.Complete(var result) -> {
         Attempt attempt =
             LeaseTransitions.attempt(lease, result, null, null, null, context)
-                .with(report.diagnostics());
+                .with(FailedSteps.completed(report, context));
         LeaseTransitions.end(lease, Phase.FAILED, attempt, SUCCESS, false, context);
         yield COMPLETED;
       }
@@ -137,6 +142,24 @@ final class LeaseReportTransitions {
     };
   }
 
+  private static ReportResult wake(LeaseCommand.Report report, ApplyContext context) {
+    LeaseId id = report.lease();
+    Supplier<ReportResult> wake =
+        () -> {
+          Suspensions.update(
+              Objects.requireNonNull(context.steps(id.job(), id.due())), true, context);
+          return new ReportResult.Accepted(true, null, null);
+        };
+    StoredLease ended = Objects.requireNonNull(context.writer().leases().lease(id.job(), id.due()));
+    try {
+      return report.marks().isEmpty()
+          ? wake.get()
+          : StepMarks.addWith(report, LeasedSteps.of(ended, context), _ -> wake.get());
+    } catch (ProblemException refusal) {
+      return new ReportResult.Rejected(refusal.problem());
+    }
+  }
+
   private static ReportResult.Extended extend(
       StoredLease lease, StoredLease.Progress progress, ApplyContext context) {
     StoredLease.Timing timing = lease.timing().beating(context.now());
@@ -145,9 +168,18 @@ final class LeaseReportTransitions {
   }
 
   private static ReportResult withSteps(
-      StoredLease lease, ApplyContext context, Function<LeasedSteps, ReportResult> change) {
+      LeaseCommand.Report report,
+      StoredLease lease,
+      ApplyContext context,
+      Function<LeasedSteps, ReportResult> change) {
     try {
-      return change.apply(LeasedSteps.of(lease, context));
+      LeasedSteps steps = LeasedSteps.of(lease, context);
+      // All workers send a snooze in the same form.
+      if (!(report.action() instanceof LeaseReport.SaveStep
+          || report.action() instanceof LeaseReport.Snooze)) {
+        steps.records().state().hasLegacyWorker = report.isLegacy();
+      }
+      return StepMarks.addWith(report, steps, change);
     } catch (ProblemException refusal) {
       return RefusedSteps.resolve(lease, refusal.problem(), context);
     }
@@ -195,6 +227,7 @@ final class LeaseReportTransitions {
                 fail,
                 context)
             .with(diagnostics);
+    FailedSteps.failed(lease.id(), diagnostics.failedStep(), context);
     QueueTicket place =
         fail.isRateLimited() ? ReportedRateLimits.hold(lease, fail, attempt, context) : null;
     boolean isImmediate = returns || (place != null && verdict instanceof Verdict.Retry);
@@ -317,7 +350,7 @@ final class LeaseReportTransitions {
     AttemptTransitions.conclude(
         job,
         new ExecutionCommand.RecordAttempt(
-            retry, attempt.with(report.diagnostics()), SUCCESS, false),
+            retry, attempt.with(FailedSteps.completed(report, context)), SUCCESS, false),
         context);
     return COMPLETED;
   }

@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
@@ -62,8 +63,13 @@ record LeasedSteps(
   record Saved(boolean applied, int order) {}
 
   /// Stores the value of a step, unless it already has one.
-  Saved saveValue(String name, String value, boolean isFailure) {
-    StoredStep step = step(name, isFailure ? StoredStep.Kind.FAILURE : StoredStep.Kind.STEP);
+  ///
+  /// @param isLegacy see [LeaseReport#isLegacy]
+  Saved saveValue(LeaseReport.SaveStep report, boolean isLegacy) {
+    String name = report.name();
+    String value = report.value();
+    StoredStep step =
+        step(name, report.isFailure() ? StoredStep.Kind.FAILURE : StoredStep.Kind.STEP);
     if (step.isDone()) {
       return new Saved(false, step.order());
     }
@@ -72,25 +78,11 @@ record LeasedSteps(
     charge(RECORD_BYTES + (long) bytes, Overdraft.STEPS);
     records.putValue(context.notes(), name, value);
     int order = records.finish(context.notes(), step, context.now()).order();
-    if (!isFailure) {
-      resetRetryBudget(records, lease.attempt(), context);
-    }
+    StepProgress.stepStored(this, report, isLegacy);
+    FailedSteps.stored(lease.id(), name, context);
     actedOn(step, true);
     save();
     return new Saved(true, order);
-  }
-
-  /// Makes `attempt` the first that counts toward the retry policy. Progress can do that once per
-  /// step, so the history keeps only the first attempt and the most recent ones before it.
-  static void resetRetryBudget(StepRecords records, int attempt, ApplyContext context) {
-    if (attempt > 1 && records.state().isOrdered) {
-      context.putNote(
-          records.job(), records.due(), ExecutionNote.PROGRESS, Integer.toString(attempt - 1));
-      context.putNote(records.job(), records.due(), ExecutionNote.SHUTDOWNS, null);
-      context
-          .writer()
-          .removeAttempts(records.job(), records.due(), 2, attempt - 1 - StepLimits.KEPT_ATTEMPTS);
-    }
   }
 
   static void countValue(StepState state, int bytes) {

@@ -64,6 +64,7 @@ final class RedeliveredSteps {
       restart(job, records, context);
     } else if (records == null) {
       KeptPayloads.discard(number, due, context);
+      FailedSteps.forget(number, due, context);
     } else {
       if (job.spec().policies().holdsKey()) {
         StepOperations.updateChildren(job, due, context);
@@ -105,6 +106,7 @@ final class RedeliveredSteps {
     StepOperations.deleteObsoleteSteps(job, after, context);
     StepOperations.updateChildren(job, after.due(), context);
     KeptPayloads.discard(job.number(), after.due(), context);
+    FailedSteps.forget(job.number(), after.due(), context);
   }
 
   /// Returns the groups whose unsuccessful children a redelivery repeats, in the order of creation.

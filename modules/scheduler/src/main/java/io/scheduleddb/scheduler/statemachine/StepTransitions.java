@@ -65,7 +65,7 @@ final class StepTransitions {
     context.writer().leases().waitDeadline(job.number(), due, null);
     state.isCompleted = outcome == Outcome.COMPLETED;
     records.save(context.notes());
-    if (state.isCompleted && state.valueBytes + state.children > 0) {
+    if (state.isCompleted && state.valueBytes + state.children + state.marks > 0) {
       StepOperations.deleteObsoleteSteps(job, records, context);
     } else if (outcome == Outcome.CANCELLED
         && StepOperations.mayHaveDescendants(records, context)) {

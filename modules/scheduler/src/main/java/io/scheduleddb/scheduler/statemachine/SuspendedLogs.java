@@ -37,12 +37,7 @@ final class SuspendedLogs {
     }
     AttemptOutput joined =
         new AttemptOutput(earlier + "\n" + own.log(), own.stackTrace(), own.result());
-    return new LeaseCommand.Report(
-        report.lease(),
-        report.action(),
-        report.retry(),
-        joined.limitedTo(AttemptOutput.MAX_TEXT_BYTES),
-        report.diagnostics());
+    return report.with(joined.limitedTo(AttemptOutput.MAX_TEXT_BYTES));
   }
 
   private static String prefix(LeaseId lease) {

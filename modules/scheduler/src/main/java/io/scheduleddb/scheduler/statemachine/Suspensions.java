@@ -89,10 +89,10 @@ final class Suspensions {
     }
   }
 
-  /// Wakes an execution if the lease that suspended it repeats that with a delay of zero, and
-  /// returns whether it did. A worker does so when it finds out too late that its handler could
-  /// continue. The waits stay open.
-  static boolean wakeOnRequest(LeaseCommand.Report report, ApplyContext context) {
+  /// Returns whether the lease that has suspended an execution repeats that with a delay of zero. A
+  /// worker does so when it finds out too late that its handler could continue. The execution then
+  /// wakes, and its waits stay open.
+  static boolean isWakeRequest(LeaseCommand.Report report, ApplyContext context) {
     if (!(report.action() instanceof LeaseReport.AwaitAny(_, var snooze))
         || snooze == null
         || !snooze.delay().isZero()) {
@@ -106,11 +106,7 @@ final class Suspensions {
     }
     StepRecords records = context.steps(id.job(), id.due());
     // Without a deadline, it has been woken, and only a pause holds it.
-    if (records == null || Leases.ticket(latest, entry, context).deadline() == null) {
-      return false;
-    }
-    update(records, true, context);
-    return true;
+    return records != null && Leases.ticket(latest, entry, context).deadline() != null;
   }
 
   /// Returns whether a snooze may be a wait for jobs that need its key: for its descendants, or for

@@ -2,7 +2,6 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.step.StepLimits;
@@ -78,6 +77,9 @@ final class Waits {
             });
     if (step.isDone()) {
       return step;
+    }
+    if (wait instanceof LeaseReport.AwaitEvent) {
+      EventTransitions.checkRepetition(wait.name(), steps.records());
     }
     Instant until = step.until();
     boolean getsNewDefault =
@@ -160,9 +162,6 @@ final class Waits {
   static void end(StoredStep wait, StepRecords records, ApplyContext context) {
     var _ = records.finish(context.notes(), wait, context.now());
     records.state().resumedAt = context.now();
-    SlotEntry entry = context.writer().entry(records.job(), records.due());
-    if (entry != null) {
-      LeasedSteps.resetRetryBudget(records, entry.attempt(), context);
-    }
+    StepProgress.waitEnded(records, context);
   }
 }

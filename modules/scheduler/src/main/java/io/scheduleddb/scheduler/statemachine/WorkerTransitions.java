@@ -178,6 +178,7 @@ public final class WorkerTransitions {
     String kept = context.note(entry, ExecutionNote.PAYLOAD);
     return (kept == null ? 0 : kept.length())
         + state.valueBytes
+        + state.marks * StepMarks.RECORD_BYTES
         + state.steps * LeasedSteps.RECORD_BYTES;
   }
 

@@ -8,6 +8,7 @@ import io.scheduleddb.api.step.ChildResult;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StepList;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.NoteStore;
 import java.time.Instant;
@@ -28,14 +29,15 @@ import org.jspecify.annotations.Nullable;
 /// The keys have this order, in which a purge also deletes them:
 ///
 /// 1. The [StepState]. Without it, the other records are never read.
-/// 2. For each generation: values, the records of [ChildList], the list of open waits, and then the
-///    steps. So the records that a completion or a restart makes obsolete are one range, from
-///    [#FIRST_KEY].
+/// 2. For each generation: values, the records of [ChildList], marks, the list of open waits, and
+///    then the steps. So the records that a completion or a restart makes obsolete are one range,
+///    from [#FIRST_KEY].
 public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepState state) {
   public static final String FIRST_KEY = "#";
 
   private static final ExecutionNote PARENT = new ExecutionNote("!parent");
   private static final String VALUE = "a";
+  private static final String MARK = "m";
   private static final String OPEN_WAIT = "o";
   private static final int FEW_WAITS = 4;
   private static final String STEP = "s";
@@ -185,11 +187,46 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
         failures.put(step.name(), children(step).firstFailures());
       }
     }
-    return new StepList(state.restarts, steps, values, failures, null);
+    return new StepList(state.restarts, steps, values, failures);
   }
 
   public @Nullable String value(String name) {
     return get(VALUE, name);
+  }
+
+  /// Returns the stored name of the latest wait for an event, or `name` if there is none. Each wait
+  /// follows the timeout of the previous use, so the uses have no gaps.
+  public String currentEvent(String name) {
+    StoredStep first = step(name);
+    int known = 1;
+    int highest = first != null && first.isExpiredEvent() ? state.steps : 1;
+    while (known < highest) {
+      int middle = (known + highest + 1) / 2;
+      StoredStep step = step(StepNames.of(name, middle));
+      if (step != null && step.kind() == StoredStep.Kind.EVENT) {
+        known = middle;
+      } else {
+        highest = middle - 1;
+      }
+    }
+    return StepNames.of(name, known);
+  }
+
+  public List<String> marks() {
+    return state.marks == 0
+        ? List.of()
+        : List.copyOf(range(MARK, "", StepLimits.MAX_MARKS).keySet());
+  }
+
+  public boolean hasMark(String mark) {
+    return get(MARK, mark) != null;
+  }
+
+  /// Adds marks that it doesn't have yet, and saves the state.
+  public void addMarks(NoteStore.Writer store, List<String> marks) {
+    marks.forEach(mark -> put(store, MARK, mark, ""));
+    state.marks += marks.size();
+    save(store);
   }
 
   public ChildList children(StoredStep group) {
@@ -213,12 +250,12 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     store.putNote(job, due, ExecutionNote.STEPS, StepCodec.encode(state::write));
   }
 
-  /// Gives the state, steps and values to another execution of the job, which must have none.
-  /// Children and open waits can't move, because other records refer to their execution.
+  /// Gives the state, steps, values and marks to another execution of the job, which must have
+  /// none. Children and open waits can't move, because other records refer to their execution.
   public void moveTo(NoteStore.Writer store, Instant otherDue) {
     StepRecords other = new StepRecords(notes, job, otherDue, state);
-    for (String kind : List.of(VALUE, STEP)) {
-      range(kind, "", StepLimits.MAX_STEPS)
+    for (String kind : List.of(VALUE, MARK, STEP)) {
+      range(kind, "", Math.max(StepLimits.MAX_STEPS, state.marks))
           .forEach((name, text) -> {
             put(store, kind, name, null);
             other.put(store, kind, name, text);

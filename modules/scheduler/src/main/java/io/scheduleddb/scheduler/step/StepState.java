@@ -69,6 +69,15 @@ public final class StepState {
   /// Part of the keys of its open waits. Changing it abandons any number of them at once.
   public int waitRound;
 
+  /// The number of its [StepRecords#marks].
+  public int marks;
+
+  /// Whether its last wait or suspension was reported in the form of release 1.2.
+  public boolean hasLegacyWorker;
+
+  /// The last attempt that has stored a caught failure, or 0.
+  public int caughtInAttempt;
+
   /// Switches to the rules of `LogFeature.CONCURRENT_WAITS`.
   public void upgrade() {
     if (!isOrdered) {
@@ -129,6 +138,9 @@ public final class StepState {
     out.maybeTime(21, snoozedUntil);
     out.number(22, childFailureBytes);
     out.number(23, waitRound);
+    out.number(24, marks);
+    out.flag(25, hasLegacyWorker);
+    out.number(26, caughtInAttempt);
   }
 
   static StepState read(ProtoFields in) {
@@ -156,6 +168,9 @@ public final class StepState {
     state.snoozedUntil = in.maybeTime(21);
     state.childFailureBytes = in.small(22);
     state.waitRound = in.small(23);
+    state.marks = in.small(24);
+    state.hasLegacyWorker = in.flag(25);
+    state.caughtInAttempt = in.small(26);
     return state;
   }
 }

@@ -29,7 +29,7 @@ record BoundStepService(BoundJobs jobs, StepService all) implements StepService 
     Map<String, List<ChildResult>> failures = new HashMap<>(list.failures());
     failures.replaceAll(
         (_, children) -> children.stream().filter(child -> covers(child.id())).toList());
-    return new StepList(list.restarts(), list.steps(), list.values(), failures, list.lastOrder());
+    return new StepList(list.restarts(), list.steps(), list.values(), failures);
   }
 
   @Override

@@ -114,7 +114,9 @@ public final class ExecutionWriter {
     }
     out.maybeText("worker", attempt.worker());
     out.maybeText("trace_id", attempt.diagnostics().traceId());
-    out.maybeText("failed_step", attempt.diagnostics().failedStep());
+    out.maybeText(
+        result.errorType() == null ? "unreached_step" : "failed_step",
+        attempt.diagnostics().failedStep());
     writeResult(result, out);
     details.accept(attempt, out);
     out.close('}');

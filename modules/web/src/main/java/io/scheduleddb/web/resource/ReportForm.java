@@ -43,9 +43,9 @@ public final class ReportForm {
     FAIL(
         "error final shutdown rate_limited whole_queue retry_after result result_truncated checkpoint log stack_trace step"),
     RELEASE("delay checkpoint"),
-    STEP("name use result failure after"),
-    WAIT("waits after"),
-    SUSPEND("name use delay until children event timeout waits checkpoint log");
+    STEP("name use result failure after marks"),
+    WAIT("waits after marks"),
+    SUSPEND("name use delay until children event timeout waits checkpoint log marks");
 
     private final String fields;
 
@@ -81,6 +81,7 @@ public final class ReportForm {
           Map.entry("rate_limited", field(Scalars::bool, (form, v) -> form.isRateLimited = v)),
           Map.entry("whole_queue", field(Scalars::bool, (form, v) -> form.holdsWholeQueue = v)),
           Map.entry("retry_after", field(ReportForm::delay, (form, v) -> form.retryAfter = v)),
+          Map.entry("marks", field(WaitForm::readMarks, (form, v) -> form.marks = v)),
           Map.entry("waits", field(WaitForm::readList, (form, v) -> form.waits = v)),
           Map.entry(
               "after",
@@ -134,6 +135,7 @@ public final class ReportForm {
   private boolean holdsWholeQueue;
   private @Nullable Duration retryAfter;
   private @Nullable List<LeaseReport.Wait> waits;
+  private @Nullable List<String> marks;
   private @Nullable Integer after;
   private LeaseReport.@Nullable Suspend suspension;
   private @Nullable Problem problem;
@@ -315,6 +317,7 @@ public final class ReportForm {
         },
         attemptOutput(),
         after,
-        "".equals(failedStep) ? null : failedStep);
+        "".equals(failedStep) ? null : failedStep,
+        Objects.requireNonNullElse(marks, List.of()));
   }
 }

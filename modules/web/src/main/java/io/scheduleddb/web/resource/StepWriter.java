@@ -17,17 +17,30 @@ import org.jspecify.annotations.Nullable;
 public final class StepWriter {
   private StepWriter() {}
 
-  /// Writes the members `steps`, `restarts` and `last_order`.
+  /// Writes the members `steps` and `restarts`, and those that only a lease has.
   public static void write(StepList list, JsonBuffer out) {
     writeSteps(list, out);
     out.name("restarts").number(list.restarts());
     if (list.lastOrder() != null) {
       out.name("last_order").number(list.lastOrder());
     }
+    if (list.replay() != null) {
+      out.name("marks").open('[');
+      list.replay().marks().forEach(out::text);
+      out.close(']').maybeText("failed_step", list.replay().failedStep());
+    }
   }
 
-  /// Writes the member `steps`, unless `list` is null.
-  public static void writeSteps(@Nullable StepList list, JsonBuffer out) {
+  /// Writes the members of a response that a report's `after` asks for.
+  public static void writeChanges(
+      @Nullable StepList ended, @Nullable Boolean isBudgetReset, JsonBuffer out) {
+    writeSteps(ended, out);
+    if (isBudgetReset != null) {
+      out.name("budget_reset").bool(isBudgetReset);
+    }
+  }
+
+  private static void writeSteps(@Nullable StepList list, JsonBuffer out) {
     if (list != null) {
       out.name("steps").open('[');
       list.steps().forEach(step -> write(step, list, out));

@@ -95,6 +95,22 @@ public final class WaitForm {
         });
   }
 
+  /// Reads the field `marks`.
+  static List<String> readMarks(JsonInput list) {
+    return Scalars.list(
+        list,
+        StepLimits.MAX_MARKS,
+        in -> {
+          String mark = Scalars.text(in, StepLimits.MAX_MARK_LENGTH);
+          if (mark.isEmpty() || mark.chars().anyMatch(c -> c < ' ' || c > '~')) {
+            throw new InvalidFieldException(
+                "is \"%s\", but must have 1 to %d printable ASCII characters"
+                    .formatted(mark, StepLimits.MAX_MARK_LENGTH));
+          }
+          return mark;
+        });
+  }
+
   /// Returns the wait, or null unless the fields describe exactly one. Times are rounded up to
   /// milliseconds, so that it never ends early.
   LeaseReport.@Nullable Wait toWait() {
@@ -120,8 +136,8 @@ public final class WaitForm {
       return new LeaseReport.AwaitChildren(
           StepNames.of(children, use), timeout == null ? null : roundedUp(timeout));
     }
-    return event != null && children == null && timeout != null && use == 1
-        ? new LeaseReport.AwaitEvent(event, roundedUp(timeout))
+    return event != null && children == null && timeout != null
+        ? new LeaseReport.AwaitEvent(StepNames.of(event, use), roundedUp(timeout))
         : null;
   }
 

@@ -63,6 +63,10 @@ public record ApplyContext(
     return has(LogFeature.JOB_HEALTH);
   }
 
+  public boolean checksReplay() {
+    return has(LogFeature.CHECKED_REPLAY);
+  }
+
   /// Returns the IDs that the overflow jobs of a namespace can have.
   public List<JobId> overflowJobs(NamespaceName namespace) {
     return tracksHealth()

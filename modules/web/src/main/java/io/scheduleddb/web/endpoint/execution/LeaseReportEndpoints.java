@@ -111,11 +111,11 @@ public final class LeaseReportEndpoints {
       case ReportResult.StepSaved saved -> {
         out.name("applied").bool(saved.applied()).name("order").number(saved.order());
         write(saved.lease(), out.name("result").raw(Objects.requireNonNull(saved.value())));
-        StepWriter.writeSteps(saved.ended(), out);
+        StepWriter.writeChanges(saved.ended(), saved.isBudgetReset(), out);
       }
       case ReportResult.WaitsBegun begun -> {
         write(begun.lease(), out);
-        StepWriter.writeSteps(begun.ended(), out);
+        StepWriter.writeChanges(begun.ended(), begun.isBudgetReset(), out);
         if (begun.checkAfter() != null) {
           out.name("check_after_ms").number(begun.checkAfter().toMillis());
         }
