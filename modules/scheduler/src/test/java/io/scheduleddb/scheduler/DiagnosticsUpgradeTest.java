@@ -130,7 +130,8 @@ class DiagnosticsUpgradeTest {
             new LeaseReport.Fail("declined", true, null, null, null),
             new AttemptOutput("log", null, null),
             null,
-            "charge");
+            "charge",
+            List.of());
     simulation.askServices(services -> services.leases().report(List.of(failure)));
     assertEquals(
         isUpgraded ? new AttemptDiagnostics(SPAN.trace(), "charge") : AttemptDiagnostics.NONE,
@@ -171,7 +172,7 @@ class DiagnosticsUpgradeTest {
     return Objects.requireNonNull(simulation.job("job").nextDue());
   }
 
-  private static boolean hasNote(Simulation simulation, Instant due, ExecutionNote note) {
+  private static boolean hasNote(Simulation simulation, Instant due, ExecutionNote<?> note) {
     return simulation.store().reader().notes().note(simulation.job("job").number(), due, note)
         != null;
   }

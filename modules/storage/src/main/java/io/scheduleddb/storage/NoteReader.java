@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads notes through the reader pool. Each call is one statement.
 record NoteReader(SqliteJobStore store) implements NoteStore.Reader {
   @Override
-  public @Nullable String note(long job, Instant due, ExecutionNote note) {
+  public @Nullable String text(long job, Instant due, ExecutionNote<?> note) {
     return store.<@Nullable String>ask(
         session -> ExecutionInputTable.note(session, job, due, note));
   }

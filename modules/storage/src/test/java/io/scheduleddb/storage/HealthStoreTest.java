@@ -120,7 +120,7 @@ class HealthStoreTest extends StoreContract {
 
     assertEquals(List.of(), candidates(at(109), Set.of()));
     assertEquals(List.of(entry), candidates(at(110), Set.of("")));
-    write(writer -> writer.notes().putNote(1, entry.due(), ExecutionNote.OVERDUE, ""));
+    write(writer -> writer.notes().putNote(1, entry.due(), ExecutionNote.OVERDUE, true));
     assertEquals(List.of(), candidates(at(110), Set.of()));
   }
 

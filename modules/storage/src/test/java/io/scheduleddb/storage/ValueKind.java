@@ -75,7 +75,7 @@ enum ValueKind {
         writer.record(job, DUE, attempt(2, null, value));
         end(writer, job, attempt(3, null, value));
       }
-      case STEP -> writer.notes().putNote(job, DUE, new ExecutionNote("!value:load"), value);
+      case STEP -> writer.notes().putNote(job, DUE, ExecutionNote.text("!value:load"), value);
       case INPUT ->
           writer.dependencies().put(job, DUE, new PredecessorResult("a", Outcome.COMPLETED, value));
       case SIGNAL -> writer.dependencies().put(signal(job, value));

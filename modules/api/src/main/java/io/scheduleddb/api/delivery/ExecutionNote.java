@@ -1,149 +1,184 @@
 package io.scheduleddb.api.delivery;
 
+import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.step.Passes;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/// Names a text that is stored with one execution, because it must outlast changes to the job. Few
+/// Names a value that is stored with one execution, because it must outlast changes to the job. Few
 /// executions have any. Notes count toward the namespace's history, and are purged with it.
 ///
 /// @param key a storage format. It is never a valid job ID, because the results of predecessors
 ///   share the table
-public record ExecutionNote(String key) {
+public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) {
+  /// How long a note lasts, unless a transition removes it sooner.
+  public enum Lifetime {
+    /// Until its execution is redelivered.
+    DELIVERY,
+    /// Until its execution is purged.
+    EXECUTION
+  }
+
+  private static final List<ExecutionNote<?>> DECLARED = new ArrayList<>();
+
   /// The payload of its trigger, or the one that it has kept.
-  public static final ExecutionNote PAYLOAD = new ExecutionNote("");
+  public static final ExecutionNote<String> PAYLOAD =
+      declare("", NoteType.TEXT, Lifetime.EXECUTION);
 
   /// It was cancelled while a call may have been in flight. The text is the reason, or empty.
-  public static final ExecutionNote CANCELLED = new ExecutionNote("!cancelled");
+  public static final ExecutionNote<String> CANCELLED =
+      declare("!cancelled", NoteType.TEXT, Lifetime.DELIVERY);
 
   /// A call may have been made before the job got a handler.
-  public static final ExecutionNote CALLED = new ExecutionNote("!called");
+  public static final ExecutionNote<Boolean> CALLED =
+      declare("!called", NoteType.FLAG, Lifetime.DELIVERY);
 
-  /// Its job was paused while its first call may have been in flight. The text is [#LISTED] if that
-  /// may have been the call of the leader at that time, and empty otherwise.
-  public static final ExecutionNote PAUSED = new ExecutionNote("!paused");
-
-  public static final String LISTED = "listed";
+  /// Its job was paused while its first call may have been in flight.
+  public static final ExecutionNote<NoteType.PausedCall> PAUSED =
+      declare("!paused", NoteType.PAUSED_CALL, Lifetime.DELIVERY);
 
   /// A call may have been made before a pause held it.
-  public static final ExecutionNote TRIED = new ExecutionNote("!tried");
+  public static final ExecutionNote<Boolean> TRIED =
+      declare("!tried", NoteType.FLAG, Lifetime.DELIVERY);
 
   /// Its lease began while the job was at-most-once.
-  public static final ExecutionNote AT_MOST_ONCE = new ExecutionNote("!once");
+  public static final ExecutionNote<Boolean> AT_MOST_ONCE =
+      declare("!once", NoteType.FLAG, Lifetime.DELIVERY);
 
   /// It was triggered during the job's current pause.
-  public static final ExecutionNote IGNORES_PAUSE = new ExecutionNote("!unpaused");
+  public static final ExecutionNote<Boolean> IGNORES_PAUSE =
+      declare("!unpaused", NoteType.FLAG, Lifetime.DELIVERY);
 
   /// The future start time that it had when a pause held it.
-  public static final ExecutionNote NOT_BEFORE = new ExecutionNote("!start");
+  public static final ExecutionNote<Instant> NOT_BEFORE =
+      declare("!start", NoteType.INSTANT, Lifetime.DELIVERY);
 
   /// A pause has held it, or it has stored a step or suspended, so `misfire_max_age` no longer
   /// applies.
-  public static final ExecutionNote RESUMED = new ExecutionNote("!resumed");
+  public static final ExecutionNote<Boolean> RESUMED =
+      declare("!resumed", NoteType.FLAG, Lifetime.EXECUTION);
 
   /// It is the first execution of a repeated run, for which the others already wait.
-  public static final ExecutionNote REPEATS_RUN = new ExecutionNote("!repeats");
+  public static final ExecutionNote<Boolean> REPEATS_RUN =
+      declare("!repeats", NoteType.FLAG, Lifetime.EXECUTION);
 
   /// Its running attempt has an outdated payload, so that attempt's checkpoint must not be kept.
-  public static final ExecutionNote OUTDATED_PAYLOAD = new ExecutionNote("!outdated");
+  public static final ExecutionNote<Boolean> OUTDATED_PAYLOAD =
+      declare("!outdated", NoteType.FLAG, Lifetime.DELIVERY);
 
   /// The number of its attempts that a worker's shutdown has ended since its last progress.
-  public static final ExecutionNote SHUTDOWNS = new ExecutionNote("!shutdowns");
+  public static final ExecutionNote<Integer> SHUTDOWNS =
+      declare("!shutdowns", NoteType.INTEGER, Lifetime.DELIVERY);
 
   /// The last checkpoint of an execution that has ended without completing.
-  public static final ExecutionNote CHECKPOINT = new ExecutionNote("!checkpoint");
+  public static final ExecutionNote<String> CHECKPOINT =
+      declare("!checkpoint", NoteType.TEXT, Lifetime.DELIVERY);
 
   /// The total size of its predecessors' results that exceed an excerpt, in bytes.
-  public static final ExecutionNote LARGE_INPUTS = new ExecutionNote("!large");
+  public static final ExecutionNote<Integer> LARGE_INPUTS =
+      declare("!large", NoteType.INTEGER, Lifetime.EXECUTION);
 
   /// The number of the last attempt before the one in which it last made progress.
-  public static final ExecutionNote PROGRESS = new ExecutionNote("!progress");
+  public static final ExecutionNote<Integer> PROGRESS =
+      declare("!progress", NoteType.INTEGER, Lifetime.EXECUTION);
 
   /// The first step that has failed one of its attempts, and hasn't been stored since.
-  public static final ExecutionNote FAILED_STEP = new ExecutionNote("!failedstep");
+  public static final ExecutionNote<String> FAILED_STEP =
+      declare("!failedstep", NoteType.TEXT, Lifetime.EXECUTION);
 
-  /// The leases that have ended in a suspension; see `Passes`.
-  public static final ExecutionNote PASSES = new ExecutionNote("!passes");
+  /// The leases that have ended in a suspension.
+  public static final ExecutionNote<Passes> PASSES =
+      declare("!passes", NoteType.PASSES, Lifetime.EXECUTION);
 
-  /// The `traceparent` of its trigger, or of the replacement that gave a one-time job this time.
-  public static final ExecutionNote REQUEST_TRACE = new ExecutionNote("!traceparent");
+  /// The trace context of its trigger, or of the replacement that gave a one-time job this time.
+  public static final ExecutionNote<TraceContext> REQUEST_TRACE =
+      declare("!traceparent", NoteType.TRACE, Lifetime.EXECUTION);
 
   /// The state of its steps and suspensions.
-  public static final ExecutionNote STEPS = new ExecutionNote("!steps");
+  public static final ExecutionNote<String> STEPS =
+      declare("!steps", NoteType.TEXT, Lifetime.EXECUTION);
 
-  /// The number of the attempt that was last suspended, a colon, and its log at that time.
-  public static final ExecutionNote SUSPENDED_LOG = new ExecutionNote("!suspended");
+  /// The log of the attempt that was last suspended.
+  public static final ExecutionNote<NoteType.LogSoFar> SUSPENDED_LOG =
+      declare("!suspended", NoteType.LOG_SO_FAR, Lifetime.DELIVERY);
 
   /// It is a child that was cancelled because of its parent, and so can be redelivered with it.
-  public static final ExecutionNote ABANDONED = new ExecutionNote("!abandoned");
+  public static final ExecutionNote<Boolean> ABANDONED =
+      declare("!abandoned", NoteType.FLAG, Lifetime.DELIVERY);
 
   /// The fence of the last lease during which its children or a step were refused for lack of
   /// space.
-  public static final ExecutionNote CHILDREN_REFUSED = new ExecutionNote("!refused");
+  public static final ExecutionNote<Long> CHILDREN_REFUSED =
+      declare("!refused", NoteType.LONG, Lifetime.EXECUTION);
 
-  /// It is snoozed until there is room for a step. The text is [#DISK] or `max_bytes`.
-  public static final ExecutionNote AWAITS_ROOM = new ExecutionNote("!room");
+  /// It is snoozed until there is room for a step.
+  public static final ExecutionNote<NoteType.LackingRoom> AWAITS_ROOM =
+      declare("!room", NoteType.LACKING_ROOM, Lifetime.DELIVERY);
 
-  public static final String DISK = "disk";
-
-  /// An explicit pause holds its waits and its children. The text is the time of the pause.
-  public static final ExecutionNote HELD_SINCE = new ExecutionNote("!held");
+  /// An explicit pause holds its waits and its children. The value is the time of the pause.
+  public static final ExecutionNote<Instant> HELD_SINCE =
+      declare("!held", NoteType.INSTANT, Lifetime.DELIVERY);
 
   /// The descendant to which it has lent its concurrency key.
-  public static final ExecutionNote BORROWER = new ExecutionNote("!lent");
+  public static final ExecutionNote<NoteType.Borrower> BORROWER =
+      declare("!lent", NoteType.BORROWER, Lifetime.EXECUTION);
 
   /// Its [#PAYLOAD] is the one that its job had before a replacement.
-  public static final ExecutionNote KEPT_PAYLOAD = new ExecutionNote("!kept");
+  public static final ExecutionNote<Boolean> KEPT_PAYLOAD =
+      declare("!kept", NoteType.FLAG, Lifetime.EXECUTION);
 
   /// It is a child whose work a restart of one of its ancestors does again.
-  public static final ExecutionNote REPLACED = new ExecutionNote("!replaced");
+  public static final ExecutionNote<Boolean> REPLACED =
+      declare("!replaced", NoteType.FLAG, Lifetime.EXECUTION);
 
   /// It belongs to a one-time job, and has been reported as overdue.
-  public static final ExecutionNote OVERDUE = new ExecutionNote("!overdue");
+  public static final ExecutionNote<Boolean> OVERDUE =
+      declare("!overdue", NoteType.FLAG, Lifetime.DELIVERY);
 
   /// Begins the keys of the notes that a job has, at the epoch, while descendants of its executions
   /// are being cancelled. The history of a deleted job stays until they are gone.
   public static final String CANCELLATION_PREFIX = "!cancelling:";
 
-  /// The notes that a redelivery removes.
-  public static final List<ExecutionNote> OF_ONE_DELIVERY =
-      List.of(
-          CANCELLED,
-          CALLED,
-          PAUSED,
-          TRIED,
-          AT_MOST_ONCE,
-          IGNORES_PAUSE,
-          HELD_SINCE,
-          NOT_BEFORE,
-          OUTDATED_PAYLOAD,
-          SHUTDOWNS,
-          ABANDONED,
-          AWAITS_ROOM,
-          SUSPENDED_LOG,
-          OVERDUE,
-          CHECKPOINT);
+  private static <T> ExecutionNote<T> declare(String key, NoteType<T> type, Lifetime lifetime) {
+    ExecutionNote<T> note = new ExecutionNote<>(key, type, lifetime);
+    DECLARED.add(note);
+    return note;
+  }
+
+  /// Returns the notes that a redelivery removes.
+  public static Stream<ExecutionNote<?>> ofOneDelivery() {
+    return DECLARED.stream().filter(note -> note.lifetime == Lifetime.DELIVERY);
+  }
+
+  /// Returns a note with a computed key, which lasts as long as its execution.
+  public static ExecutionNote<String> text(String key) {
+    return new ExecutionNote<>(key, NoteType.TEXT, Lifetime.EXECUTION);
+  }
 
   /// Returns the note for the failure of a predecessor, or of a job upstream of it.
-  public static ExecutionNote failureVia(String predecessor) {
-    return new ExecutionNote("!failure:" + predecessor);
+  public static ExecutionNote<String> failureVia(String predecessor) {
+    return text("!failure:" + predecessor);
   }
 
   /// Returns the notes for all parts of an [AttemptOutput].
-  public static List<ExecutionNote> output(int attempt) {
+  public static List<ExecutionNote<String>> output(int attempt) {
     return List.of(log(attempt), stackTrace(attempt), result(attempt));
   }
 
   /// Returns the note for [AttemptOutput#log].
-  public static ExecutionNote log(int attempt) {
-    return new ExecutionNote("!log:" + attempt);
+  public static ExecutionNote<String> log(int attempt) {
+    return text("!log:" + attempt);
   }
 
   /// Returns the note for [AttemptOutput#stackTrace].
-  public static ExecutionNote stackTrace(int attempt) {
-    return new ExecutionNote("!trace:" + attempt);
+  public static ExecutionNote<String> stackTrace(int attempt) {
+    return text("!trace:" + attempt);
   }
 
   /// Returns the note for [AttemptOutput#result].
-  public static ExecutionNote result(int attempt) {
-    return new ExecutionNote("!result:" + attempt);
+  public static ExecutionNote<String> result(int attempt) {
+    return text("!result:" + attempt);
   }
 }

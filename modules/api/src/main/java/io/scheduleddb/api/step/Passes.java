@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// The leases of an execution that have ended in a suspension, oldest first. A handler can snooze
 /// forever, so only the first and the latest are kept. The encoding is a storage format.
@@ -16,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param omitted the number of passes that are missing after the first
 public record Passes(List<Pass> kept, long omitted) {
   public static final int MAX_KEPT = 20;
+  public static final Passes NONE = new Passes(List.of(), 0);
 
   /// @param fence that of its lease
   public record Pass(int attempt, long fence, Instant startedAt, Duration duration) {
@@ -28,11 +28,8 @@ public record Passes(List<Pass> kept, long omitted) {
     kept = List.copyOf(kept);
   }
 
-  /// Decodes the result of [#encode], or returns no passes for null.
-  public static Passes decode(@Nullable String text) {
-    if (text == null) {
-      return new Passes(List.of(), 0);
-    }
+  /// Decodes the result of [#encode].
+  public static Passes decode(String text) {
     ProtoFields in = new ProtoReader(Base64.getDecoder().decode(text)).fields();
     return new Passes(in.messages(1, Passes::read), in.number(2));
   }

@@ -1,8 +1,10 @@
 package io.scheduleddb.api.store;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.step.Passes;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +13,17 @@ import org.jspecify.annotations.Nullable;
 public interface NoteStore {
   interface Reader {
     /// Returns the text of a note, or null if the execution lacks it.
-    @Nullable String note(long job, Instant due, ExecutionNote note);
+    @Nullable String text(long job, Instant due, ExecutionNote<?> note);
+
+    /// Returns the value of a note, or null if the execution lacks it.
+    default <T> @Nullable T note(long job, Instant due, ExecutionNote<T> note) {
+      String text = text(job, due, note);
+      return text == null ? null : note.type().decoder().apply(text);
+    }
+
+    default Passes passes(long job, Instant due) {
+      return Objects.requireNonNullElse(note(job, due, ExecutionNote.PASSES), Passes.NONE);
+    }
 
     /// Returns the first `limit` notes whose keys are strictly between two others, by key.
     SequencedMap<String, String> range(
@@ -25,7 +37,12 @@ public interface NoteStore {
 
   interface Writer extends Reader {
     /// Stores a note, or removes it if `text` is null.
-    void putNote(long job, Instant due, ExecutionNote note, @Nullable String text);
+    void putText(long job, Instant due, ExecutionNote<?> note, @Nullable String text);
+
+    /// Stores a note, or removes it if `value` is null.
+    default <T> void putNote(long job, Instant due, ExecutionNote<T> note, @Nullable T value) {
+      putText(job, due, note, value == null ? null : note.type().encoder().apply(value));
+    }
 
     /// Returns the scheduled times of a job's executions that have [ExecutionNote#CHECKPOINT], in
     /// order.

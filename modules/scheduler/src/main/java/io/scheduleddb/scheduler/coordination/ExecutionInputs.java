@@ -82,13 +82,13 @@ public record ExecutionInputs(@Nullable String payload, @Nullable String after) 
   public static int bytes(NoteStore.Reader notes, Job job, SlotEntry entry) {
     String payload = mayBeTriggered(entry) ? notes.payload(job.number(), entry.due()) : null;
     int results = job.spec().schedule().predecessors().size() * BYTES_PER_PREDECESSOR;
-    String large =
+    Integer large =
         results == 0
             ? null
             : notes.note(
                 job.number(), DependentRun.of(job, entry.due()), ExecutionNote.LARGE_INPUTS);
     return (payload == null ? 0 : payload.length())
-        + (large == null ? 0 : Integer.parseInt(large))
+        + (large == null ? 0 : large)
         + Math.min(results, MAX_RESULT_BYTES);
   }
 

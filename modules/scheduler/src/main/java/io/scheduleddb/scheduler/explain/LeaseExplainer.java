@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.explain;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.NoteType;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
@@ -75,10 +76,11 @@ final class LeaseExplainer {
   /// Reports if an execution was suspended because its step or children were refused.
   private static void addLackOfRoom(
       StoredLease lease, JobStore.Reader reader, List<Reason> reasons) {
-    String lacking = reader.notes().note(lease.job(), lease.due(), ExecutionNote.AWAITS_ROOM);
-    String refusedUnder =
+    NoteType.LackingRoom lacking =
+        reader.notes().note(lease.job(), lease.due(), ExecutionNote.AWAITS_ROOM);
+    Long refusedUnder =
         reader.notes().note(lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED);
-    if (ExecutionNote.DISK.equals(lacking)) {
+    if (lacking == NoteType.LackingRoom.DISK) {
       reasons.add(
           Reason.of(
               Code.STORAGE_HOLD,
@@ -90,7 +92,7 @@ final class LeaseExplainer {
                   "its step was refused because its namespace is beyond max_bytes; it resumes once other executions have completed, jobs are deleted or the quota is raised")
               .with("queue", lease.holder().queue())
               .with("quota", lacking));
-    } else if (Long.toString(lease.fence()).equals(refusedUnder)) {
+    } else if (Objects.equals(refusedUnder, lease.fence())) {
       reasons.add(
           Reason.of(
               Code.CHILDREN,

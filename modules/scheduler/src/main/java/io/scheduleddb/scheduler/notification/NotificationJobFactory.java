@@ -129,7 +129,7 @@ public record NotificationJobFactory(
         || !place.destination().includeOutput()) {
       return List.of();
     }
-    ExecutionNote note = ExecutionNote.log(execution.attempts().getLast().number());
+    ExecutionNote<String> note = ExecutionNote.log(execution.attempts().getLast().number());
     String log = reader.notes().note(place.job(), place.due(), note);
     List<String> lines =
         log == null ? List.of() : log.lines().filter(line -> !line.isBlank()).toList();

@@ -18,8 +18,8 @@ public final class ShutdownReturns {
 
   /// Returns how many of the attempts before `attempt` a shutdown has ended.
   public static int used(NoteStore.Reader notes, long job, Instant due, int attempt) {
-    String count = attempt == 1 ? null : notes.note(job, due, ExecutionNote.SHUTDOWNS);
-    return count == null ? 0 : Integer.parseInt(count);
+    Integer count = attempt == 1 ? null : notes.note(job, due, ExecutionNote.SHUTDOWNS);
+    return count == null ? 0 : count;
   }
 
   /// Returns the number of an entry's attempt among those that count toward the retry policy.
@@ -32,9 +32,9 @@ public final class ShutdownReturns {
   /// Returns how many attempts preceded the entry's retry budget, which a redelivery or progress
   /// renews.
   public static int beforeBudget(NoteStore.Reader notes, SlotEntry entry) {
-    String progress =
+    Integer progress =
         entry.isFirst() ? null : notes.note(entry.job(), entry.due(), ExecutionNote.PROGRESS);
-    return Math.max(entry.cause().before(), progress == null ? 0 : Integer.parseInt(progress));
+    return Math.max(entry.cause().before(), progress == null ? 0 : progress);
   }
 
   /// Returns how many returns the execution of a lease has left.

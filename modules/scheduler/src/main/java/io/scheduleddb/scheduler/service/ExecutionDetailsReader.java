@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +77,7 @@ record ExecutionDetailsReader(
         open == null ? null : note(ExecutionNote.log(open.attempt())),
         job == null ? null : StepRecords.parentOf(reader.notes(), job),
         job != null && hasCompleted(job),
-        Passes.decode(note(ExecutionNote.PASSES)),
+        Objects.requireNonNullElse(note(ExecutionNote.PASSES), Passes.NONE),
         lease != null && lease.phase().isOpen() ? lease : null,
         job != null && lease != null && (lease.phase().isOpen() || lease.isSuspended())
             ? traces.id(job, lease.due(), lease.attempt())
@@ -129,7 +130,7 @@ record ExecutionDetailsReader(
         ExecutionInputs.asResult(whole == null ? attempt.result().excerpt() : whole));
   }
 
-  private @Nullable String note(ExecutionNote note) {
+  private <T> @Nullable T note(ExecutionNote<T> note) {
     return reader.notes().note(snapshot.job(), snapshot.execution().due(), note);
   }
 }

@@ -139,7 +139,7 @@ record StepReports(JobStore.Reader reader, LeaseTokens tokens, AppliedLog log) {
     return lease.attempt() > 1
         && Objects.equals(
             reader.notes().note(lease.job(), lease.due(), ExecutionNote.PROGRESS),
-            Integer.toString(lease.attempt() - 1));
+            lease.attempt() - 1);
   }
 
   /// Returns the size of the waits in a response, plus a share for the steps that were read to find

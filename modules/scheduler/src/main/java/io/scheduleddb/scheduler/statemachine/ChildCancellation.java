@@ -68,7 +68,7 @@ final class ChildCancellation {
         return;
       }
       String reason = timedOut ? GROUP_TIMED_OUT : PARENT_CANCELLED;
-      context.putNote(child.number(), due, ExecutionNote.ABANDONED, "");
+      context.putNote(child.number(), due, ExecutionNote.ABANDONED, true);
       var _ = JobTransitions.cancel(child, reason, inFlight, List.of(), context);
     } else if (own != null && StepOperations.mayHaveDescendants(own, context)) {
       StepOperations.cancelChildren(child, own, null, context);

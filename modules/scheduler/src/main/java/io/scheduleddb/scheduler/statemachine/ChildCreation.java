@@ -65,8 +65,7 @@ final class ChildCreation {
               || code == Problem.Code.MAX_BYTES_REACHED
               || refusal.problem().kind() == Problem.Kind.CAPACITY)
           && context.has(LogFeature.SNOOZE_RELEASES_KEY)) {
-        context.putNote(
-            lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED, Long.toString(lease.fence()));
+        context.putNote(lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED, lease.fence());
       }
       return new Reply.Refused(refusal.problem());
     }

@@ -26,7 +26,7 @@ final class ChildUpdates {
     if (context.notes().note(child.number(), due, ExecutionNote.REPLACED) == null
         && ParentRules.isReplaced(child, due, context.notes())) {
       // A failed child is kept for longer than an ancestor that completes after its restart.
-      context.putNote(child.number(), due, ExecutionNote.REPLACED, "");
+      context.putNote(child.number(), due, ExecutionNote.REPLACED, true);
       StepOperations.updateChildren(child, due, context);
     }
     SlotEntry entry = context.entry(child, due);

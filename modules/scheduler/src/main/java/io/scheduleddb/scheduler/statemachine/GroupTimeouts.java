@@ -107,8 +107,7 @@ final class GroupTimeouts {
 
   /// Returns the time at which the timeouts of an execution stand still, or null if they run.
   static @Nullable Instant heldSince(StepRecords records, ApplyContext context) {
-    String since = context.notes().note(records.job(), records.due(), ExecutionNote.HELD_SINCE);
-    return since == null ? null : Instant.parse(since);
+    return context.notes().note(records.job(), records.due(), ExecutionNote.HELD_SINCE);
   }
 
   private static void moveHold(
@@ -118,7 +117,7 @@ final class GroupTimeouts {
           .filter(wait -> wait.kind() == StoredStep.Kind.CHILDREN)
           .forEach(
               group -> records.putStep(context.notes(), moved(group, Duration.between(from, to))));
-      context.putNote(records.job(), records.due(), ExecutionNote.HELD_SINCE, to.toString());
+      context.putNote(records.job(), records.due(), ExecutionNote.HELD_SINCE, to);
     }
   }
 

@@ -34,7 +34,7 @@ final class KeptPayloads {
   static void keep(Job job, JobSpec after, boolean hasNewTime, ApplyContext context) {
     for (Instant due : needingCopy(job, after, hasNewTime, context)) {
       context.putNote(job.number(), due, ExecutionNote.PAYLOAD, payload(job));
-      context.putNote(job.number(), due, ExecutionNote.KEPT_PAYLOAD, "");
+      context.putNote(job.number(), due, ExecutionNote.KEPT_PAYLOAD, true);
     }
   }
 

@@ -37,7 +37,7 @@ final class LeaseCheckpoints {
     if ((running.state() == LEASED || job.spec().target().lease() != null)
         && !context.isSuspended(running)
         && usesJobPayload(job, running.due(), context)) {
-      context.putNote(running, ExecutionNote.OUTDATED_PAYLOAD, "");
+      context.putNote(running, ExecutionNote.OUTDATED_PAYLOAD, true);
     }
   }
 

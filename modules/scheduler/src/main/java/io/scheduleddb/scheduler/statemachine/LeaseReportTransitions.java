@@ -260,7 +260,7 @@ final class LeaseReportTransitions {
       return false;
     }
     int used = ShutdownReturns.used(context.notes(), lease.job(), lease.due(), lease.attempt());
-    context.putNote(entry, ExecutionNote.SHUTDOWNS, Integer.toString(used + 1));
+    context.putNote(entry, ExecutionNote.SHUTDOWNS, used + 1);
     return true;
   }
 

@@ -101,14 +101,16 @@ final class LeaseTransitions {
     context.counts().suspended(job, pass);
     if (context.has(LogFeature.PASSES)) {
       Passes passes =
-          Passes.decode(context.notes().note(lease.job(), lease.due(), ExecutionNote.PASSES))
+          context
+              .notes()
+              .passes(lease.job(), lease.due())
               .plus(
                   new Passes.Pass(
                       lease.attempt(),
                       lease.fence(),
                       pass.result().startedAt(),
                       pass.result().responseTime()));
-      context.putNote(lease.job(), lease.due(), ExecutionNote.PASSES, passes.encode());
+      context.putNote(lease.job(), lease.due(), ExecutionNote.PASSES, passes);
     }
   }
 

@@ -154,7 +154,7 @@ record LeasedSteps(
   /// Stores the state.
   void save() {
     if (records.state().progressAt == null) {
-      context.putNote(lease.job(), lease.due(), ExecutionNote.RESUMED, "");
+      context.putNote(lease.job(), lease.due(), ExecutionNote.RESUMED, true);
     }
     records.state().progressAt = context.now();
     records.save(context.notes());

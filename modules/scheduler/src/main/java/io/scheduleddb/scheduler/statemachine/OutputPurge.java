@@ -21,7 +21,7 @@ final class OutputPurge {
     List<Attempt> attempts = context.writer().lastAttempts(job, due, MAX_ATTEMPTS);
     int rows = 0;
     for (Attempt attempt : attempts.subList(0, Math.max(0, attempts.size() - 1))) {
-      for (ExecutionNote note : ExecutionNote.output(attempt.number())) {
+      for (ExecutionNote<String> note : ExecutionNote.output(attempt.number())) {
         rows += remove(job, due, note, context);
       }
       String excerpt = attempt.result().excerpt();
@@ -34,14 +34,16 @@ final class OutputPurge {
   }
 
   /// Removes one part of the output of an execution's last attempt.
-  static int last(IntFunction<ExecutionNote> part, long job, Instant due, ApplyContext context) {
+  static int last(
+      IntFunction<ExecutionNote<String>> part, long job, Instant due, ApplyContext context) {
     List<Attempt> attempts = context.writer().lastAttempts(job, due, 1);
     return attempts.isEmpty()
         ? 0
         : remove(job, due, part.apply(attempts.getLast().number()), context);
   }
 
-  private static int remove(long job, Instant due, ExecutionNote note, ApplyContext context) {
+  private static int remove(
+      long job, Instant due, ExecutionNote<String> note, ApplyContext context) {
     if (context.notes().note(job, due, note) == null) {
       return 0;
     }

@@ -46,7 +46,7 @@ final class OverdueTransitions {
       IncidentTransitions.reconcile(job.id(), context);
       BlockedDependents.stalled(job, stall.due(), context);
     } else if (entry != null && context.note(entry, ExecutionNote.OVERDUE) == null) {
-      context.putNote(entry, ExecutionNote.OVERDUE, "");
+      context.putNote(entry, ExecutionNote.OVERDUE, true);
       new PendingNotifications(job, context).add(Notification.Kind.OVERDUE, entry.due(), null, 0);
     }
   }

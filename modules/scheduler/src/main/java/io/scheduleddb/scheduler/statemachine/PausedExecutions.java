@@ -7,6 +7,7 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
+import io.scheduleddb.api.delivery.NoteType;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
@@ -93,9 +94,11 @@ final class PausedExecutions {
 
   private static void stopLater(SlotEntry entry, boolean isListed, ApplyContext context) {
     if (entry.isFirst() && UncertainCalls.areStopped(context)) {
-      boolean wasListed = ExecutionNote.LISTED.equals(context.note(entry, ExecutionNote.PAUSED));
+      boolean wasListed = context.note(entry, ExecutionNote.PAUSED) == NoteType.PausedCall.LISTED;
       context.putNote(
-          entry, ExecutionNote.PAUSED, isListed || wasListed ? ExecutionNote.LISTED : "");
+          entry,
+          ExecutionNote.PAUSED,
+          isListed || wasListed ? NoteType.PausedCall.LISTED : NoteType.PausedCall.UNLISTED);
       context.changed(entry);
     }
   }
@@ -111,7 +114,7 @@ final class PausedExecutions {
     // The dispatcher ends an at-most-once execution that may have been called.
     boolean wasTried =
         job.spec().policies().delivery() != Guarantee.AT_MOST_ONCE
-            && (ExecutionNote.LISTED.equals(context.note(entry, ExecutionNote.PAUSED))
+            && (context.note(entry, ExecutionNote.PAUSED) == NoteType.PausedCall.LISTED
                 || ExecutionPhase.of(job, entry, List.of(), context).mayHaveCall());
     context.putNote(entry, ExecutionNote.PAUSED, null);
     if (wasTried) {
@@ -124,7 +127,7 @@ final class PausedExecutions {
   }
 
   private static void holdTried(Job job, SlotEntry entry, ApplyContext context) {
-    context.putNote(entry, ExecutionNote.TRIED, "");
+    context.putNote(entry, ExecutionNote.TRIED, true);
     hold(job, entry, context);
   }
 
@@ -197,7 +200,7 @@ final class PausedExecutions {
   /// Holds an execution. It leaves its queue, so that it blocks no other job.
   private static void hold(Job job, SlotEntry entry, ApplyContext context) {
     if (entry.state() instanceof Timed(Instant at) && at.isAfter(context.now())) {
-      context.putNote(entry, ExecutionNote.NOT_BEFORE, at.toString());
+      context.putNote(entry, ExecutionNote.NOT_BEFORE, at);
     }
     context.executions().move(job, entry, HELD);
   }
@@ -205,14 +208,13 @@ final class PausedExecutions {
   /// Starts the held executions of a job that has been resumed.
   static void resume(Job job, ApplyContext context) {
     for (SlotEntry entry : context.open(job.number()).in(HELD).stream().toList()) {
-      String notBefore = context.note(entry, ExecutionNote.NOT_BEFORE);
+      Instant notBefore = context.note(entry, ExecutionNote.NOT_BEFORE);
       context.putNote(entry, ExecutionNote.NOT_BEFORE, null);
       if (entry.cause().origin() == Origin.SCHEDULED) {
-        context.putNote(entry, ExecutionNote.RESUMED, "");
+        context.putNote(entry, ExecutionNote.RESUMED, true);
       }
       Instant start =
-          Collections.max(
-              List.of(context.now(), notBefore == null ? entry.due() : Instant.parse(notBefore)));
+          Collections.max(List.of(context.now(), notBefore == null ? entry.due() : notBefore));
       context
           .executions()
           .change(job, entry, afterPause(job, entry.cause()), new Timed(start.plusMillis(1)));

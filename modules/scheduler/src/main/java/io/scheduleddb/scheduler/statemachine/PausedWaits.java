@@ -34,7 +34,7 @@ final class PausedWaits {
               || !entry.isFirst()
               || StepRecords.stateOf(context.notes(), entry).hasProgress();
       if (hasStarted && context.note(entry, ExecutionNote.HELD_SINCE) == null) {
-        context.putNote(entry, ExecutionNote.HELD_SINCE, context.now().toString());
+        context.putNote(entry, ExecutionNote.HELD_SINCE, context.now());
         StepOperations.updateChildren(job, entry.due(), context);
         if (context.isSuspended(entry)
             && (entry.state() == QUEUED || entry.state() instanceof ExecutionState.Timed)) {
@@ -71,11 +71,11 @@ final class PausedWaits {
   /// Releases an execution that is still held although its job has been resumed, and returns
   /// whether there was one.
   static boolean release(Job job, StepRecords records, ApplyContext context) {
-    String since = context.notes().note(records.job(), records.due(), ExecutionNote.HELD_SINCE);
+    Instant since = context.notes().note(records.job(), records.due(), ExecutionNote.HELD_SINCE);
     if (since == null || job.status() == JobStatus.PAUSED || job.status() == JobStatus.CANCELLED) {
       return false;
     }
-    GroupTimeouts.resume(records, Instant.parse(since), context);
+    GroupTimeouts.resume(records, since, context);
     context.putNote(records.job(), records.due(), ExecutionNote.HELD_SINCE, null);
     Suspensions.update(records, false, context);
     return true;

@@ -94,7 +94,7 @@ record PredecessorResults(Job job, Instant due, ApplyContext context) {
         || !context.hasRoom(job.id().namespace(), bytes, Overdraft.RESULTS)) {
       return new PredecessorResult(result.name(), result.outcome(), AttemptOutput.OMITTED);
     }
-    context.putNote(job.number(), due, ExecutionNote.LARGE_INPUTS, Integer.toString(total));
+    context.putNote(job.number(), due, ExecutionNote.LARGE_INPUTS, total);
     return result;
   }
 

@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.NoteType;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -36,7 +37,10 @@ final class RefusedSteps {
         || !snooze(lease, context)) {
       return new ReportResult.Rejected(problem);
     }
-    String lacking = problem.kind() == Problem.Kind.CAPACITY ? ExecutionNote.DISK : "max_bytes";
+    NoteType.LackingRoom lacking =
+        problem.kind() == Problem.Kind.CAPACITY
+            ? NoteType.LackingRoom.DISK
+            : NoteType.LackingRoom.MAX_BYTES;
     context.putNote(lease.job(), lease.due(), ExecutionNote.AWAITS_ROOM, lacking);
     return new ReportResult.Rejected(
         Problem.of(
@@ -48,7 +52,8 @@ final class RefusedSteps {
   /// Ends a new lease before its worker gets it, if a refused step would be refused again. Returns
   /// whether it did.
   static boolean snoozeAgain(StoredLease lease, ApplyContext context) {
-    String lacking = context.notes().note(lease.job(), lease.due(), ExecutionNote.AWAITS_ROOM);
+    NoteType.LackingRoom lacking =
+        context.notes().note(lease.job(), lease.due(), ExecutionNote.AWAITS_ROOM);
     if (lacking == null) {
       return false;
     }
@@ -59,9 +64,10 @@ final class RefusedSteps {
     return false;
   }
 
-  private static boolean hasRoom(StoredLease lease, String lacking, ApplyContext context) {
+  private static boolean hasRoom(
+      StoredLease lease, NoteType.LackingRoom lacking, ApplyContext context) {
     int storedBytes = context.stepsOrEmpty(lease.job(), lease.due()).state().storedBytes();
-    return lacking.equals(ExecutionNote.DISK)
+    return lacking == NoteType.LackingRoom.DISK
         ? context.writer().writeBudget().allowsLargeStep(storedBytes)
         : context.hasRoom(
             NamespaceName.of(lease.holder().queue()),
@@ -71,8 +77,7 @@ final class RefusedSteps {
 
   /// Returns false if the execution can't be suspended, for example because its lifetime is over.
   private static boolean snooze(StoredLease lease, ApplyContext context) {
-    context.putNote(
-        lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED, Long.toString(lease.fence()));
+    context.putNote(lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED, lease.fence());
     try {
       Suspensions.suspend(
           LeasedSteps.of(lease, context), new LeaseReport.Snooze(SNOOZE, null), context);

@@ -64,7 +64,7 @@ final class RepeatedRuns {
     if (DependentRuns.isDependent(job) && job.spec().schedule().recurring()) {
       transitions(job.number(), context).runAgain(due);
     } else if (!edges.isEmpty()) {
-      context.putNote(job.number(), execution, ExecutionNote.REPEATS_RUN, "");
+      context.putNote(job.number(), execution, ExecutionNote.REPEATS_RUN, true);
     }
     return null;
   }

@@ -169,12 +169,12 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     if (before.target().lease() != null
         && before.policies().delivery() == Guarantee.AT_MOST_ONCE
         && after.policies().delivery() != Guarantee.AT_MOST_ONCE) {
-      running.forEach(entry -> context.putNote(entry, ExecutionNote.AT_MOST_ONCE, ""));
+      running.forEach(entry -> context.putNote(entry, ExecutionNote.AT_MOST_ONCE, true));
     }
     if (after.target() instanceof Target.Worker && !(before.target() instanceof Target.Worker)) {
       context.entries(job).stream()
           .filter(entry -> phase(entry).mayHaveCall())
-          .forEach(entry -> context.putNote(entry, ExecutionNote.CALLED, ""));
+          .forEach(entry -> context.putNote(entry, ExecutionNote.CALLED, true));
     }
   }
 

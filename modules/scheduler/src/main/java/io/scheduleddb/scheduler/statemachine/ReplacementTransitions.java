@@ -98,7 +98,7 @@ final class ReplacementTransitions {
       context.putNote(after.number(), old, ExecutionNote.REQUEST_TRACE, null);
     }
     if (!after.spec().schedule().recurring()) {
-      context.putNote(after.number(), due, ExecutionNote.REQUEST_TRACE, trace.traceparent());
+      context.putNote(after.number(), due, ExecutionNote.REQUEST_TRACE, trace);
     }
   }
 

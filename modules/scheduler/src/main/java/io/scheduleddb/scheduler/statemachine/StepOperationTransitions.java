@@ -86,7 +86,7 @@ final class StepOperationTransitions {
                 .notes()
                 .range(job, due, StepRecords.FIRST_KEY, records.obsoleteBefore(), RECORDS_PER_UNIT)
                 .keySet();
-    keys.forEach(key -> context.putNote(job, due, new ExecutionNote(key), null));
+    keys.forEach(key -> context.putNote(job, due, ExecutionNote.text(key), null));
     return keys.size() < RECORDS_PER_UNIT ? null : operation.cursor();
   }
 

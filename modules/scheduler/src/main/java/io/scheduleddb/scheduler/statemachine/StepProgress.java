@@ -68,8 +68,7 @@ final class StepProgress {
   /// step, so the history keeps only the first attempt and the most recent ones before it.
   private static void resetBudget(StepRecords records, int attempt, ApplyContext context) {
     if (records.state().isOrdered) {
-      context.putNote(
-          records.job(), records.due(), ExecutionNote.PROGRESS, Integer.toString(attempt - 1));
+      context.putNote(records.job(), records.due(), ExecutionNote.PROGRESS, attempt - 1);
       context.putNote(records.job(), records.due(), ExecutionNote.SHUTDOWNS, null);
       context
           .writer()

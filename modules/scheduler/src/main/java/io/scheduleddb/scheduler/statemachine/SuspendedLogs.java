@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.NoteType;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -16,16 +17,19 @@ final class SuspendedLogs {
   static void keep(LeaseId lease, ApplyContext context) {
     String log = context.notes().note(lease.job(), lease.due(), ExecutionNote.log(lease.attempt()));
     if (log != null) {
-      context.putNote(lease.job(), lease.due(), ExecutionNote.SUSPENDED_LOG, prefix(lease) + log);
+      context.putNote(
+          lease.job(),
+          lease.due(),
+          ExecutionNote.SUSPENDED_LOG,
+          new NoteType.LogSoFar(lease.attempt(), log));
     }
   }
 
   /// Returns the log of the attempt's earlier leases, or null.
   static @Nullable String of(LeaseId lease, ApplyContext context) {
-    String note = context.notes().note(lease.job(), lease.due(), ExecutionNote.SUSPENDED_LOG);
-    return note != null && note.startsWith(prefix(lease))
-        ? note.substring(prefix(lease).length())
-        : null;
+    NoteType.LogSoFar note =
+        context.notes().note(lease.job(), lease.due(), ExecutionNote.SUSPENDED_LOG);
+    return note != null && note.attempt() == lease.attempt() ? note.text() : null;
   }
 
   /// Puts the earlier lines before those of a report. A report without a log needs no query.
@@ -38,9 +42,5 @@ final class SuspendedLogs {
     AttemptOutput joined =
         new AttemptOutput(earlier + "\n" + own.log(), own.stackTrace(), own.result());
     return report.with(joined.limitedTo(AttemptOutput.MAX_TEXT_BYTES));
-  }
-
-  private static String prefix(LeaseId lease) {
-    return lease.attempt() + ":";
   }
 }

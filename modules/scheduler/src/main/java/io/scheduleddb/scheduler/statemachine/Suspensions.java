@@ -115,11 +115,11 @@ final class Suspensions {
     StoredLease lease = steps.lease();
     StepState state = steps.records().state();
     OpenDescendants descendants = new OpenDescendants(lease.job(), lease.due());
-    String refusedUnder =
+    Long refusedUnder =
         context.notes().note(lease.job(), lease.due(), ExecutionNote.CHILDREN_REFUSED);
     return (steps.records().hasOpenDescendants()
             && descendants.hasSharedKey(context.notes(), state.generation))
-        || Long.toString(lease.fence()).equals(refusedUnder);
+        || Objects.equals(refusedUnder, lease.fence());
   }
 
   /// Begins waits under a lease that continues, and returns when its holder should ask again.

@@ -100,7 +100,7 @@ final class TriggerTransitions {
       context.notes().putNote(job.number(), due, ExecutionNote.PAYLOAD, trigger.payload());
     }
     if (job.status() == JobStatus.PAUSED) {
-      context.putNote(job.number(), due, ExecutionNote.IGNORES_PAUSE, "");
+      context.putNote(job.number(), due, ExecutionNote.IGNORES_PAUSE, true);
     }
     Job after = job;
     if (!job.spec().schedule().recurring() && job.status() != JobStatus.PAUSED) {
@@ -116,8 +116,7 @@ final class TriggerTransitions {
   private static void keepTrace(
       Job job, Instant due, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
     if (trigger.trace() != null) {
-      context.putNote(
-          job.number(), due, ExecutionNote.REQUEST_TRACE, trigger.trace().traceparent());
+      context.putNote(job.number(), due, ExecutionNote.REQUEST_TRACE, trigger.trace());
     }
   }
 

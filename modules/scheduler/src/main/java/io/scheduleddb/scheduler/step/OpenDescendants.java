@@ -40,8 +40,8 @@ public record OpenDescendants(long job, Instant due) {
     return store.note(job, due, sharedKey(generation)) != null;
   }
 
-  private static ExecutionNote sharedKey(long generation) {
-    return new ExecutionNote(StepRecords.key(generation, SHARED_KEY, ""));
+  private static ExecutionNote<String> sharedKey(long generation) {
+    return ExecutionNote.text(StepRecords.key(generation, SHARED_KEY, ""));
   }
 
   private static boolean keepsRecords(NoteStore.Reader store, ParentLink.Ancestor ancestor) {
@@ -69,7 +69,7 @@ public record OpenDescendants(long job, Instant due) {
       ParentLink.Ancestor ancestor,
       long descendant,
       @Nullable String text) {
-    ExecutionNote note = new ExecutionNote(key(descendant));
+    ExecutionNote<String> note = ExecutionNote.text(key(descendant));
     store.putNote(ancestor.job(), ancestor.due(), note, text);
   }
 

@@ -53,8 +53,8 @@ public record PendingCancellation(long job, Instant due, @Nullable String group)
     return index != null && link.openedAt() <= Long.parseLong(index);
   }
 
-  private ExecutionNote note() {
-    return new ExecutionNote(
+  private ExecutionNote<String> note() {
+    return ExecutionNote.text(
         ExecutionNote.CANCELLATION_PREFIX
             + due.toEpochMilli()
             + (group == null ? "" : ":" + group));

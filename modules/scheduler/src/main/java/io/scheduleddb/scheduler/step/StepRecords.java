@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepState state) {
   public static final String FIRST_KEY = "#";
 
-  private static final ExecutionNote PARENT = new ExecutionNote("!parent");
+  private static final ExecutionNote<String> PARENT = ExecutionNote.text("!parent");
   private static final String VALUE = "a";
   private static final String MARK = "m";
   private static final String OPEN_WAIT = "o";
@@ -274,11 +274,11 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
   }
 
   void put(NoteStore.Writer store, String kind, String name, @Nullable String text) {
-    store.putNote(job, due, new ExecutionNote(key(kind, name)), text);
+    store.putNote(job, due, ExecutionNote.text(key(kind, name)), text);
   }
 
   @Nullable String get(String kind, String name) {
-    return notes.note(job, due, new ExecutionNote(key(kind, name)));
+    return notes.note(job, due, ExecutionNote.text(key(kind, name)));
   }
 
   Map<String, String> range(String kind, String after, int limit) {

@@ -74,8 +74,8 @@ public record AttemptTraces(
   }
 
   private @Nullable TraceContext trigger(Job job, Instant due) {
-    String note =
-        tracing.isOn() ? reader.notes().note(job.number(), due, ExecutionNote.REQUEST_TRACE) : null;
-    return note == null ? null : TraceContext.parse(note);
+    return tracing.isOn()
+        ? reader.notes().note(job.number(), due, ExecutionNote.REQUEST_TRACE)
+        : null;
   }
 }

@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler.tracing;
 
-import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.step.Passes;
 import io.scheduleddb.api.step.StoredStep;
@@ -25,8 +24,7 @@ public record LeaseSpans(
     if (records == null) {
       return new LeaseSpans(trace, lease, lease.fence(), List.of());
     }
-    List<Passes.Pass> passes =
-        Passes.decode(reader.notes().note(lease.job(), lease.due(), ExecutionNote.PASSES)).kept();
+    List<Passes.Pass> passes = reader.notes().passes(lease.job(), lease.due()).kept();
     long firstFence =
         passes.stream()
             .filter(pass -> pass.attempt() == lease.attempt())

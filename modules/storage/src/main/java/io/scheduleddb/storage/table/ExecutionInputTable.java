@@ -70,7 +70,8 @@ public final class ExecutionInputTable implements NoteStore.Writer {
     return session.sql(RESULTS).number(job).instant(due).all(ExecutionInputTable::read);
   }
 
-  public static @Nullable String note(Session session, long job, Instant due, ExecutionNote note) {
+  public static @Nullable String note(
+      Session session, long job, Instant due, ExecutionNote<?> note) {
     return session
         .sql(ONE)
         .number(job)
@@ -80,7 +81,7 @@ public final class ExecutionInputTable implements NoteStore.Writer {
   }
 
   @Override
-  public @Nullable String note(long job, Instant due, ExecutionNote note) {
+  public @Nullable String text(long job, Instant due, ExecutionNote<?> note) {
     return mayHaveRows ? note(session, job, due, note) : null;
   }
 
@@ -111,7 +112,7 @@ public final class ExecutionInputTable implements NoteStore.Writer {
   }
 
   @Override
-  public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
+  public void putText(long job, Instant due, ExecutionNote<?> note, @Nullable String text) {
     if (text != null) {
       put(job, due, note.key(), null, text);
     } else if (mayHaveRows) {

@@ -163,19 +163,19 @@ public record ApplyContext(
     return writer.queues().ticket(entry.job(), entry.due());
   }
 
-  public @Nullable String note(SlotEntry entry, ExecutionNote note) {
+  public <T> @Nullable T note(SlotEntry entry, ExecutionNote<T> note) {
     return notes().note(entry.job(), entry.due(), note);
   }
 
-  public void putNote(SlotEntry entry, ExecutionNote note, @Nullable String text) {
-    putNote(entry.job(), entry.due(), note, text);
+  public <T> void putNote(SlotEntry entry, ExecutionNote<T> note, @Nullable T value) {
+    putNote(entry.job(), entry.due(), note, value);
   }
 
-  /// Stores a note, or removes it if `text` is null. Older formats have no notes, so the rules that
-  /// read one need no gate of their own.
-  public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
+  /// Stores a note, or removes it if `value` is null. Older formats have no notes, so the rules
+  /// that read one need no gate of their own.
+  public <T> void putNote(long job, Instant due, ExecutionNote<T> note, @Nullable T value) {
     if (has(LogFeature.EXECUTION_PHASES)) {
-      notes().putNote(job, due, note, text);
+      notes().putNote(job, due, note, value);
     }
   }
 

@@ -60,7 +60,7 @@ public record ExecutionLifecycle(ApplyContext context) {
     if (checkpoint != null) {
       context.writer().leases().put(StoredLease.carrying(job, due, attempts, checkpoint));
     }
-    ExecutionNote.OF_ONE_DELIVERY.forEach(note -> context.putNote(job, due, note, null));
+    ExecutionNote.ofOneDelivery().forEach(note -> context.putNote(job, due, note, null));
     return attempts;
   }
 

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine.queue;
 
 import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.NoteType;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.Job;
@@ -106,18 +107,20 @@ record KeyLoans(Queue queue, ApplyContext context) {
   void lend(QueueTicket lender, QueueTicket borrower) {
     context.writer().queues().put(lender.at(Stage.LENT));
     context.putNote(
-        lender.job(), lender.due(), ExecutionNote.BORROWER, borrower.job() + "@" + borrower.due());
+        lender.job(),
+        lender.due(),
+        ExecutionNote.BORROWER,
+        new NoteType.Borrower(borrower.job(), borrower.due()));
   }
 
   /// Returns the descendant that has the key of a `LENT` ticket, or null if it has given it up.
   @Nullable QueueTicket borrower(QueueTicket lender) {
-    String note = context.notes().note(lender.job(), lender.due(), ExecutionNote.BORROWER);
+    NoteType.Borrower note =
+        context.notes().note(lender.job(), lender.due(), ExecutionNote.BORROWER);
     if (note == null) {
       return null;
     }
-    String[] parts = note.split("@", 2);
-    QueueTicket ticket =
-        context.writer().queues().ticket(Long.parseLong(parts[0]), Instant.parse(parts[1]));
+    QueueTicket ticket = context.writer().queues().ticket(note.job(), note.due());
     return ticket != null && (ticket.stage().hasKey() || ticket.stage() == Stage.LENT)
         ? ticket
         : null;

@@ -137,7 +137,7 @@ final class DependencyTables implements DependencyStore.Reader, NoteStore.Reader
   }
 
   @Override
-  public @Nullable String note(long job, Instant due, ExecutionNote note) {
+  public @Nullable String text(long job, Instant due, ExecutionNote<?> note) {
     Content content = inputs.get(Input.of(job, due, note.key()));
     return content == null ? null : content.text;
   }

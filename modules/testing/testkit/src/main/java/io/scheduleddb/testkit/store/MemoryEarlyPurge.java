@@ -94,7 +94,7 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
           store.committed(tables ->
               List.copyOf(
                   tables.attempts(execution.job(), execution.due(), execution.due()).values()));
-      Predicate<ExecutionNote> exists =
+      Predicate<ExecutionNote<String>> exists =
           note -> store.reader().notes().note(execution.job(), execution.due(), note) != null;
       if (attempts.isEmpty()) {
         return false;

@@ -34,7 +34,7 @@ final class MemoryExecutions {
     }
     for (SlotEntry entry : Tables.of(job, tables.pending).headMap(last, true).values()) {
       if (entry.cause().origin().isRedeliveryOrBackfill()
-          || tables.dependencies.note(job, entry.due(), ExecutionNote.STEPS) != null) {
+          || tables.dependencies.text(job, entry.due(), ExecutionNote.STEPS) != null) {
         newest.putIfAbsent(entry.due(), List.of());
       }
     }

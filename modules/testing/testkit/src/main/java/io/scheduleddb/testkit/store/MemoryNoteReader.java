@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads the committed notes.
 record MemoryNoteReader(MemoryJobStore store) implements NoteStore.Reader {
   @Override
-  public @Nullable String note(long job, Instant due, ExecutionNote note) {
-    return store.<@Nullable String>committed(tables -> tables.dependencies.note(job, due, note));
+  public @Nullable String text(long job, Instant due, ExecutionNote<?> note) {
+    return store.<@Nullable String>committed(tables -> tables.dependencies.text(job, due, note));
   }
 
   @Override

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// The notes of one transaction.
 record MemoryNotes(DependencyTables rows, MemoryWriter writer) implements NoteStore.Writer {
   @Override
-  public @Nullable String note(long job, Instant due, ExecutionNote note) {
-    return rows.note(job, due, note);
+  public @Nullable String text(long job, Instant due, ExecutionNote<?> note) {
+    return rows.text(job, due, note);
   }
 
   @Override
@@ -23,7 +23,7 @@ record MemoryNotes(DependencyTables rows, MemoryWriter writer) implements NoteSt
   }
 
   @Override
-  public void putNote(long job, Instant due, ExecutionNote note, @Nullable String text) {
+  public void putText(long job, Instant due, ExecutionNote<?> note, @Nullable String text) {
     writer.set(
         rows.inputs, Input.of(job, due, note.key()), text == null ? null : new Content(null, text));
   }

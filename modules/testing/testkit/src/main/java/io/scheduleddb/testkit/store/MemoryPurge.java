@@ -39,7 +39,7 @@ final class MemoryPurge {
         .filter(job ->
             writer.entries(job.number()).stream()
                 .allMatch(entry ->
-                    tables.dependencies.note(entry.job(), entry.due(), ExecutionNote.STEPS)
+                    tables.dependencies.text(entry.job(), entry.due(), ExecutionNote.STEPS)
                         == null))
         .sorted(OLDEST)
         .toList()

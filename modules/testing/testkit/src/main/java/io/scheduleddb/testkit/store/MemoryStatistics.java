@@ -2,11 +2,9 @@ package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.step.Passes;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
 import io.scheduleddb.api.store.HandlerStatistics;
@@ -103,10 +101,7 @@ record MemoryStatistics(Tables tables, MemoryWriter writer) implements Statistic
                 Tables.of(job.number(), tables.history).keySet(),
                 Tables.of(job.number(), tables.pending).keySet())) {
           for (Tables.ExecutionKey each : executions) {
-            allPasses &=
-                series.add(
-                    Passes.decode(
-                        store.reader().notes().note(each.job(), each.due(), ExecutionNote.PASSES)));
+            allPasses &= series.add(store.reader().notes().passes(each.job(), each.due()));
           }
         }
         return allOutcomes && allAttempts && allPasses;
