@@ -7,7 +7,6 @@ import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
-import io.scheduleddb.scheduler.step.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -83,21 +82,6 @@ final class GroupTimeouts {
       StepOperations.checkGroup(job, records, due, context);
     }
     return true;
-  }
-
-  /// Returns whether a wait has a fixed deadline that the default timeout of release 1.2 would have
-  /// given it. That release stored a `timeout` of 24 hours in the same way, so only the handler can
-  /// distinguish them, by sending the wait again.
-  static boolean mayHaveOldDefault(StoredStep wait, StepState state) {
-    if (!state.isOrdered
-        || wait.kind() != StoredStep.Kind.CHILDREN
-        || wait.group().activeAt() != null
-        || state.resumedAt == null) {
-      return false;
-    }
-    Instant begun = Objects.requireNonNull(wait.until()).minus(StepLimits.DEFAULT_GROUP_TIMEOUT);
-    return !begun.isBefore(wait.group().allDueAt(wait.startedAt()))
-        && !begun.isAfter(wait.group().allDueAt(state.resumedAt));
   }
 
   /// Returns when a group with the default timeout is stuck, unless a child is active before.

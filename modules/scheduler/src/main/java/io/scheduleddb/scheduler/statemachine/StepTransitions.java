@@ -13,6 +13,7 @@ import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
+import io.scheduleddb.scheduler.step.LegacyWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
@@ -47,7 +48,7 @@ final class StepTransitions {
     if (parent != null) {
       StepRecords records = parent.records();
       List<StoredStep> groups =
-          records.state().awaitsLastStep
+          LegacyWaits.open(records.state()) != null
               ? records.openWaits()
               : parent.group() == null ? List.of() : List.of(parent.group());
       Suspensions.endCompleteGroups(records, groups, context);

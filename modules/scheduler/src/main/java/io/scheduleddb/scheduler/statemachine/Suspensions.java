@@ -16,6 +16,7 @@ import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
 import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
+import io.scheduleddb.scheduler.step.LegacyWaits;
 import io.scheduleddb.scheduler.step.OpenDescendants;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
@@ -56,7 +57,7 @@ final class Suspensions {
     QueueTicket ticket = Leases.ticket(steps.lease(), entry, context);
     state.resumedAt = context.now();
     state.queuedAt = ticket.since();
-    state.snoozedUntil = state.isOrdered ? snoozeEnd : null;
+    state.snoozedUntil = LegacyWaits.storedSnoozeEnd(state, snoozeEnd);
     steps.save();
 
     StoredLease lease = snooze == null ? steps.lease() : steps.lease().saving(snooze.checkpoint());
@@ -158,8 +159,7 @@ final class Suspensions {
     Instant next = records.openWaits().stream().findFirst().map(StoredStep::until).orElse(null);
     if (entry != null && isWaiting(entry, context)) {
       Instant armed = Objects.requireNonNull(context.ticket(entry)).deadline();
-      // Release 1.2 stored the end of a snooze only in the ticket.
-      Instant snoozeEnd = state.snoozedUntil == null && next == null ? armed : state.snoozedUntil;
+      Instant snoozeEnd = LegacyWaits.snoozeEnd(state, next != null, armed);
       Instant until =
           snoozeEnd != null && (next == null || snoozeEnd.isBefore(next)) ? snoozeEnd : next;
       // A ticket without a deadline means that only a pause has kept the execution from waking.
@@ -168,8 +168,7 @@ final class Suspensions {
         moveDeadline(entry, until, context);
         return;
       }
-      state.awaitsLastStep = false;
-      state.snoozedUntil = null;
+      state.endSuspension();
       state.resumedAt = context.now();
       records.save(context.notes());
       wake(Objects.requireNonNull(context.writer().job(entry.job())), entry, context);

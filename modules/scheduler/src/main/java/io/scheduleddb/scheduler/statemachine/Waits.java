@@ -8,6 +8,7 @@ import io.scheduleddb.api.step.StepLimits;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.step.LegacyWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Duration;
@@ -58,8 +59,8 @@ final class Waits {
         records.putStep(steps.context().notes(), step);
         steps.actedOn(step, step.number() > before);
         records.open(steps.context().notes(), step);
-      } else if (!records.state().isOrdered) {
-        steps.actedOn(step, false);
+      } else {
+        LegacyWaits.repeated(records.state(), step);
       }
       records.state().hasOnlyEvents = false;
     }
@@ -82,13 +83,7 @@ final class Waits {
       EventTransitions.checkRepetition(wait.name(), steps.records());
     }
     Instant until = step.until();
-    boolean getsNewDefault =
-        until != null
-            && wait instanceof LeaseReport.AwaitChildren(_, Duration timeout)
-            && timeout == null
-            && !steps.records().isOpenWait(step)
-            && GroupTimeouts.mayHaveOldDefault(step, steps.records().state());
-    if (until != null && !getsNewDefault) {
+    if (until != null && !LegacyWaits.getsNewDefault(steps.records(), step, wait)) {
       return step.awaited(until);
     }
     StoredStep awaited =
@@ -134,10 +129,7 @@ final class Waits {
       } else if (Objects.requireNonNull(wait.until()).isAfter(context.now())
           || GroupTimeouts.postpone(job, records, wait, context)) {
         open++;
-      } else if (records.state().awaitsLastStep
-          && GroupTimeouts.mayHaveOldDefault(wait, records.state())) {
-        records.state().awaitsLastStep = false;
-      } else {
+      } else if (!LegacyWaits.withdraw(records.state(), wait)) {
         expire(job, records, wait, context);
       }
     }

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -91,9 +92,7 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
   /// Returns the waits that have begun and not ended, the earliest deadline first.
   public List<StoredStep> openWaits() {
     List<String> names = new ArrayList<>(range(openWaitKind(), "", StepLimits.MAX_STEPS).keySet());
-    if (state.awaitsLastStep) {
-      names.add(state.lastStep);
-    }
+    Optional.ofNullable(LegacyWaits.open(state)).ifPresent(names::add);
     return names.stream()
         .flatMap(name -> Stream.ofNullable(step(name)))
         .filter(step -> !step.isDone())
@@ -107,23 +106,20 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
   public boolean isOpenWait(StoredStep step) {
     return !step.isDone()
         && step.until() != null
-        && ((state.awaitsLastStep && step.name().equals(state.lastStep))
+        && (step.name().equals(LegacyWaits.open(state))
             || get(openWaitKind(), step.name()) != null);
   }
 
   /// Adds a wait, which must be [StepState#lastStep], to the [#openWaits].
   public void open(NoteStore.Writer store, StoredStep wait) {
-    if (state.isOrdered) {
+    if (!LegacyWaits.begin(state)) {
       put(store, openWaitKind(), wait.name(), "");
-    } else {
-      state.awaitsLastStep = true;
     }
   }
 
   /// Empties the [#openWaits]. Each keeps its deadline, in case a redelivery begins it again.
   public void abandonWaits(NoteStore.Writer store) {
-    state.awaitsLastStep = false;
-    state.snoozedUntil = null;
+    state.endSuspension();
     Set<String> names = range(openWaitKind(), "", FEW_WAITS + 1).keySet();
     if (names.size() > FEW_WAITS) {
       // Their records go with those of the steps.

@@ -41,8 +41,8 @@ public final class StepState {
   /// The step that was last created or awaited.
   public @Nullable String lastStep;
 
-  /// Whether release 1.2 has suspended it until the wait of [#lastStep] is over.
-  public boolean awaitsLastStep;
+  /// See [LegacyWaits#open].
+  boolean awaitsLastStep;
 
   /// Whether it follows `LogFeature.CONCURRENT_WAITS`, which the remaining fields need.
   public boolean isOrdered;
@@ -86,6 +86,12 @@ public final class StepState {
       lastWaitOrder = steps;
       actedOnOrder = steps;
     }
+  }
+
+  /// Forgets what it was suspended for, except for the list of open waits.
+  public void endSuspension() {
+    awaitsLastStep = false;
+    snoozedUntil = null;
   }
 
   /// Returns the highest `StoredStep.order` that may be in use.
