@@ -64,7 +64,9 @@ final class RedeliveredSteps {
       restart(job, records, context);
     } else if (records == null) {
       KeptPayloads.discard(number, due, context);
-      FailedSteps.forget(number, due, context);
+      if (restart) {
+        FailedSteps.forget(number, due, context);
+      }
     } else {
       if (job.spec().policies().holdsKey()) {
         StepOperations.updateChildren(job, due, context);

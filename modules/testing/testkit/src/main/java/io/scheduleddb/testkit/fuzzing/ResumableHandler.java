@@ -46,6 +46,9 @@ final class ResumableHandler {
   private final int depth;
   private final StepRecorder recorder;
 
+  /// Whether it sends only what a worker of release 1.2 would.
+  private final boolean isLegacy;
+
   /// The waits that it has left pending while it continues in another branch.
   private final List<LeaseReport.Wait> pending = new ArrayList<>();
 
@@ -65,13 +68,14 @@ final class ResumableHandler {
     this.lease = lease;
     this.created = created;
     this.depth = Integer.parseInt(Objects.requireNonNull(lease.payload()));
+    this.isLegacy = Math.floorMod(lease.job().value().hashCode(), 5) == 0;
     if (lease.steps() != null) {
       lease.steps().steps().forEach(step -> stored.put(step.name(), step));
       SplittableRandom program = new SplittableRandom(lease.job().value().hashCode());
       for (int i = 0; i < 2 * (MAX_DEPTH - depth) - program.nextInt(3); i++) {
         String kind =
             List.of("step", "step", "sleep", "sleep", "group", "group", "event")
-                .get(program.nextInt(7));
+                .get(program.nextInt(isLegacy ? 6 : 7));
         names.add(
             kind.equals("event") || program.nextBoolean() ? kind + i : StepNames.of(kind, i + 1));
       }
@@ -98,9 +102,9 @@ final class ResumableHandler {
               ? new LeaseReport.Complete("1")
               : new LeaseReport.AwaitAny(pending, null));
     } else if (name.startsWith("step")) {
-      report(
-          new LeaseReport.SaveStep(
-              name, Integer.toString(random.nextInt()), random.nextInt(4) == 0));
+      runStep(name);
+    } else if (step != null && step.isExpiredEvent() && StepNames.use(name) < 3) {
+      names.addFirst(StepNames.of(StepNames.plain(name), StepNames.use(name) + 1));
       proceed();
     } else if (step != null && step.isDone()) {
       if (step.group().counts().isComplete() || random.nextBoolean()) {
@@ -123,14 +127,33 @@ final class ResumableHandler {
     }
   }
 
+  /// Stores a step, or throws its error. A step may handle that error first.
+  private void runStep(String name) {
+    if (reliable || random.nextInt(3) > 0) {
+      report(
+          new LeaseReport.SaveStep(
+              name, Integer.toString(random.nextInt()), random.nextInt(4) == 0));
+      proceed();
+      return;
+    }
+    if (random.nextBoolean()) {
+      report(new LeaseReport.SaveStep("caught" + lease.attempt(), "1", true));
+      report(new LeaseReport.SaveStep("undo" + lease.attempt(), "1"));
+    }
+    report(new LeaseReport.Fail("failed", false, null, null, null), StepNames.plain(name));
+  }
+
   private LeaseReport.Action interruption() {
     return switch (random.nextInt(5)) {
       case 0 -> new LeaseReport.Release(millis(500), null);
       case 1 -> new LeaseReport.Snooze(millis(3_000).plusSeconds(1), null);
       case 2 ->
-          new LeaseReport.AwaitAny(
-              pending,
-              new LeaseReport.Snooze(random.nextBoolean() ? Duration.ZERO : millis(3_000), null));
+          isLegacy
+              ? new LeaseReport.Snooze(Duration.ofSeconds(1), null)
+              : new LeaseReport.AwaitAny(
+                  pending,
+                  new LeaseReport.Snooze(
+                      random.nextBoolean() ? Duration.ZERO : millis(3_000), null));
       default -> new LeaseReport.Fail("failed", random.nextBoolean(), null, null, null);
     };
   }
@@ -173,7 +196,7 @@ final class ResumableHandler {
   /// Suspends the execution, or continues in another branch.
   private void await(LeaseReport.Wait wait) {
     pending.add(wait);
-    if (!names.isEmpty() && random.nextBoolean()) {
+    if (!isLegacy && !names.isEmpty() && random.nextBoolean()) {
       if (random.nextBoolean()) {
         report(new LeaseReport.BeginWaits(pending));
       }
@@ -224,8 +247,21 @@ final class ResumableHandler {
   }
 
   private void report(LeaseReport.Action action) {
-    Integer after = lease.steps() == null ? null : lease.steps().lastOrder();
-    LeaseReport report = new LeaseReport(lease.token(), action, AttemptOutput.NONE, after);
+    report(action, null);
+  }
+
+  private void report(LeaseReport.Action action, @Nullable String failedStep) {
+    Integer after = isLegacy || lease.steps() == null ? null : lease.steps().lastOrder();
+    boolean takesMarks =
+        action instanceof LeaseReport.SaveStep
+            || action instanceof LeaseReport.BeginWaits
+            || action instanceof LeaseReport.Suspend;
+    List<String> marks =
+        takesMarks && random.nextBoolean() ? List.of("m" + random.nextInt(5)) : List.of();
+    LeaseReport report =
+        after == null
+            ? new LeaseReport(lease.token(), action)
+            : new LeaseReport(lease.token(), action, AttemptOutput.NONE, after, failedStep, marks);
     List<ReportResult> results =
         cluster.someNode().await(services -> services.leases().report(List.of(report)));
     if (after != null

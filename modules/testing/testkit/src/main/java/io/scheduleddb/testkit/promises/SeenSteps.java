@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.step.ChildCounts;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,13 +50,11 @@ final class SeenSteps {
 
   int lastOrder;
 
-  /// The attempt of its last progress is in this range. The order within a log entry isn't known.
-  int minProgressAttempt;
+  final OnlyProgressResetsTheBudget budget = new OnlyProgressResetsTheBudget();
+  final Set<String> marks = new HashSet<>();
 
-  int maxProgressAttempt;
-
-  /// The most failures that the open lease may show.
-  int maxFailures;
+  /// The first step that has failed an attempt, and hasn't been stored since.
+  @Nullable String unreachedStep;
 
   SeenSteps(long job, Instant due) {
     this.job = job;
@@ -71,9 +70,13 @@ final class SeenSteps {
     return (latest.isAfter(now) ? latest : now).plus(Duration.ofDays(1));
   }
 
-  void progressed(int minAttempt, int maxAttempt) {
-    minProgressAttempt = Math.max(minProgressAttempt, minAttempt);
-    maxProgressAttempt = Math.max(maxProgressAttempt, maxAttempt);
+  /// Returns the stored name of the latest wait for an event.
+  String currentEvent(String name) {
+    int use = 1;
+    while (deadlines.containsKey(StepNames.of(name, use + 1))) {
+      use++;
+    }
+    return StepNames.of(name, use);
   }
 
   boolean hasSteps() {

@@ -19,6 +19,7 @@ import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.step.ChildCounts;
 import io.scheduleddb.api.step.StepList;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.simulation.ReferenceReplica;
@@ -31,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -39,7 +41,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Follows the steps and children in the log, and checks that each is stored once, only by the
-/// current lease, and reaches every later lease unchanged. Only progress resets the retry budget.
+/// current lease, and reaches every later lease unchanged. So do marks and the failed step.
 public final class StepRecorder extends Promise {
   private final ReferenceReplica replica;
   private final JobStore.Reader store;
@@ -82,12 +84,18 @@ public final class StepRecorder extends Promise {
         "a lease lacks the acknowledged steps",
         lease,
         list);
+    seen.budget.received(lease, firstAttempt(seen));
+    StepList.Replay replay = Objects.requireNonNull(list.replay());
     check(
-        lease.failures() >= failures(seen, lease.attempt(), seen.maxProgressAttempt)
-            && lease.failures() <= seen.maxFailures,
-        "a lease has the wrong retry budget",
+        seen.marks.equals(Set.copyOf(replay.marks())),
+        "a lease lacks the acknowledged marks",
         lease,
-        lease.failures());
+        seen.marks);
+    check(
+        Objects.equals(seen.unreachedStep, replay.failedStep()),
+        "a lease has the wrong failed step",
+        lease,
+        seen.unreachedStep);
     for (StoredStep step : list.steps()) {
       check(
           (step.kind() == StoredStep.Kind.FAILURE) == seen.failures.contains(step.name()),
@@ -123,10 +131,10 @@ public final class StepRecorder extends Promise {
         : seen(current.job(), current.due());
   }
 
-  /// Returns how many attempts before `attempt` have failed since a redelivery or progress.
-  private int failures(SeenSteps seen, int attempt, int progressAttempt) {
+  /// Returns the first attempt since the last redelivery.
+  private int firstAttempt(SeenSteps seen) {
     SlotEntry entry = store.openExecutions().entry(seen.job, seen.due);
-    return attempt - Math.max(entry == null ? 1 : entry.cause().before() + 1, progressAttempt);
+    return entry == null ? 1 : entry.cause().before() + 1;
   }
 
   /// Checks that no record is left, once all jobs have been purged.
@@ -169,8 +177,11 @@ public final class StepRecorder extends Promise {
           when reply instanceof Reply.LeasesReported(var results) ->
           IntStream.range(0, reports.size())
               .forEach(i -> reported(reports.get(i), results.get(i), now));
-      case LeaseCommand.ExpireLease expire when reply instanceof Reply.Done ->
-          seen(expire.lease().job(), expire.lease().due()).lease = null;
+      case LeaseCommand.ExpireLease expire when reply instanceof Reply.Done -> {
+        SeenSteps seen = seen(expire.lease().job(), expire.lease().due());
+        seen.lease = null;
+        seen.budget.expired();
+      }
       case JobCommand.CreateChildren create when reply instanceof Reply.ChildrenCreated created ->
           created(create, created);
       case ManualRunCommand.SendEvent event when reply instanceof Reply.EventSent sent ->
@@ -195,7 +206,7 @@ public final class StepRecorder extends Promise {
         lease);
     if (seen.lease == null) {
       seen.eventsBeforeLease = Set.copyOf(seen.events.keySet());
-      seen.maxFailures = failures(seen, lease.attempt(), seen.minProgressAttempt);
+      seen.budget.leased(lease.attempt(), firstAttempt(seen));
     }
     seen.lease = lease.id();
   }
@@ -203,7 +214,8 @@ public final class StepRecorder extends Promise {
   private void sent(ManualRunCommand.SendEvent event, Reply.EventSent reply) {
     SeenSteps seen = seen(reply.job(), event.due());
     check(
-        reply.applied() == (seen.events.putIfAbsent(event.name(), event.value()) == null),
+        reply.applied()
+            == (seen.events.putIfAbsent(seen.currentEvent(event.name()), event.value()) == null),
         "the first value of an event didn't win",
         event);
     changed.add(seen);
@@ -217,27 +229,49 @@ public final class StepRecorder extends Promise {
   }
 
   private void reported(LeaseCommand.Report report, ReportResult result, Instant now) {
+    if (result instanceof ReportResult.Ended || result instanceof ReportResult.Rejected) {
+      return;
+    }
+    SeenSteps seen = seen(report.lease().job(), report.lease().due());
+    // The suspension of a cancelled execution only ends it.
+    if (!(result instanceof ReportResult.Accepted accepted && accepted.outcome() != null)) {
+      seen.marks.addAll(report.marks());
+    }
+    seen.budget.reported(report);
     if (result instanceof ReportResult.StepSaved saved
-        && report.action() instanceof LeaseReport.SaveStep(var name, var value, var isFailure)) {
-      check(
-          saved.applied() == (holder(report.lease()).values.putIfAbsent(name, value) == null),
-          "the first value of a step didn't win",
-          report);
-      if (saved.applied() && isFailure) {
-        holder(report.lease()).failures.add(name);
-      } else if (saved.applied()) {
-        holder(report.lease()).progressed(report.lease().attempt(), report.lease().attempt());
-      }
+        && report.action() instanceof LeaseReport.SaveStep step) {
+      stored(report.lease(), step, saved);
     } else if (result instanceof ReportResult.WaitsBegun
         && report.action() instanceof LeaseReport.BeginWaits(var begun)) {
       waits.begun(holder(report.lease()), report.lease(), begun, now);
     } else if (result instanceof ReportResult.Accepted accepted) {
-      SeenSteps seen = seen(report.lease().job(), report.lease().due());
       if (report.action() instanceof LeaseReport.Suspend wait && accepted.outcome() == null) {
         waits.suspended(holder(report.lease()), report.lease(), wait, now);
+      } else if (report.action() instanceof LeaseReport.Fail) {
+        String step = report.diagnostics().failedStep();
+        seen.budget.failed(step);
+        seen.unreachedStep = seen.unreachedStep == null ? step : seen.unreachedStep;
       }
       seen.lease = null;
       seen.isCompleted = accepted.outcome() == Outcome.COMPLETED;
+    }
+  }
+
+  private void stored(LeaseId lease, LeaseReport.SaveStep step, ReportResult.StepSaved saved) {
+    SeenSteps seen = holder(lease);
+    check(
+        saved.applied() == (seen.values.putIfAbsent(step.name(), step.value()) == null),
+        "the first value of a step didn't win",
+        lease,
+        step);
+    if (saved.applied()) {
+      seen.budget.stored(step, lease.attempt());
+      if (step.isFailure()) {
+        seen.failures.add(step.name());
+      }
+      if (StepNames.plain(step.name()).equals(seen.unreachedStep)) {
+        seen.unreachedStep = null;
+      }
     }
   }
 

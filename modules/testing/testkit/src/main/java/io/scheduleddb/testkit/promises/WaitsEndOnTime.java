@@ -196,7 +196,7 @@ final class WaitsEndOnTime extends Promise {
             };
     check(isDue || isRedelivering, "a wait ended early", wait);
     // An event that has arrived before its wait began is no progress.
-    seen.progressed(
+    seen.budget.progressed(
         step.kind() == StoredStep.Kind.EVENT && step.until() == null ? 0 : wait.attempt(),
         entry == null ? 0 : entry.attempt());
     if (isGroup) {
