@@ -14,6 +14,16 @@ tests:
         eval_time: 2m
         exp_samples:
           - {labels: '{alertname="ScheduledDbStorageFull"}', value: 1}
+  - name: the cluster continues without a node whose disk is full
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_storage_full{namespace="p",job="scheduled-db",node="n1"}', values: '0 1x20'}
+      - {series: 'scheduled_db_healthy{namespace="p",job="scheduled-db",node="n1"}', values: '1 0x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbNodeOutOfSpace"}', value: 1}
   - name: executions are held, first briefly
     interval: 1m
     input_series:

@@ -13,10 +13,12 @@ import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.consensus.address.PeerNames;
 import io.scheduleddb.consensus.codec.EntryCodec;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.ClockGate;
+import io.scheduleddb.consensus.leadership.CommandDeadlines;
 import io.scheduleddb.consensus.leadership.CommitNotifier;
 import io.scheduleddb.consensus.leadership.EntryClock;
 import io.scheduleddb.consensus.leadership.FenceWindow;
@@ -30,13 +32,16 @@ import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.leadership.LeadershipTransfer;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import io.scheduleddb.consensus.leadership.RoleReport;
+import io.scheduleddb.consensus.leadership.SickLeaderWatch;
 import io.scheduleddb.consensus.logfile.CopyMark;
 import io.scheduleddb.consensus.logfile.LogExtent;
 import io.scheduleddb.consensus.quorum.ConsistentReads;
 import io.scheduleddb.consensus.quorum.LeaderProbe;
+import io.scheduleddb.consensus.quorum.MemberHealthWatch;
 import io.scheduleddb.consensus.quorum.MemberPoll;
 import io.scheduleddb.consensus.quorum.MemberPollLoop;
 import io.scheduleddb.consensus.quorum.MemberResponses;
+import io.scheduleddb.consensus.quorum.MemberStanding;
 import io.scheduleddb.consensus.quorum.PeerRequestHandler;
 import io.scheduleddb.consensus.quorum.PollQuestion;
 import io.scheduleddb.consensus.quorum.PollResponder;
@@ -49,6 +54,7 @@ import io.scheduleddb.consensus.ratis.AddressAnnouncer;
 import io.scheduleddb.consensus.ratis.ClusterViews;
 import io.scheduleddb.consensus.ratis.FollowerWatch;
 import io.scheduleddb.consensus.ratis.NodeTrouble;
+import io.scheduleddb.consensus.ratis.PromptGrpc;
 import io.scheduleddb.consensus.ratis.RaftNode;
 import io.scheduleddb.consensus.ratis.RatisMembership;
 import io.scheduleddb.consensus.ratis.RatisStateMachine;
@@ -110,6 +116,7 @@ public final class RatisReplicator implements Replicator {
   private final ClusterViews views;
   private final LeaderExchange exchange;
   private final VoterCapacity capacity;
+  private final MemberStanding standing;
 
   RatisReplicator(RatisReplicatorBuilder builder, LogExtent log) {
     ConsensusOptions options = builder.options;
@@ -141,6 +148,14 @@ public final class RatisReplicator implements Replicator {
                 this::cut),
             requests,
             replicaCheck);
+    capacity = new VoterCapacity(options.self().id(), builder.capacity);
+    standing =
+        new MemberStanding(
+            options.self().id(),
+            builder.capacity,
+            options.pace().request(),
+            () -> applier.applied().index());
+    CommandDeadlines deadlines = new CommandDeadlines(options.clock()::wall, System::nanoTime);
     CommitNotifier commits = new CommitNotifier(formats);
     applier.onUrgentEffects(commits::notifyAllFollowers);
     RemovalSignal removal = new RemovalSignal(builder.removed);
@@ -162,9 +177,10 @@ public final class RatisReplicator implements Replicator {
                 removal,
                 roles,
                 leaderChanges),
-            commits,
+            new PromptGrpc.Pacing(commits, capacity::isStopped),
             builder.telemetry::synced);
     installer.onNoRoom(builder.noRoom);
+    installer.delayWhile(() -> standing.isStopped() && !standing.gainsRoomByCopy());
     installer.askBy(raft::askForSnapshot);
     KnownCommitIndex committed = new KnownCommitIndex();
     open();
@@ -180,7 +196,9 @@ public final class RatisReplicator implements Replicator {
             new LeaderProbe(options.cluster(), raft.division(), routes, link),
             options.timing(),
             System::nanoTime);
-    nodeTrouble = new NodeTrouble(fatalErrors, removal, committed, installer, options.clock());
+    nodeTrouble =
+        new NodeTrouble(
+            fatalErrors, removal, committed, installer, options.clock(), standing::trouble);
     views =
         new ClusterViews(
             options, raft, applier, committed, nodeTrouble, removal, replicaCheck, contact);
@@ -192,16 +210,30 @@ public final class RatisReplicator implements Replicator {
             raft,
             handover,
             () -> appendEmptyEntry(stamper),
-            new SuccessorSelector(options, raft.division(), routes, link)::best,
+            new SuccessorSelector(
+                    options,
+                    raft.division(),
+                    routes,
+                    link,
+                    peer -> capacity.room().excluded().contains(peer))
+                ::best,
             (peer, change) -> formats.admit(peer.id(), newestFormat(link, peer), change));
     MemberResponses responses = new MemberResponses(raft.division(), formats);
     PollQuestion question =
-        new PollQuestion(options, raft.division(), gate, clock, committed, replicaCheck, formats);
+        new PollQuestion(
+            options,
+            raft.division(),
+            gate,
+            clock,
+            committed,
+            replicaCheck,
+            formats,
+            deadlines,
+            capacity);
     VoterClocks clocks = new VoterClocks(options.clock(), gate, responses);
-    capacity = new VoterCapacity(builder.capacity);
     QuorumCheck quorum = new QuorumCheck(raft.division(), routes, link, question, responses);
     MemberPoll poll =
-        new MemberPoll(leadership, fenceWindow, quorum, responses, clocks, capacity, replicaCheck);
+        new MemberPoll(leadership, fenceWindow, quorum, responses, clocks, replicaCheck);
     ReadIndex readIndex =
         new ReadIndex(
             leadership,
@@ -222,10 +254,14 @@ public final class RatisReplicator implements Replicator {
     reads = new ConsistentReads(options, readIndex, applier, leadership, routes, link);
     forwarder =
         new CommandForwarder(
-            options, requests, leadership, proposer, routes, formats, link, fatalErrors);
+            options, requests, leadership, proposer, routes, formats, deadlines, link, fatalErrors);
     forwarder.piggybackFrom(stateMachine);
     waits = new WaitAnnouncer(options.cluster().toString(), proposer, routes, link);
     forwarder.rejectWhile(reads::isFarBehind);
+    applier.compensateWith(command -> {
+      // Unlike a request, it must also be sent while this node lags.
+      var _ = forwarder.submit(command, false);
+    });
     applier.onTerm(forwarder::reached);
     requestHandler =
         new PeerRequestHandler(
@@ -239,16 +275,34 @@ public final class RatisReplicator implements Replicator {
                 committed,
                 replicaCheck,
                 builder.capacity,
-                formats),
+                formats,
+                deadlines,
+                standing,
+                contact),
             routes,
             announcer,
             new ReachabilityProbe(raft),
-            commits);
+            commits,
+            deadlines);
+    MemberHealthWatch health =
+        new MemberHealthWatch(
+            raft.division(), leadership, raft::matchIndexes, responses, capacity, standing);
     pollLoop =
         new MemberPollLoop(
             leadership,
             List.of(
+                health::look,
                 poll::ask,
+                () -> standing.look(committed.index(), leadership.term() != Leadership.NONE),
+                () -> proposer.abandonEndedTerms(leadership::term),
+                new SickLeaderWatch(
+                        health::reasonToGiveWay,
+                        () ->
+                            Thread.ofVirtual()
+                                .name("give-way")
+                                .start(() -> transferLeadership(null)),
+                        System::nanoTime)
+                    ::look,
                 contact::look,
                 requests::expire,
                 new LeaderClockWatch(
@@ -270,6 +324,9 @@ public final class RatisReplicator implements Replicator {
             () -> {
               roles.look(raft.division());
               followers.look();
+              if (standing.gainsRoomByCopy()) {
+                installer.requestCopy(committed.index());
+              }
             });
     announcer.start();
   }
@@ -364,12 +421,12 @@ public final class RatisReplicator implements Replicator {
 
   @Override
   public CompletableFuture<Reply> submit(Command command) {
-    return forwarder.submit(command, false);
+    return standing.unlessBehind(() -> forwarder.submit(command, false));
   }
 
   @Override
   public CompletableFuture<Reply> submitDeferred(Command command) {
-    return forwarder.submit(command, true);
+    return standing.unlessBehind(() -> forwarder.submit(command, true));
   }
 
   @Override
@@ -384,7 +441,9 @@ public final class RatisReplicator implements Replicator {
 
   @Override
   public CompletableFuture<Long> readable(Consistency consistency) {
-    return reads.readable(consistency);
+    return consistency == Consistency.LOCAL
+        ? reads.readable(consistency)
+        : standing.unlessBehind(() -> reads.readable(consistency));
   }
 
   @Override
@@ -399,7 +458,7 @@ public final class RatisReplicator implements Replicator {
 
   @Override
   public boolean hasLeader() {
-    return raft.division().getInfo().getLeaderId() != null;
+    return raft.division().getInfo().getLeaderId() != null && !standing.isBehind();
   }
 
   @Override
@@ -415,6 +474,11 @@ public final class RatisReplicator implements Replicator {
   /// Before transferring leadership, the node waits a limited time for that check to pass.
   public void handOverWhen(BooleanSupplier allRecorded) {
     handover.onlyWhen(allRecorded);
+  }
+
+  /// Returns the capacity by which this node judges requests: its own, unless a majority has room.
+  public Capacity localCapacity() {
+    return standing;
   }
 
   /// Returns the interface for membership changes.

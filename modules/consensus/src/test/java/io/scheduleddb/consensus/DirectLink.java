@@ -13,9 +13,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -43,6 +45,9 @@ public final class DirectLink implements PeerLink {
 
   /// The number of messages with commands that a frozen node has received.
   final AtomicInteger unanswered = new AtomicInteger();
+
+  /// Those messages.
+  final Queue<byte[]> held = new ConcurrentLinkedQueue<>();
 
   private final Set<String> frozen = ConcurrentHashMap.newKeySet();
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
@@ -112,6 +117,7 @@ public final class DirectLink implements PeerLink {
     }
     if (topic == Topic.PROPOSE && frozen.contains(address)) {
       unanswered.incrementAndGet();
+      held.add(message);
       return new CompletableFuture<>();
     }
     return CompletableFuture.completedFuture(asked(topic, message))

@@ -123,6 +123,10 @@ final class LeaseSamples {
                 saved.withReplayFields(new LeaseReport("", step)),
                 saved.withReplayFields(
                     new LeaseReport("", step, AttemptOutput.NONE, 0, null, List.of("a", "b"))))));
+    all.put(
+        "report-undelivered",
+        new LeaseCommand.ReportLeases(
+            List.of(new LeaseCommand.Report(id, LeaseReport.Release.UNDELIVERED, null))));
     JobId job = new JobId("export");
     all.put("send-event", new ManualRunCommand.SendEvent(job, time, "approval", "true"));
     String trace = "4bf92f3577b34da6a3ce929d0e0e4736";

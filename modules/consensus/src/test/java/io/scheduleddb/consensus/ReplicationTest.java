@@ -215,7 +215,9 @@ class ReplicationTest {
                   Instant.EPOCH,
                   Instant.EPOCH,
                   committed,
-                  PeerMessages.Formats.UNREPORTED));
+                  PeerMessages.Formats.UNREPORTED,
+                  0,
+                  PeerMessages.Room.UNKNOWN));
       follower.linkHandler().respond(PeerLink.Topic.PULSE, pulse).join();
       assertEquals(committed, follower.view().commitIndex());
       assertTrue(follower.view().appliedIndex() < committed);

@@ -9,6 +9,7 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
+import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
@@ -64,6 +65,11 @@ public final class TestCluster implements AutoCloseable {
     /// The cluster's limits, unless a test overrides them before the start.
     ConsensusOptions.Limits limits = TestCluster.this.limits;
 
+    /// Whether its disk is full, and the size of its store.
+    volatile boolean isFull;
+
+    volatile long storeBytes = 1_000;
+
     ClusterClock clock = newClock();
     @Nullable RatisReplicator replicator;
 
@@ -92,6 +98,20 @@ public final class TestCluster implements AutoCloseable {
       };
     }
 
+    private Capacity disk() {
+      return new Capacity() {
+        @Override
+        public @Nullable String shortage() {
+          return isFull ? FULL : null;
+        }
+
+        @Override
+        public long storeBytes() {
+          return storeBytes;
+        }
+      };
+    }
+
     Path raft() {
       return directory.resolve(self.id()).resolve("raft");
     }
@@ -101,6 +121,7 @@ public final class TestCluster implements AutoCloseable {
       RatisReplicator started =
           new RatisReplicatorBuilder(options(founder, listens), machine, link, failStop)
               .telemetry(countingLeaders())
+              .capacity(disk())
               .prepareCopiesWith(copyPreparation)
               .onRemoved(() -> removed.complete(self.id()))
               .start();

@@ -10,6 +10,9 @@ import java.util.concurrent.TimeoutException;
 /// A deadline that is extended whenever data arrives, so that a slow transfer continues but a
 /// stalled one times out.
 final class Deadline {
+  /// [#extend] can also move the deadline closer, when the first data follows a long preparation.
+  private static final Duration RECHECK = Duration.ofSeconds(1);
+
   private volatile long nanos;
 
   Deadline(Duration timeout) {
@@ -28,9 +31,9 @@ final class Deadline {
         throw PeerResponses.badResponse(address, "stopped sending data");
       }
       try {
-        return exchange.get(left, TimeUnit.NANOSECONDS);
+        return exchange.get(Math.min(left, RECHECK.toNanos()), TimeUnit.NANOSECONDS);
       } catch (TimeoutException e) {
-        // The deadline may have been extended in the meantime.
+        // The deadline may have moved in the meantime.
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new PeerLinkException("interrupted while downloading from " + address, true);

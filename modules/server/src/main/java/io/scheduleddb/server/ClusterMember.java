@@ -60,6 +60,11 @@ final class ClusterMember implements AutoCloseable {
     return replicator.view().trouble();
   }
 
+  /// Returns why this node refuses new jobs for lack of disk space, or null.
+  @Nullable String shortage() {
+    return replicator.localCapacity().shortage();
+  }
+
   /// Returns the number of stored jobs.
   long jobs() {
     return scheduler.services().jobs().counts().values().stream().mapToLong(Long::longValue).sum();

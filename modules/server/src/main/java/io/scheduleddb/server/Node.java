@@ -208,7 +208,7 @@ final class Node implements AutoCloseable {
   /// Returns why this node would refuse a new job, or null if it would accept one.
   private @Nullable String shortage() {
     ClusterMember working = member;
-    String room = disk.shortage();
+    String room = working == null ? disk.shortage() : working.shortage();
     if (room != null || working == null) {
       return room;
     }
@@ -326,7 +326,12 @@ final class Node implements AutoCloseable {
     secretKeys.start(failStop);
     Scheduler.Running scheduler =
         whole.connect(
-            replicator, callSender, disk, tracing, secretKeys.cipher(), replicator.exchange());
+            replicator,
+            callSender,
+            replicator.localCapacity(),
+            tracing,
+            secretKeys.cipher(),
+            replicator.exchange());
     replicator.verifyWith(verifier::verifyInBackground);
     replicator.serveCalls(scheduler::respondToDelegate);
     replicator.handOverWhen(scheduler::isSettled);

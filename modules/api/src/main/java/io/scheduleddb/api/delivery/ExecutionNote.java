@@ -88,6 +88,10 @@ public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) 
   public static final ExecutionNote<String> FAILED_STEP =
       declare("!failedstep", NoteType.TEXT, Lifetime.EXECUTION);
 
+  /// The further polls that have been given its lease.
+  public static final ExecutionNote<NoteType.RepeatedPolls> REPEATED_POLLS =
+      declare("!polls", NoteType.REPEATED_POLLS, Lifetime.DELIVERY);
+
   /// The leases that have ended in a suspension.
   public static final ExecutionNote<Passes> PASSES =
       declare("!passes", NoteType.PASSES, Lifetime.EXECUTION);

@@ -54,6 +54,17 @@ public record NoteType<T>(Function<T, String> encoder, Function<String, T> decod
             return new Borrower(Long.parseLong(parts[0]), Instant.parse(parts[1]));
           });
 
+  static final NoteType<RepeatedPolls> REPEATED_POLLS =
+      new NoteType<>(
+          polls -> polls.fence() + ":" + polls.count(),
+          text -> {
+            String[] parts = text.split(":", 2);
+            return new RepeatedPolls(Long.parseLong(parts[0]), Integer.parseInt(parts[1]));
+          });
+
+  /// How many responses beyond one may have delivered the lease with this fence.
+  public record RepeatedPolls(long fence, int count) {}
+
   /// A call that may have been in flight when its job was paused.
   public enum PausedCall {
     /// It may have been a call of the leader at that time.

@@ -116,7 +116,23 @@ public record LeaseReport(
   /// A worker returns the execution to its queue, which doesn't count as an attempt.
   ///
   /// @param delay how long to wait before leasing the execution again
-  public record Release(Duration delay, @Nullable String checkpoint) implements Action {}
+  /// @param isUndelivered whether it is [#UNDELIVERED]
+  public record Release(Duration delay, @Nullable String checkpoint, boolean isUndelivered)
+      implements Action {
+    /// A node's own report that one response with the lease wasn't sent. The lease ends only if
+    /// that holds for all responses with it, so this must never be sent twice for one of them.
+    public static final Release UNDELIVERED = new Release(Duration.ZERO, null, true);
+
+    public Release(Duration delay, @Nullable String checkpoint) {
+      this(delay, checkpoint, false);
+    }
+
+    /// Returns the report for a lease that was taken for `poll`, but not sent to its worker. With a
+    /// request ID, the worker may be getting the same lease from another node.
+    public static Release ofUndelivered(LeaseRequest poll) {
+      return poll.requestId() == null ? new Release(Duration.ZERO, null) : UNDELIVERED;
+    }
+  }
 
   /// Stores the value of a step, unless it has one, and acts as a heartbeat.
   ///

@@ -171,6 +171,11 @@ public sealed interface LeaseCommand extends Command {
     }
 
     private static int format(Report report) {
+      if (!report.marks().isEmpty()
+          || report.isLegacy()
+          || LeaseReport.Release.UNDELIVERED.equals(report.action())) {
+        return LogFormat.VERSION_1_4;
+      }
       if (report.action() instanceof LeaseReport.BeginWaits
           || report.action() instanceof LeaseReport.AwaitAny
           || !report.diagnostics().equals(AttemptDiagnostics.NONE)

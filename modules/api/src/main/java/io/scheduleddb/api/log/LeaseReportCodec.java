@@ -119,6 +119,7 @@ final class LeaseReportCodec {
   private static void writeRelease(ProtoWriter out, LeaseReport.Release release) {
     out.span(1, release.delay());
     out.maybeText(2, release.checkpoint());
+    out.flag(3, release.isUndelivered());
   }
 
   static LeaseCommand.Report read(ProtoReader reader) {
@@ -178,7 +179,7 @@ final class LeaseReportCodec {
           in.maybeMessage(2, LeaseReportCodec::readSnooze));
     }
     ProtoFields in = report.message(10, ProtoReader::fields);
-    return new LeaseReport.Release(in.span(1), in.maybeText(2));
+    return new LeaseReport.Release(in.span(1), in.maybeText(2), in.flag(3));
   }
 
   private static LeaseReport.Wait readWait(ProtoReader message) {

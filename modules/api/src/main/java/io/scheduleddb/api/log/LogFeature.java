@@ -135,6 +135,9 @@ public enum LogFeature {
 
   /// A lease that ends in a suspension is recorded and counted, and attempts have diagnostics.
   PASSES(VERSION_1_3),
+  /// A lease counts the repeated polls that got it, so that it can end if no poll has delivered it.
+  COUNTED_POLLS(VERSION_1_4),
+
   /// Jobs have a health, which is reported until the destination has received it. Retries that the
   /// next scheduled time ends have failed, and a namespace has several overflow jobs.
   JOB_HEALTH(VERSION_1_4),

@@ -51,19 +51,20 @@ public interface Replicator extends AutoCloseable {
   /// each delivery starts.
   boolean mayDeliver();
 
-  /// Returns whether any voter's disk is under pressure. Only the leader knows about other nodes.
-  /// Cheap and thread-safe.
+  /// Returns whether the cluster's disks are under pressure. Only the leader knows about other
+  /// nodes. Cheap and thread-safe.
   default boolean isUnderDiskPressure() {
     return false;
   }
 
-  /// Returns the smallest headroom of any voter. Only the leader knows about other nodes. Cheap and
-  /// thread-safe.
+  /// Returns the headroom that applies to the cluster. Only the leader knows about other nodes.
+  /// Cheap and thread-safe.
   default Headroom headroom() {
     return Headroom.UNUSED;
   }
 
-  /// Returns whether this node leads or knows a leader. Cheap and thread-safe.
+  /// Returns whether this node leads, or knows a leader and keeps up with it. Cheap and
+  /// thread-safe.
   default boolean hasLeader() {
     return true;
   }

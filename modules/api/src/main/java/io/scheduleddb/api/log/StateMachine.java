@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Port for applying the log. The scheduler implements it, and the replicator calls it.
 public interface StateMachine {
@@ -37,6 +38,13 @@ public interface StateMachine {
   /// replayed from that position or an earlier one. Called by one thread at a time. An exception is
   /// fatal to the node.
   List<List<Reply>> apply(List<LogEntry> entries);
+
+  /// Called on the applying thread for a command of this process whose caller has already been told
+  /// that it timed out. Returns a client command that undoes what only that caller could have used,
+  /// or null. The replicator applies it at most once.
+  default @Nullable Command compensation(Command command, Reply reply) {
+    return null;
+  }
 
   /// Returns whether the last [#apply] changed something that any node may be waiting for. If not,
   /// a follower without a waiting request may apply those entries a fraction of a second later.

@@ -26,6 +26,16 @@ public interface Capacity {
     return Long.MAX_VALUE;
   }
 
+  /// Returns the disk usage as a fraction of the limit. Cheap and thread-safe.
+  default double limitUsage() {
+    return 0;
+  }
+
+  /// Returns the size of the data in the store. Cheap and thread-safe.
+  default long storeBytes() {
+    return 0;
+  }
+
   /// A [#shortage] contains this text once the remaining space is needed for existing work. Members
   /// report their shortage to the leader as text.
   String FULL = "the disk is full";

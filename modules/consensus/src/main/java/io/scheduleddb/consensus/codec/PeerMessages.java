@@ -12,13 +12,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The messages between nodes and their encoding. `link.proto` documents the fields.
 public final class PeerMessages {
   private PeerMessages() {}
 
-  public record Item(long number, Command command) {}
+  /// @param deadline see `CommandDeadlines`
+  public record Item(long number, Command command, long deadline) {}
 
   /// @param sender the sender's peer ID; empty before release 1.3
   public record Propose(
@@ -45,6 +47,7 @@ public final class PeerMessages {
   }
 
   /// @param time the leader's time, or the epoch if the leader hasn't verified its clock
+  /// @param nanos see `CommandDeadlines`
   public record Pulse(
       String cluster,
       long term,
@@ -54,7 +57,26 @@ public final class PeerMessages {
       Instant stamp,
       Instant time,
       long committed,
-      Formats formats) {}
+      Formats formats,
+      long nanos,
+      Room room) {}
+
+  /// What the leader has decided about the members' disks.
+  ///
+  /// @param hasSpareVoter whether any one voter could run out of space without a shortage in the
+  ///   cluster
+  /// @param excluded the peer IDs of the members that are short of space, and aren't needed
+  /// @param stopped those of them that get no log entries
+  /// @param storeBytes the size of the leader's store, if any member is stopped
+  public record Room(
+      boolean hasSpareVoter, Set<String> excluded, Set<String> stopped, long storeBytes) {
+    public static final Room UNKNOWN = new Room(false, Set.of(), Set.of(), 0);
+
+    /// Returns whether a shortage on this member's disk doesn't apply to the cluster.
+    public boolean ignores(String peer) {
+      return hasSpareVoter || excluded.contains(peer);
+    }
+  }
 
   /// The leader's [LogFormat] versions.
   ///
@@ -67,6 +89,8 @@ public final class PeerMessages {
 
   /// @param time the member's system time
   /// @param reads the newest log format that the member can read
+  /// @param limitPermille its disk usage, in thousandths of its storage limit
+  /// @param lacksContact whether its own requests don't reach the leader
   public record PulseResponse(
       String peer,
       long term,
@@ -75,7 +99,9 @@ public final class PeerMessages {
       Content content,
       int reads,
       boolean diskPressure,
-      Headroom headroom) {}
+      Headroom headroom,
+      int limitPermille,
+      boolean lacksContact) {}
 
   /// A digest of the store's content at a log index. Only digests with the same index and schema
   /// can be compared.
@@ -125,13 +151,14 @@ public final class PeerMessages {
   }
 
   /// Adds an item. Throws if the command can't be encoded, possibly after a partial write.
-  public static void append(ProtoWriter out, long number, Command command) {
+  public static void append(ProtoWriter out, long number, Command command, long deadline) {
     out.message(
         4,
         command,
         (inner, each) -> {
           inner.number(1, number);
           inner.message(2, each, CommandCodec::write);
+          inner.number(3, deadline);
         });
   }
 
@@ -166,15 +193,17 @@ public final class PeerMessages {
 
   private static Item item(ProtoReader in) {
     long number = 0;
+    long deadline = 0;
     @Nullable Command command = null;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> number = in.number();
         case 2 -> command = in.message(CommandCodec::read);
+        case 3 -> deadline = in.number();
         default -> in.skip();
       }
     }
-    return new Item(number, ProtoFields.required(command, "command in a proposal"));
+    return new Item(number, ProtoFields.required(command, "command in a proposal"), deadline);
   }
 
   public static byte[] write(List<Rejected> rejected) {
@@ -252,6 +281,11 @@ public final class PeerMessages {
     write(out, 11, pulse.agreed);
     out.number(12, pulse.formats.reads);
     out.number(13, pulse.formats.used);
+    out.number(14, pulse.nanos);
+    out.flag(15, pulse.room.hasSpareVoter);
+    pulse.room.excluded.forEach(peer -> out.text(16, peer));
+    pulse.room.stopped.forEach(peer -> out.text(17, peer));
+    out.number(18, pulse.room.storeBytes);
     return out.toBytes();
   }
 
@@ -266,7 +300,13 @@ public final class PeerMessages {
         in.time(7),
         in.time(9),
         in.has(8) ? in.number(8) : -1,
-        new Formats(format(in, 12), format(in, 13)));
+        new Formats(format(in, 12), format(in, 13)),
+        in.number(14),
+        new Room(
+            in.flag(15),
+            Set.copyOf(in.all(16, ProtoReader::text)),
+            Set.copyOf(in.all(17, ProtoReader::text)),
+            in.number(18)));
   }
 
   public static byte[] write(PulseResponse response) {
@@ -280,6 +320,8 @@ public final class PeerMessages {
     out.flag(10, response.diskPressure);
     out.number(11, response.headroom.sizeBytes());
     out.number(12, response.headroom.freeBytes());
+    out.number(13, response.limitPermille);
+    out.flag(14, response.lacksContact);
     return out.toBytes();
   }
 
@@ -293,7 +335,9 @@ public final class PeerMessages {
         content(in, 8),
         format(in, 9),
         in.flag(10),
-        new Headroom(in.number(11), in.number(12)));
+        new Headroom(in.number(11), in.number(12)),
+        in.small(13),
+        in.flag(14));
   }
 
   private static int format(ProtoFields in, int field) {

@@ -9,15 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeer;
 
 /// Polls the members on the leader and distributes the responses: [FenceWindow] is extended,
-/// [VoterClocks] compares clocks, [VoterCapacity] tracks disk space, and [ReplicaCheck] compares
-/// digests.
+/// [VoterClocks] compares clocks, and [ReplicaCheck] compares digests.
 public final class MemberPoll {
   private final Leadership leadership;
   private final FenceWindow fenceWindow;
   private final QuorumCheck quorum;
   private final MemberResponses responses;
   private final VoterClocks clocks;
-  private final VoterCapacity capacity;
   private final ReplicaCheck replicaCheck;
   private long polledTerm = Leadership.NONE;
 
@@ -28,14 +26,12 @@ public final class MemberPoll {
       QuorumCheck quorum,
       MemberResponses responses,
       VoterClocks clocks,
-      VoterCapacity capacity,
       ReplicaCheck replicaCheck) {
     this.leadership = leadership;
     this.fenceWindow = fenceWindow;
     this.quorum = quorum;
     this.responses = responses;
     this.clocks = clocks;
-    this.capacity = capacity;
     this.replicaCheck = replicaCheck;
   }
 
@@ -46,7 +42,6 @@ public final class MemberPoll {
       polledTerm = term;
       responses.forget();
       clocks.forget();
-      capacity.forget();
       replicaCheck.forget();
     }
     if (term != Leadership.NONE) {
@@ -75,7 +70,6 @@ public final class MemberPoll {
     Collection<RaftPeer> voters = responses.voters();
     Collection<Response> latest = responses.of(voters).values();
     clocks.compare(term, latest, voters.size());
-    capacity.update(latest);
     replicaCheck.compare(latest.stream().map(one -> one.pulse().content()).toList(), voters.size());
   }
 }

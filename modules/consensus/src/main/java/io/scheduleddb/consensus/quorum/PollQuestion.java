@@ -4,6 +4,7 @@ import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.ClockGate;
+import io.scheduleddb.consensus.leadership.CommandDeadlines;
 import io.scheduleddb.consensus.leadership.EntryClock;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import io.scheduleddb.consensus.leadership.KnownCommitIndex;
@@ -21,6 +22,8 @@ public final class PollQuestion {
   private final KnownCommitIndex committed;
   private final ReplicaCheck replicaCheck;
   private final FormatNegotiation formats;
+  private final CommandDeadlines deadlines;
+  private final VoterCapacity capacity;
 
   public PollQuestion(
       ConsensusOptions options,
@@ -29,7 +32,9 @@ public final class PollQuestion {
       EntryClock stamps,
       KnownCommitIndex committed,
       ReplicaCheck replicaCheck,
-      FormatNegotiation formats) {
+      FormatNegotiation formats,
+      CommandDeadlines deadlines,
+      VoterCapacity capacity) {
     this.options = options;
     this.division = division;
     this.gate = gate;
@@ -37,6 +42,8 @@ public final class PollQuestion {
     this.committed = committed;
     this.replicaCheck = replicaCheck;
     this.formats = formats;
+    this.deadlines = deadlines;
+    this.capacity = capacity;
   }
 
   /// Encodes the poll request for `term`. Also records the commit index that it sends in this
@@ -54,6 +61,8 @@ public final class PollQuestion {
             stamps.newest(),
             Instant.ofEpochMilli(gate.agrees(term) ? options.clock().millis() : 0),
             index,
-            new PeerMessages.Formats(LogFormat.NEWEST, formats.used())));
+            new PeerMessages.Formats(LogFormat.NEWEST, formats.used()),
+            deadlines.now(),
+            capacity.room()));
   }
 }

@@ -6,9 +6,11 @@ import io.scheduleddb.consensus.codec.PeerMessages.Pulse;
 import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.consensus.leadership.CommandDeadlines;
 import io.scheduleddb.consensus.leadership.EntryClock;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import io.scheduleddb.consensus.leadership.KnownCommitIndex;
+import io.scheduleddb.consensus.leadership.LeaderContact;
 import io.scheduleddb.consensus.replication.ReplicaCheck;
 import java.time.Instant;
 import org.apache.ratis.server.RaftServer;
@@ -23,6 +25,9 @@ public final class PollResponder {
   private final ReplicaCheck replicaCheck;
   private final Capacity capacity;
   private final FormatNegotiation formats;
+  private final CommandDeadlines deadlines;
+  private final MemberStanding standing;
+  private final LeaderContact contact;
 
   public PollResponder(
       ConsensusOptions options,
@@ -31,7 +36,10 @@ public final class PollResponder {
       KnownCommitIndex committed,
       ReplicaCheck replicaCheck,
       Capacity capacity,
-      FormatNegotiation formats) {
+      FormatNegotiation formats,
+      CommandDeadlines deadlines,
+      MemberStanding standing,
+      LeaderContact contact) {
     this.options = options;
     this.division = division;
     this.stamps = stamps;
@@ -39,6 +47,9 @@ public final class PollResponder {
     this.replicaCheck = replicaCheck;
     this.capacity = capacity;
     this.formats = formats;
+    this.deadlines = deadlines;
+    this.standing = standing;
+    this.contact = contact;
   }
 
   /// Returns this node's response. Records the leader's state only if the terms match.
@@ -56,10 +67,14 @@ public final class PollResponder {
         replicaCheck.latest(),
         LogFormat.NEWEST,
         capacity.isUnderPressure(),
-        capacity.headroom());
+        capacity.headroom(),
+        (int) Math.ceil(1000 * capacity.limitUsage()),
+        contact.trouble() != null);
   }
 
   private void learn(Pulse question) {
+    deadlines.observe(question.term(), question.nanos());
+    standing.observe(question.room());
     replicaCheck.agreed(question.agreed());
     // A node that has installed a snapshot hasn't seen the newest entry's timestamp, so take it
     // from the poll.

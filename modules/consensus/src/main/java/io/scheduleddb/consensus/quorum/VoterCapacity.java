@@ -1,70 +1,178 @@
 package io.scheduleddb.consensus.quorum;
 
+import io.scheduleddb.api.Event;
 import io.scheduleddb.api.log.Headroom;
+import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.store.Capacity;
-import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
-import io.scheduleddb.consensus.quorum.MemberResponses.Response;
-import java.util.Collection;
+import io.scheduleddb.consensus.codec.PeerMessages.Room;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks on the leader whether every voter has disk space for more jobs. Thread-safe.
+/// Decides on the leader how much room the cluster has, and which members it continues without.
+///
+/// While a majority of the voters is caught up and has room, that majority decides. A member that
+/// is short of space is then *excluded*: it is unready, and doesn't lead. It keeps replicating, so
+/// that it can step in, until its disk is nearly full; then it is also *stopped*. Without such a
+/// majority, the voter with the least room decides, and none that is needed is excluded.
+///
+/// One thread updates it; the rest is thread-safe.
 public final class VoterCapacity implements Capacity {
-  private final Capacity own;
-  private volatile @Nullable String others;
-  private volatile boolean othersUnderPressure;
-  private volatile Headroom othersHeadroom = Headroom.UNUSED;
+  /// Equal volumes reach their limits at nearly the same time, and the first must not be excluded
+  /// for that moment. A disk is fuller than the majority's from this fraction of the limit.
+  private static final double UNEQUAL_USAGE = 0.05;
 
+  /// A disk that fills quickly can also seem fuller because it was measured later. After this many
+  /// updates, the others have been measured again.
+  private static final int CONFIRMING_UPDATES = 4;
+
+  /// Below this fraction of its limit, a majority has room even if its measurements are old.
+  private static final double AMPLE_USAGE = 0.5;
+
+  /// The fraction of its limit from which a fuller disk is reported.
+  private static final double WARNING_USAGE = 0.875;
+
+  private final String self;
+  private final Capacity own;
+  private Map<String, Integer> updatesWithShortage = Map.of();
+  private final Set<String> warned = new HashSet<>();
+  private volatile Decision decision = Decision.NONE;
+
+  /// @param deciding the other voters whose shortage applies to the cluster
+  private record Decision(Room room, List<MemberDisk> deciding, boolean isUnderPressure) {
+    static final Decision NONE = new Decision(Room.UNKNOWN, List.of(), false);
+  }
+
+  /// @param self this node's peer ID
   /// @param own the capacity of this node
-  public VoterCapacity(Capacity own) {
+  public VoterCapacity(String self, Capacity own) {
+    this.self = self;
     this.own = own;
   }
 
-  /// Records the disk status from the voters' responses.
-  void update(Collection<Response> responses) {
-    others =
-        responses.stream()
-            .map(Response::pulse)
-            .filter(each -> each.shortage() != null)
-            .map(VoterCapacity::describe)
-            .max(Comparator.comparing(VoterCapacity::isFull))
-            .orElse(null);
-    othersUnderPressure = responses.stream().anyMatch(each -> each.pulse().diskPressure());
-    othersHeadroom =
-        responses.stream()
-            .map(each -> each.pulse().headroom())
-            .reduce(Headroom.UNUSED, Headroom::tighter);
+  /// Decides from the disks of the other reachable members.
+  ///
+  /// @param quorum the number of voters that a commit needs
+  void update(List<MemberDisk> others, int quorum) {
+    List<MemberDisk> all =
+        Stream.concat(Stream.of(MemberDisk.ofLeader(self, own)), others.stream()).toList();
+    List<MemberDisk> current =
+        all.stream().filter(each -> each.votes() && each.isCaughtUp()).toList();
+    List<MemberDisk> roomy =
+        current.stream()
+            .filter(MemberDisk::hasRoom)
+            .sorted(Comparator.comparingDouble(MemberDisk::usage))
+            .toList();
+    List<MemberDisk> lacking = all.stream().filter(each -> !each.hasRoom()).toList();
+    updatesWithShortage =
+        lacking.stream()
+            .collect(
+                Collectors.toMap(
+                    MemberDisk::peer,
+                    each ->
+                        Math.min(
+                            CONFIRMING_UPDATES,
+                            1 + updatesWithShortage.getOrDefault(each.peer(), 0))));
+
+    // While too few voters are caught up, those that are catching up are needed.
+    Predicate<MemberDisk> isNeeded =
+        each -> each.votes() && (each.isCaughtUp() || current.size() < quorum);
+    Predicate<MemberDisk> isExcluded = isNeeded.negate();
+    // Alone, a new leader can't tell whether its own pressure is the cluster's.
+    boolean isUnderPressure =
+        all.size() >= quorum && all.stream().filter(isNeeded).anyMatch(MemberDisk::isUnderPressure);
+    if (roomy.size() >= quorum) {
+      double usage = roomy.get(quorum - 1).usage();
+      all.forEach(each -> warnIfFuller(each, usage));
+      isExcluded = isExcluded.or(each -> isShortAlone(each, usage));
+      isUnderPressure = roomy.stream().filter(each -> !each.isUnderPressure()).count() < quorum;
+    }
+    boolean hasSpareVoter = roomy.size() > quorum && roomy.get(quorum).usage() < AMPLE_USAGE;
+    decision =
+        new Decision(
+            exclude(hasSpareVoter, lacking.stream().filter(isExcluded).toList()),
+            lacking.stream().filter(others::contains).filter(isExcluded.negate()).toList(),
+            isUnderPressure);
   }
 
-  private static boolean isFull(@Nullable String shortage) {
-    return shortage != null && shortage.contains(FULL);
+  private boolean isShortAlone(MemberDisk disk, double majorityUsage) {
+    boolean isFuller =
+        Math.max(1, disk.usage()) - majorityUsage >= UNEQUAL_USAGE || disk.headroom().isLow();
+    return majorityUsage < AMPLE_USAGE
+        || (isFuller && updatesWithShortage.getOrDefault(disk.peer(), 0) == CONFIRMING_UPDATES);
   }
 
-  private static String describe(PulseResponse response) {
-    return "member " + response.peer() + ": " + response.shortage();
+  private Room exclude(boolean hasSpareVoter, List<MemberDisk> excluded) {
+    Set<String> stopped = peers(excluded.stream().filter(this::mustStop));
+    return new Room(
+        hasSpareVoter, peers(excluded.stream()), stopped, stopped.isEmpty() ? 0 : own.storeBytes());
   }
 
-  /// Discards the reports of an earlier term.
+  /// A stopped member continues only once it has some room for catching up.
+  private boolean mustStop(MemberDisk disk) {
+    return disk.canStop()
+        && (disk.isFull() || (isStopped(disk.peer()) && disk.headroom().bytesForStarts() < 0));
+  }
+
+  private static Set<String> peers(Stream<MemberDisk> disks) {
+    return disks.map(MemberDisk::peer).collect(Collectors.toUnmodifiableSet());
+  }
+
+  private void warnIfFuller(MemberDisk disk, double majorityUsage) {
+    boolean isFuller = disk.usage() - majorityUsage >= UNEQUAL_USAGE;
+    if (disk.usage() < WARNING_USAGE - UNEQUAL_USAGE) {
+      warned.remove(disk.peer());
+    } else if (isFuller && disk.usage() >= WARNING_USAGE && warned.add(disk.peer())) {
+      Event.of("disk-unequal")
+          .with("member", Peer.nodeOf(disk.peer()))
+          .with("limit_percent", Math.round(100 * disk.usage()))
+          .with("majority_limit_percent", Math.round(100 * majorityUsage))
+          .warn(
+              "a member has less room than the majority, and the cluster will continue without it at its storage limit; enlarge its volume or free space on it");
+    }
+  }
+
+  /// Discards the decision of an earlier term.
   void forget() {
-    others = null;
-    othersUnderPressure = false;
-    othersHeadroom = Headroom.UNUSED;
+    decision = Decision.NONE;
+    updatesWithShortage = Map.of();
+    warned.clear();
+  }
+
+  public Room room() {
+    return decision.room;
+  }
+
+  public boolean isStopped(String peer) {
+    return room().stopped().contains(peer);
   }
 
   @Override
   public @Nullable String shortage() {
-    String here = own.shortage();
-    String elsewhere = others;
-    return here == null || (isFull(elsewhere) && !isFull(here)) ? elsewhere : here;
+    Decision now = decision;
+    return Stream.concat(
+            Stream.ofNullable(now.room.ignores(self) ? null : own.shortage()),
+            now.deciding.stream().flatMap(each -> Stream.ofNullable(each.shortage())))
+        .max(Comparator.comparing(text -> text.contains(FULL)))
+        .orElse(null);
   }
 
   @Override
   public boolean isUnderPressure() {
-    return own.isUnderPressure() || othersUnderPressure;
+    return decision.isUnderPressure;
   }
 
   @Override
   public Headroom headroom() {
-    return own.headroom().tighter(othersHeadroom);
+    Decision now = decision;
+    return now.deciding.stream()
+        .map(MemberDisk::headroom)
+        .reduce(now.room.ignores(self) ? Headroom.UNUSED : own.headroom(), Headroom::tighter);
   }
 }

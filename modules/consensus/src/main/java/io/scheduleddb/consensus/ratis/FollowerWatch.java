@@ -36,7 +36,9 @@ public final class FollowerWatch {
   private final Predicate<String> stopped;
   private final Map<String, Duration> silenceAtLastReset = new HashMap<>();
   private final Set<String> responding = new HashSet<>();
-  private boolean handedOver;
+
+  /// The members for which this node has transferred leadership, until it reaches them again.
+  private final Set<String> handedOverFor = new HashSet<>();
 
   /// The actions that the leader can take when a follower doesn't respond.
   public interface Channels {
@@ -67,11 +69,15 @@ public final class FollowerWatch {
     if (!now.leads()) {
       silenceAtLastReset.clear();
       responding.clear();
-      handedOver = false;
       return;
     }
     for (Member member : now.members()) {
       Duration silent = member.lastContact();
+      // A new leader counts the silence from its election, so only an acknowledgment proves
+      // contact.
+      if (member.matchIndex() > 0 && silent != null && silent.compareTo(RESET_AFTER) < 0) {
+        handedOverFor.remove(member.id());
+      }
       if (silent == null || silent.compareTo(RESET_AFTER) < 0) {
         silenceAtLastReset.remove(member.id());
         responding.remove(member.id());
@@ -93,7 +99,8 @@ public final class FollowerWatch {
             silent.toSeconds(),
             member.address());
     channels.reset(member.id());
-    if (handedOver || silent.compareTo(TRANSFER_AFTER.minus(RESET_AFTER)) < 0) {
+    if (handedOverFor.contains(member.id())
+        || silent.compareTo(TRANSFER_AFTER.minus(RESET_AFTER)) < 0) {
       return;
     }
     if (!respondsOverHttp.test(member)) {
@@ -107,8 +114,8 @@ public final class FollowerWatch {
         "{} responds at {} but not over Raft; transferring leadership",
         member.id(),
         member.httpAddress());
-    // Transfer at most once per term, because the next leader may not reach the follower either.
-    handedOver = true;
+    // Transfer only once, or the nodes would take turns forever if none reaches the follower.
+    handedOverFor.add(member.id());
     try {
       channels.handOver(TRANSFER_TIMEOUT);
     } catch (ProblemException e) {

@@ -15,6 +15,7 @@ public final class NodeTrouble {
   private final KnownCommitIndex committed;
   private final SnapshotInstaller installer;
   private final ClusterClock clock;
+  private final Supplier<@Nullable String> standing;
   private volatile Supplier<@Nullable String> other = () -> null;
 
   public NodeTrouble(
@@ -22,12 +23,14 @@ public final class NodeTrouble {
       RemovalSignal removal,
       KnownCommitIndex committed,
       SnapshotInstaller installer,
-      ClusterClock clock) {
+      ClusterClock clock,
+      Supplier<@Nullable String> standing) {
     this.failure = failure;
     this.removal = removal;
     this.committed = committed;
     this.installer = installer;
     this.clock = clock;
+    this.standing = standing;
   }
 
   /// Sets a function that reports other problems. It is called only if the replicated log has no
@@ -59,8 +62,12 @@ public final class NodeTrouble {
     if (noContact != null) {
       return noContact;
     }
-    if (installer.isInProgress()) {
+    if (installer.isAtWork()) {
       return "this node is installing a snapshot from the leader";
+    }
+    String unfit = standing.get();
+    if (unfit != null) {
+      return unfit;
     }
     return committed.isReported() || info.isLeader()
         ? clock.trouble()

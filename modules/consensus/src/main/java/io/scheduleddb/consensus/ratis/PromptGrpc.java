@@ -1,6 +1,7 @@
 package io.scheduleddb.consensus.ratis;
 
 import io.scheduleddb.consensus.leadership.CommitNotifier;
+import java.util.function.Predicate;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.rpc.RpcFactory;
@@ -12,8 +13,13 @@ import org.apache.ratis.server.leader.LogAppender;
 
 /// Ratis' gRPC transport with [PromptLogAppender]s. Ratis instantiates it by class name.
 public final class PromptGrpc implements RpcType {
-  /// The key of the [CommitNotifier] among the parameters.
-  static final String COMMITS = CommitNotifier.class.getName();
+  /// The key of the [Pacing] among the parameters.
+  static final String PACING = Pacing.class.getName();
+
+  /// Decides when the appenders send.
+  ///
+  /// @param isStopped whether the follower with a peer ID gets no entries
+  public record Pacing(CommitNotifier commits, Predicate<String> isStopped) {}
 
   @Override
   public String name() {
@@ -22,12 +28,12 @@ public final class PromptGrpc implements RpcType {
 
   @Override
   public RpcFactory newFactory(Parameters parameters) {
-    CommitNotifier commits = parameters.getNonNull(COMMITS, CommitNotifier.class);
+    Pacing pacing = parameters.getNonNull(PACING, Pacing.class);
     return new GrpcFactory(parameters) {
       @Override
       public LogAppender newLogAppender(
           RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-        return new PromptLogAppender(server, state, follower, commits);
+        return new PromptLogAppender(server, state, follower, pacing.commits, pacing.isStopped);
       }
     };
   }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -22,8 +23,11 @@ import org.jspecify.annotations.Nullable;
 /// Ratis' own appender sends the index only with the next entry or heartbeat. On an idle cluster, a
 /// follower would then wait hundreds of milliseconds before it could apply an entry and respond to
 /// its client.
+///
+/// A follower that is stopped for lack of space gets only heartbeats.
 final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.Follower {
   private final CommitNotifier commits;
+  private final Predicate<String> isStopped;
   private final CommitDelay delay = new CommitDelay(System::nanoTime);
   private final AwaitForSignal signal;
 
@@ -34,9 +38,11 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
       RaftServer.Division server,
       LeaderState state,
       FollowerInfo follower,
-      CommitNotifier commits) {
+      CommitNotifier commits,
+      Predicate<String> isStopped) {
     super(server, state, follower);
     this.commits = commits;
+    this.isStopped = isStopped;
     signal = new LatchedSignal(follower.getName());
   }
 
@@ -65,7 +71,8 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
   private boolean owesCommit() {
     return delay.isNew(getRaftLog().getLastCommittedIndex())
         && (delay.isOver() || !commits.mayDelay())
-        && !hasPendingDataRequests();
+        && !hasPendingDataRequests()
+        && !isStopped();
   }
 
   /// Wakes the thread only if it has something to send. Ratis calls this after every response and
@@ -77,6 +84,15 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
     }
   }
 
+  private boolean isStopped() {
+    return isStopped.test(getFollowerId().toString());
+  }
+
+  @Override
+  public boolean hasAppendEntries() {
+    return !isStopped() && super.hasAppendEntries();
+  }
+
   @Override
   public AwaitForSignal getEventAwaitForSignal() {
     return signal;
@@ -84,12 +100,17 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
 
   @Override
   public long getWaitTimeMs() {
-    return Math.min(super.getWaitTimeMs(), delay.remainingMillis());
+    return isStopped()
+        ? super.getWaitTimeMs()
+        : Math.min(super.getWaitTimeMs(), delay.remainingMillis());
   }
 
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat)
       throws RaftLogIOException {
+    if (isStopped()) {
+      return shouldSendAppendEntries() ? super.newAppendEntriesRequest(call, true) : null;
+    }
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(call, heartbeat);
     if (request == null && owesCommit()) {
       request = super.newAppendEntriesRequest(call, true);

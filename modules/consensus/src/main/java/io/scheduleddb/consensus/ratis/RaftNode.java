@@ -4,7 +4,6 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.consensus.codec.EntryCodec;
 import io.scheduleddb.consensus.config.ConsensusOptions;
-import io.scheduleddb.consensus.leadership.CommitNotifier;
 import io.scheduleddb.consensus.logfile.GroupDirectory;
 import io.scheduleddb.consensus.logfile.LogTail;
 import io.scheduleddb.consensus.logfile.SingleVoterConfiguration;
@@ -16,10 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.conf.RaftProperties;
@@ -77,6 +79,7 @@ public final class RaftNode implements AutoCloseable {
   private final Path segments;
   private final int keptEntries;
   private final Consumer<Duration> syncs;
+  private final Predicate<String> isStopped;
   private final RaftGroupId group;
   private final ClientId client = ClientId.randomId();
   private final TransferGate transferGate = new TransferGate();
@@ -88,12 +91,13 @@ public final class RaftNode implements AutoCloseable {
   public RaftNode(
       ConsensusOptions options,
       RatisStateMachine stateMachine,
-      CommitNotifier commits,
+      PromptGrpc.Pacing pacing,
       Consumer<Duration> syncs) {
     // Keep Ratis from calling System.exit; the watchdog detects the attempt and ends the process.
     ExitUtils.disableSystemExit();
     ExitUtils.clear();
     this.syncs = syncs;
+    isStopped = pacing.isStopped();
     segments = options.segments();
     keptEntries = options.limits().keptEntries();
     group = RaftGroupId.valueOf(options.cluster());
@@ -109,7 +113,7 @@ public final class RaftNode implements AutoCloseable {
                   RatisSettings.parameters(
                       options,
                       () -> stateMachine.getLastAppliedTermIndex().getIndex(),
-                      commits,
+                      pacing,
                       requests))
               .setStateMachineRegistry(_ -> {
                 RatisSettings.betweenServerAndGroup(properties, options.timing());
@@ -272,7 +276,7 @@ public final class RaftNode implements AutoCloseable {
   /// Drops whole log segments up to `index`, except for entries that other nodes may need. Up to a
   /// size limit, a leader retains the entries that responsive but lagging members need. Otherwise a
   /// member that has just downloaded a snapshot would find the log compacted again, and would
-  /// download forever. Nothing is retained for unresponsive members.
+  /// download forever. Nothing is retained for unresponsive or stopped members.
   ///
   /// @param keptBytes the size limit for the newest entries, which are kept for nodes that were
   ///   briefly down
@@ -288,11 +292,18 @@ public final class RaftNode implements AutoCloseable {
   }
 
   private long neededByOthers() {
-    return FollowerProgress.of(division.getInfo()).values().stream()
-        .filter(FollowerProgress.Known::isResponsive)
-        .mapToLong(FollowerProgress.Known::matchIndex)
+    return matchIndexes().entrySet().stream()
+        .filter(each -> !isStopped.test(each.getKey()))
+        .mapToLong(Map.Entry::getValue)
         .min()
         .orElse(Long.MAX_VALUE);
+  }
+
+  /// Returns the last index of each responsive follower, by peer ID.
+  public Map<String, Long> matchIndexes() {
+    return FollowerProgress.of(division.getInfo()).entrySet().stream()
+        .filter(each -> each.getValue().isResponsive())
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().matchIndex()));
   }
 
   private long sizeOfLog() {

@@ -228,9 +228,10 @@ public final class RatisMembership implements Membership {
             division.getGroup().getGroupId(),
             CallId.getAndIncrement(),
             draft.arguments());
-    transferGate.beginMembershipChange(division.getInfo().getCurrentTerm());
+    long term = division.getInfo().getCurrentTerm();
+    transferGate.beginMembershipChange(term);
     // Ratis continues the change after the timeout, so only its reply ends the change.
-    await(submit(request).whenComplete((_, _) -> transferGate.endMembershipChange()), timeout);
+    await(submit(request).whenComplete((_, _) -> transferGate.endMembershipChange(term)), timeout);
   }
 
   private CompletableFuture<RaftClientReply> submit(SetConfigurationRequest request) {

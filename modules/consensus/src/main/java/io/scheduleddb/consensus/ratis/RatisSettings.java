@@ -1,7 +1,6 @@
 package io.scheduleddb.consensus.ratis;
 
 import io.scheduleddb.consensus.config.ConsensusOptions;
-import io.scheduleddb.consensus.leadership.CommitNotifier;
 import io.scheduleddb.consensus.logfile.GroupDirectory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -153,10 +152,10 @@ public final class RatisSettings {
   /// @param applied supplies this node's applied index
   /// @param requests runs the incoming requests
   static Parameters parameters(
-      ConsensusOptions options, LongSupplier applied, CommitNotifier commits, Executor requests) {
+      ConsensusOptions options, LongSupplier applied, PromptGrpc.Pacing pacing, Executor requests) {
     String self = options.self().id();
     Parameters parameters = new Parameters();
-    parameters.put(PromptGrpc.COMMITS, commits, CommitNotifier.class);
+    parameters.put(PromptGrpc.PACING, pacing, PromptGrpc.Pacing.class);
     ConsensusOptions.Certificates certificates = options.certificates();
     if (certificates != null) {
       GrpcConfigKeys.TLS.setConf(parameters, tls(certificates));

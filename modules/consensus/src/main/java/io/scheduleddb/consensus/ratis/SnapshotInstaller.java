@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -87,6 +88,8 @@ public final class SnapshotInstaller implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile Requester requester = _ -> {};
   private volatile Consumer<NoRoomForCopyException> noRoom = _ -> {};
+  private volatile BooleanSupplier isUseless = () -> false;
+  private long nextRequestNanos = System.nanoTime();
   private volatile boolean inProgress;
   private volatile boolean leaderMustVerify;
 
@@ -124,9 +127,28 @@ public final class SnapshotInstaller implements AutoCloseable {
     requester = sender;
   }
 
-  /// Returns whether an installation is in progress, during which this node receives no entries.
-  boolean isInProgress() {
-    return inProgress;
+  /// Delays installations while a copy would only fill the disk further, and burden the leader.
+  public void delayWhile(BooleanSupplier isUseless) {
+    this.isUseless = isUseless;
+  }
+
+  /// Installs a copy that includes the entry `index`, even if the leader still has the log. Called
+  /// repeatedly by one thread, which it can block.
+  public void requestCopy(long index) {
+    if (!inProgress && System.nanoTime() - nextRequestNanos >= 0) {
+      nextRequestNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(NO_ROOM_RETRY_DELAY_SECONDS);
+      try {
+        requester.ask(index + 1);
+      } catch (IOException | RuntimeException e) {
+        LOG.debug("Ratis has refused the request for a snapshot", e);
+      }
+    }
+  }
+
+  /// Returns whether an installation is in progress and not delayed. This node then receives no
+  /// entries.
+  boolean isAtWork() {
+    return inProgress && !isUseless.getAsBoolean();
   }
 
   /// Records that Ratis has accepted the snapshot and will continue with the entries that follow
@@ -155,6 +177,11 @@ public final class SnapshotInstaller implements AutoCloseable {
 
   private void install(
       String leader, long first, CompletableFuture<@Nullable TermIndex> installed) {
+    while (isUseless.getAsBoolean()) {
+      if (isClosedAfter(LEADER_WAIT_SECONDS)) {
+        return;
+      }
+    }
     try {
       LogPosition now =
           applier.applied().index() + 1 >= first

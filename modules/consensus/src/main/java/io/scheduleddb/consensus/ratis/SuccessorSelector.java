@@ -12,14 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /// Chooses the next leader among the voters. It prefers a candidate that has responded recently,
-/// then the one that reaches the most other voters, and then the one with the longest log. Only the
-/// candidate itself can determine which voters it reaches ([ReachabilityProbe]); a candidate that
-/// reaches too few couldn't commit anything once this node is gone. Thread-safe.
+/// then one that may lead, then the one that reaches the most other voters, and then the one with
+/// the longest log. Only the candidate itself can determine which voters it reaches
+/// ([ReachabilityProbe]); a candidate that reaches too few couldn't commit anything once this node
+/// is gone. Thread-safe.
 public final class SuccessorSelector {
   /// The timeout for a candidate's response. It is longer than the timeout of the candidate's own
   /// probe.
@@ -29,18 +31,26 @@ public final class SuccessorSelector {
   private final RaftServer.Division division;
   private final MemberRoutes routes;
   private final PeerLink link;
+  private final Predicate<String> isExcluded;
 
   public SuccessorSelector(
-      ConsensusOptions options, RaftServer.Division division, MemberRoutes routes, PeerLink link) {
+      ConsensusOptions options,
+      RaftServer.Division division,
+      MemberRoutes routes,
+      PeerLink link,
+      Predicate<String> isExcluded) {
     this.cluster = options.cluster().toString();
     this.division = division;
     this.routes = routes;
     this.link = link;
+    this.isExcluded = isExcluded;
   }
 
-  private record Candidate(RaftPeerId id, FollowerProgress.Known known, int reaches) {
+  private record Candidate(
+      RaftPeerId id, FollowerProgress.Known known, boolean mayLead, int reaches) {
     static final Comparator<Candidate> FITNESS =
         Comparator.comparing((Candidate each) -> each.known.isResponsive())
+            .thenComparing(Candidate::mayLead)
             .thenComparingInt(Candidate::reaches)
             .thenComparingLong(each -> each.known.matchIndex());
   }
@@ -65,7 +75,8 @@ public final class SuccessorSelector {
       String id, FollowerProgress.Known known, Set<String> voters) {
     List<String> others = voters.stream().filter(each -> !each.equals(id)).toList();
     RaftPeerId peer = RaftPeerId.valueOf(id);
-    return reaches(peer, others).thenApply(count -> new Candidate(peer, known, count));
+    return reaches(peer, others)
+        .thenApply(count -> new Candidate(peer, known, !isExcluded.test(id), count));
   }
 
   /// Returns how many of `others` the member reaches, or 0 if it doesn't respond.

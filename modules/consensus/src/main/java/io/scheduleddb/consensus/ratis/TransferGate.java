@@ -17,7 +17,9 @@ final class TransferGate {
   private final List<Transfer> transfers = new ArrayList<>();
 
   private int appends;
-  private int membershipChanges;
+
+  /// The term of each open change. Ratis may never end one of an earlier term.
+  private final List<Long> membershipChanges = new ArrayList<>();
 
   /// Registers an append, or returns false if a transfer is in progress.
   synchronized boolean tryBeginAppend(long term) {
@@ -40,17 +42,18 @@ final class TransferGate {
   /// Registers a membership change, or throws if a transfer is in progress.
   synchronized void beginMembershipChange(long term) {
     transferIn(term).ifPresent(TransferGate::rejectBecauseOf);
-    membershipChanges++;
+    membershipChanges.removeIf(each -> each < term);
+    membershipChanges.add(term);
   }
 
-  synchronized void endMembershipChange() {
-    membershipChanges--;
+  synchronized void endMembershipChange(long term) {
+    membershipChanges.remove(Long.valueOf(term));
   }
 
   /// Registers a transfer, or throws if a membership change or a transfer to a different successor
   /// is in progress.
   synchronized void beginTransfer(Transfer transfer) {
-    if (membershipChanges > 0) {
+    if (membershipChanges.contains(transfer.term)) {
       throw new ProblemException(Problem.Kind.UNAVAILABLE, "a membership change is in progress");
     }
     transferIn(transfer.term)

@@ -15,7 +15,7 @@ public final class CommandAdmission {
   private final Capacity capacity;
   private final Supplier<@Nullable String> notReadyReason;
 
-  /// @param capacity the capacity of all voters, since new data must not fill any voter's disk
+  /// @param capacity the capacity of the cluster
   /// @param notReadyReason returns why client commands must wait even though this node is the
   ///   leader, or null if they can proceed
   public CommandAdmission(

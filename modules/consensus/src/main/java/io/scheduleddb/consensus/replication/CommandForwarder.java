@@ -10,6 +10,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.consensus.leadership.CommandDeadlines;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
@@ -59,6 +60,7 @@ public final class CommandForwarder implements AutoCloseable {
   private final Proposer proposer;
   private final MemberRoutes routes;
   private final FormatNegotiation formats;
+  private final CommandDeadlines deadlines;
   private final PeerLink link;
   private final Duration timeout;
   private final FatalErrors failure;
@@ -88,6 +90,7 @@ public final class CommandForwarder implements AutoCloseable {
       Proposer proposer,
       MemberRoutes routes,
       FormatNegotiation formats,
+      CommandDeadlines deadlines,
       PeerLink link,
       FatalErrors failure) {
     this.limits = options.limits();
@@ -98,6 +101,7 @@ public final class CommandForwarder implements AutoCloseable {
     this.proposer = proposer;
     this.routes = routes;
     this.formats = formats;
+    this.deadlines = deadlines;
     this.link = link;
     this.failure = failure;
     this.thread = Thread.ofPlatform().name("forwarder").daemon().start(this::run);
@@ -288,7 +292,8 @@ public final class CommandForwarder implements AutoCloseable {
   private void append(ProtoWriter out, PendingRequest request, long term) {
     int before = out.size();
     try {
-      PeerMessages.append(out, request.number(), request.command());
+      PeerMessages.append(
+          out, request.number(), request.command(), deadlines.forLeader(term, request.deadline()));
       if (!request.sent(term)) {
         out.truncate(before);
       }
@@ -370,7 +375,8 @@ public final class CommandForwarder implements AutoCloseable {
     @Override
     public boolean sent(long term) {
       this.term = term;
-      return request.sent(term);
+      // After a pause of the process, this can run before the request is expired.
+      return !request.isLate(System.nanoTime()) && request.sent(term);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.scheduleddb.consensus.replication;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.consensus.codec.PeerMessages;
+import io.scheduleddb.consensus.leadership.CommandDeadlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,9 +13,11 @@ public final class ForwardedBatch {
   private final CompletableFuture<byte[]> response = new CompletableFuture<>();
   private final List<PeerMessages.Rejected> rejected = new ArrayList<>();
   private final Runnable committed;
+  private final CommandDeadlines deadlines;
   private int remaining;
 
-  private ForwardedBatch(int commands, Runnable committed) {
+  private ForwardedBatch(int commands, CommandDeadlines deadlines, Runnable committed) {
+    this.deadlines = deadlines;
     this.committed = committed;
     remaining = commands;
   }
@@ -23,8 +26,11 @@ public final class ForwardedBatch {
   ///
   /// @param committed runs when any of them is committed
   public static CompletableFuture<byte[]> propose(
-      PeerMessages.Propose propose, Proposer proposer, Runnable committed) {
-    ForwardedBatch batch = new ForwardedBatch(propose.items().size() + 1, committed);
+      PeerMessages.Propose propose,
+      Proposer proposer,
+      CommandDeadlines deadlines,
+      Runnable committed) {
+    ForwardedBatch batch = new ForwardedBatch(propose.items().size() + 1, deadlines, committed);
     proposer.together(() -> batch.offerAll(propose, proposer));
     batch.ended();
     return batch.response;
@@ -40,7 +46,7 @@ public final class ForwardedBatch {
               item.number(),
               propose.term(),
               propose.isDeferred(),
-              new ItemOutcome(item.number())));
+              new ItemOutcome(item.number(), item.deadline())));
     }
   }
 
@@ -62,14 +68,20 @@ public final class ForwardedBatch {
 
   private final class ItemOutcome implements Proposal.Listener {
     private final long number;
+    private final long deadline;
 
-    ItemOutcome(long number) {
+    ItemOutcome(long number, long deadline) {
+      this.deadline = deadline;
       this.number = number;
     }
 
     @Override
     public boolean sent(long term) {
-      return true;
+      boolean isExpired = deadlines.hasPassed(deadline);
+      if (isExpired) {
+        onRetryableRejection("the request reached the leader after its deadline");
+      }
+      return !isExpired;
     }
 
     @Override

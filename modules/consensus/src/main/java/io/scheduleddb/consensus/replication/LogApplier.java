@@ -1,6 +1,7 @@
 package io.scheduleddb.consensus.replication;
 
 import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
@@ -18,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,7 @@ public final class LogApplier implements AutoCloseable {
   private volatile LogPosition applied;
   private volatile LongConsumer termReached = _ -> {};
   private volatile Runnable urgentEffects = () -> {};
+  private volatile Consumer<Command> compensate = _ -> {};
   private volatile boolean closed;
 
   /// A unit of work for the applier thread.
@@ -232,7 +235,7 @@ public final class LogApplier implements AutoCloseable {
       urgentEffects.run();
     }
     for (int i = 0; i < replies.size(); i++) {
-      requests.respond(run.get(i).origins, replies.get(i), run.get(i).entry.position(), took);
+      respond(run.get(i), replies.get(i), took);
       ProposalBatch batch = run.get(i).batch;
       if (batch != null) {
         batch.ended(stateMachine, run.get(i).entry.commands().size());
@@ -246,6 +249,21 @@ public final class LogApplier implements AutoCloseable {
     termReached.accept(last.term());
     checkpoints.applied(run.size(), run.stream().mapToLong(Step.Entry::bytes).sum());
     run.clear();
+  }
+
+  private void respond(Step.Entry step, List<Reply> replies, Duration took) {
+    for (int unclaimed : requests.respond(step.origins, replies, step.entry.position(), took)) {
+      Command compensation =
+          stateMachine.compensation(step.entry.commands().get(unclaimed), replies.get(unclaimed));
+      if (compensation != null) {
+        compensate.accept(compensation);
+      }
+    }
+  }
+
+  /// Sets the function that submits a [StateMachine#compensation]. It must not block.
+  public void compensateWith(Consumer<Command> submit) {
+    compensate = submit;
   }
 
   private List<List<Reply>> transact(List<Step.Entry> run) {

@@ -60,6 +60,11 @@ public final class PendingRequest {
     return command.isFromClient();
   }
 
+  /// Returns the `System.nanoTime` at which it times out.
+  long deadline() {
+    return deadline;
+  }
+
   boolean isLate(long now) {
     return now - deadline > 0;
   }

@@ -62,21 +62,25 @@ public final class PendingRequests {
   /// Completes this process's requests in an applied entry.
   ///
   /// @param took the duration of the transaction that applied the entry
-  void respond(
+  /// @return the positions in `replies` of this process's requests that had already failed
+  List<Integer> respond(
       List<RequestOrigin> origins, List<Reply> replies, LogPosition position, Duration took) {
+    List<Integer> unclaimed = new ArrayList<>(0);
     int at = 0;
     for (RequestOrigin origin : origins) {
-      for (int i = 0; i < origin.count(); i++) {
-        PendingRequest request =
-            origin.process() == process ? open.remove(origin.first() + i) : null;
+      for (int i = 0; origin.process() == process && i < origin.count(); i++) {
+        PendingRequest request = open.remove(origin.first() + i);
         if (request != null) {
           request.trace().applied(position, took);
           request.trace().ended(null);
-          request.response().complete(replies.get(at + i));
+        }
+        if (request == null || !request.response().complete(replies.get(at + i))) {
+          unclaimed.add(at + i);
         }
       }
       at += origin.count();
     }
+    return unclaimed;
   }
 
   /// Fails a request with a problem.

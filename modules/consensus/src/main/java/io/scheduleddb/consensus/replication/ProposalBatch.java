@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
@@ -23,7 +22,7 @@ public final class ProposalBatch implements Message {
   private final EntryCodec.Content content;
   private final List<Proposal> proposals;
   private final ByteString bytes;
-  private final AtomicBoolean settled = new AtomicBoolean();
+  private final CompletableFuture<Void> settled = new CompletableFuture<>();
   private final CompletableFuture<Void> committed = new CompletableFuture<>();
 
   private ProposalBatch(EntryCodec.Content content, List<Proposal> proposals, ByteString bytes) {
@@ -56,6 +55,11 @@ public final class ProposalBatch implements Message {
     return committed;
   }
 
+  /// Returns a future that completes when the batch is applied, abandoned or rejected.
+  CompletableFuture<Void> settled() {
+    return settled;
+  }
+
   /// Completes the batch unless it was abandoned.
   ///
   /// @param applied the number of applied commands: all of them, or none if the entry was logged in
@@ -63,14 +67,14 @@ public final class ProposalBatch implements Message {
   void ended(StateMachine stateMachine, int applied) {
     if (applied < content.commands().size()) {
       abandon(stateMachine);
-    } else if (settled.compareAndSet(false, true)) {
+    } else if (settled.complete(null)) {
       proposals.forEach(proposal -> proposal.listener().ended());
     }
   }
 
   /// Abandons the batch with an unknown outcome. Does nothing if it was applied.
   void abandon(StateMachine stateMachine) {
-    if (settled.compareAndSet(false, true)) {
+    if (settled.complete(null)) {
       content.commands().forEach(stateMachine::abandoned);
       proposals.forEach(proposal -> proposal.listener().ended());
     }
@@ -78,7 +82,7 @@ public final class ProposalBatch implements Message {
 
   /// Abandons the batch because it was definitely not appended.
   void rejectAsRetryable(StateMachine stateMachine, String why) {
-    if (settled.compareAndSet(false, true)) {
+    if (settled.complete(null)) {
       content.commands().forEach(stateMachine::abandoned);
       proposals.forEach(proposal -> proposal.listener().onRetryableRejection(why));
     }

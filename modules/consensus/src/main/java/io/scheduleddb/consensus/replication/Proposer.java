@@ -8,8 +8,10 @@ import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.Leadership;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,6 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Batches commands into log entries while this node is the leader.
@@ -43,6 +46,7 @@ public final class Proposer implements AutoCloseable {
   private final AtomicLong waitingBytes = new AtomicLong();
   private final Semaphore batchPermits;
   private final Semaphore uncommitted = new Semaphore(1);
+  private final Set<ProposalBatch> open = ConcurrentHashMap.newKeySet();
   private final GroupCommit grouping = new GroupCommit(System.nanoTime());
   private final Thread thread;
   private volatile BooleanSupplier isReplicated = () -> false;
@@ -217,6 +221,8 @@ public final class Proposer implements AutoCloseable {
       return;
     }
     var _ = batch.committed().thenRun(uncommitted::release);
+    open.add(batch);
+    var _ = batch.settled().thenRun(() -> release(batch));
     beginAppend();
     var _ = log.apply(batch).whenComplete((done, why) -> ended(batch, why));
     endAppend();
@@ -235,9 +241,25 @@ public final class Proposer implements AutoCloseable {
     }
   }
 
+  /// Abandons the open batches of every term in which this node no longer leads. Ratis can lose a
+  /// request while it steps down, and then never completes its future.
+  public void abandonEndedTerms(LongSupplier ledTerm) {
+    for (ProposalBatch batch : open) {
+      if (batch.content().term() != ledTerm.getAsLong()) {
+        batch.abandon(stateMachine);
+      }
+    }
+  }
+
+  private void release(ProposalBatch batch) {
+    if (open.remove(batch)) {
+      batch.commit();
+      batchPermits.release();
+    }
+  }
+
   private void ended(ProposalBatch batch, @Nullable Throwable why) {
-    batch.commit();
-    batchPermits.release();
+    release(batch);
     Throwable cause =
         why instanceof CompletionException && why.getCause() != null ? why.getCause() : why;
     if (cause instanceof NotAppendedException) {

@@ -39,14 +39,18 @@ class PeerMessagesTest {
   private static byte[] write(Propose propose) {
     ProtoWriter out =
         PeerMessages.beginPropose(propose.cluster(), propose.term(), propose.process());
-    propose.items().forEach(each -> PeerMessages.append(out, each.number(), each.command()));
+    propose
+        .items()
+        .forEach(each -> PeerMessages.append(out, each.number(), each.command(), each.deadline()));
     return PeerMessages.endPropose(out, propose.isDeferred(), propose.sender());
   }
 
   @Test
   void proposalsRoundTripAndMatchTheSchema() throws Exception {
     List<Item> items = new ArrayList<>();
-    LogSamples.all().values().forEach(command -> items.add(new Item(items.size() + 7, command)));
+    LogSamples.all()
+        .values()
+        .forEach(command -> items.add(new Item(items.size() + 7, command, items.size())));
     Propose propose = new Propose(CLUSTER, "n2~x", 12, -5, true, items);
     byte[] bytes = write(propose);
     assertFits("Propose", bytes);
@@ -92,7 +96,9 @@ class PeerMessagesTest {
             LogSamples.TIME,
             MINUTE,
             4711,
-            FORMATS);
+            FORMATS,
+            99,
+            new PeerMessages.Room(true, Set.of("n2~b", "n3~c"), Set.of("n3~c"), 7));
     assertFits("Pulse", PeerMessages.write(pulse));
     assertEquals(pulse, PeerMessages.readPulse(PeerMessages.write(pulse)));
     for (String shortage : new String[] {null, "", "limit: 80 %"}) {
@@ -106,7 +112,9 @@ class PeerMessagesTest {
               content,
               4,
               shortage != null,
-              shortage == null ? Headroom.UNUSED : new Headroom(9, 5));
+              shortage == null ? Headroom.UNUSED : new Headroom(9, 5),
+              875,
+              true);
       assertFits("PulseResponse", PeerMessages.write(response));
       assertEquals(response, PeerMessages.readPulseResponse(PeerMessages.write(response)));
     }
@@ -116,9 +124,21 @@ class PeerMessagesTest {
   @Test
   void nodesOfTheFirstVersionExchangeNoDigest() {
     Content content = new Content(9, 2, "00ff", false);
-    Pulse pulse = new Pulse(CLUSTER, 3, "n1~a", "n1:8080", content, MINUTE, MINUTE, 4711, FORMATS);
+    Pulse pulse =
+        new Pulse(
+            CLUSTER,
+            3,
+            "n1~a",
+            "n1:8080",
+            content,
+            MINUTE,
+            MINUTE,
+            4711,
+            FORMATS,
+            0,
+            PeerMessages.Room.UNKNOWN);
     PulseResponse response =
-        new PulseResponse("n2~b", 3, MINUTE, null, content, 4, false, Headroom.UNUSED);
+        new PulseResponse("n2~b", 3, MINUTE, null, content, 4, false, Headroom.UNUSED, 0, false);
     assertEquals(Set.of(1, 2, 3, 4, 7, 8, 9, 11, 12, 13), fields(PeerMessages.write(pulse)));
     assertEquals(Set.of(1, 2, 3, 8, 9), fields(PeerMessages.write(response)));
     ProtoWriter old = new ProtoWriter();
@@ -145,7 +165,7 @@ class PeerMessagesTest {
     List<byte[]> messages =
         LogSamples.all().values().stream()
             .map(command ->
-                write(new Propose(CLUSTER, "", 12, -5, false, List.of(new Item(1, command)))))
+                write(new Propose(CLUSTER, "", 12, -5, false, List.of(new Item(1, command, 9)))))
             .toList();
     long seed = System.nanoTime();
     Random random = new Random(seed);

@@ -15,6 +15,7 @@ class FollowerWatchTest {
   private Role role = Role.LEADER;
   private Duration silence = Duration.ZERO;
   private boolean responses;
+  private long matchIndex = 5;
 
   private final FollowerWatch watch =
       new FollowerWatch(
@@ -34,7 +35,7 @@ class FollowerWatchTest {
           _ -> false);
 
   private ClusterView view() {
-    Member silent = new Member("n2~a", "n2:7000", "n2:80", Role.FOLLOWER, 5, silence);
+    Member silent = new Member("n2~a", "n2:7000", "n2:80", Role.FOLLOWER, matchIndex, silence);
     return new ClusterView("n1", "n1~a", role, "n1~a", 1, 9, 9, List.of(silent), null, null, true);
   }
 
@@ -89,5 +90,19 @@ class FollowerWatchTest {
     role = Role.FOLLOWER;
     pass(60);
     assertEquals(List.of(), done);
+  }
+
+  @Test
+  void doesNotTransferAgainForAFollowerThatItHasNotReachedSince() {
+    responses = true;
+    for (long acknowledged : new long[] {5, -1, -1, 7}) {
+      role = Role.FOLLOWER;
+      pass(1);
+      role = Role.LEADER;
+      silence = Duration.ZERO;
+      matchIndex = acknowledged;
+      pass(60);
+    }
+    assertEquals(2, done.stream().filter("hand over"::equals).count());
   }
 }

@@ -17,8 +17,10 @@ import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.consensus.CountingStateMachine;
 import io.scheduleddb.consensus.TestNodes;
+import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.ClockGate;
+import io.scheduleddb.consensus.leadership.CommandDeadlines;
 import io.scheduleddb.consensus.leadership.EntryClock;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import io.scheduleddb.consensus.leadership.Leadership;
@@ -250,5 +252,57 @@ class ProposerTest {
 
     @Override
     public void ended() {}
+  }
+
+  @Test
+  void batchesThatTheLogNeverEndsFreeTheirPermitsWithTheirTerm() throws Exception {
+    for (int i = 1; i <= 2 * ConsensusOptions.Limits.DEFAULT.batchesInFlight(); i++) {
+      offer(i);
+      ProposalBatch lost = log.take();
+      proposer.abandonEndedTerms(() -> 1);
+      assertFalse(lost.settled().isDone());
+      proposer.abandonEndedTerms(() -> Leadership.NONE);
+      assertTrue(lost.settled().isDone());
+    }
+  }
+
+  @Test
+  void anAppliedBatchFreesItsPermitWithoutAReplyFromTheLog() throws Exception {
+    for (int i = 1; i <= 2 * ConsensusOptions.Limits.DEFAULT.batchesInFlight(); i++) {
+      offer(i);
+      ProposalBatch batch = log.take();
+      assertEquals(List.of(command(i)), batch.content().commands());
+      batch.ended(machine, 1);
+    }
+  }
+
+  @Test
+  void aForwardedCommandThatExpiresInTheQueueIsNotLogged() throws Exception {
+    AtomicLong leaderNanos = new AtomicLong(-5_000);
+    CommandDeadlines leader = new CommandDeadlines(() -> Instant.EPOCH, leaderNanos::get);
+    CommandDeadlines follower = new CommandDeadlines(() -> Instant.MAX, () -> 70_000);
+    follower.observe(1, leader.now());
+    offer(1);
+    ProposalBatch first = log.take();
+    List<PeerMessages.Item> items =
+        List.of(
+            new PeerMessages.Item(2, command(2), follower.forLeader(1, 70_099)),
+            new PeerMessages.Item(3, command(3), follower.forLeader(1, 70_100)),
+            new PeerMessages.Item(4, command(4), CommandDeadlines.NONE));
+    CompletableFuture<byte[]> response =
+        ForwardedBatch.propose(
+            new PeerMessages.Propose("", "", 1, 7, false, items), proposer, leader, () -> {});
+
+    leaderNanos.addAndGet(100);
+    first.commit();
+
+    ProposalBatch second = log.take();
+    assertEquals(List.of(command(3), command(4)), second.content().commands());
+    second.ended(machine, 2);
+    assertEquals(
+        List.of(
+            new PeerMessages.Rejected(
+                2, null, "the request reached the leader after its deadline")),
+        PeerMessages.readProposed(response.get()));
   }
 }

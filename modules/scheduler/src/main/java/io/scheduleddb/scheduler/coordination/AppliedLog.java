@@ -15,11 +15,15 @@ public final class AppliedLog {
   private volatile long index;
   private volatile int format = LogFormat.FIRST;
 
+  /// The first index that is known to have the current format.
+  private volatile long formatSince;
+
   /// Notes committed entries that are about to be applied.
   public void advance(List<LogEntry> entries) {
     for (LogEntry entry : entries) {
       // Entries without commands, such as those of elections, have no format of their own.
-      if (!entry.commands().isEmpty()) {
+      if (!entry.commands().isEmpty() && entry.format() != format) {
+        formatSince = entry.position().index();
         format = entry.format();
       }
     }
@@ -34,6 +38,11 @@ public final class AppliedLog {
   /// has `feature`.
   public boolean has(LogFeature feature) {
     return feature.isIn(format);
+  }
+
+  /// Returns whether all repeated polls from this log index on have been counted.
+  public boolean countsPollsSince(long first) {
+    return has(LogFeature.COUNTED_POLLS) && formatSince <= first;
   }
 
   public boolean tracksHealth() {

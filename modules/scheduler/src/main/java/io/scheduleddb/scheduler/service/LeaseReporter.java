@@ -113,6 +113,9 @@ public record LeaseReporter(
                 Problem.of(
                     Problem.Kind.CONFLICT,
                     "only a worker can release a lease; report a failure instead"));
+      } else if (LeaseReport.Release.UNDELIVERED.equals(action)
+          && !log.countsPollsSince(id.fence())) {
+        results[i] = new ReportResult.Ended(null);
       } else if (problem != null) {
         results[i] = new ReportResult.Rejected(problem);
       } else {
@@ -193,9 +196,12 @@ public record LeaseReporter(
           LeaseReport.BeginWaits _,
           LeaseReport.Suspend _ ->
           new LeaseCommand.Report(id, action, null, output);
-      case LeaseReport.Release(var delay, var checkpoint) ->
+      case LeaseReport.Release(var delay, var checkpoint, var isUndelivered) ->
           new LeaseCommand.Report(
-              id, new LeaseReport.Release(delay.truncatedTo(ChronoUnit.MILLIS), checkpoint), null);
+              id,
+              new LeaseReport.Release(
+                  delay.truncatedTo(ChronoUnit.MILLIS), checkpoint, isUndelivered),
+              null);
       case LeaseReport.Fail(
               var error,
               var isFinal,

@@ -69,6 +69,10 @@ final class LeaseReportTransitions {
 
   private static ReportResult apply(
       LeaseCommand.Report report, StoredLease lease, ApplyContext context) {
+    if (LeaseReport.Release.UNDELIVERED.equals(report.action())
+        && !UndeliveredLeases.wasLastResponse(lease, context)) {
+      return UNCHANGED;
+    }
     if (lease.isOfWorker()) {
       context
           .events()
@@ -137,7 +141,7 @@ final class LeaseReportTransitions {
                   report.retry(),
                   report.diagnostics(),
                   context);
-      case LeaseReport.Release(var delay, var checkpoint) ->
+      case LeaseReport.Release(var delay, var checkpoint, _) ->
           release(lease.saving(checkpoint), delay, context);
     };
   }

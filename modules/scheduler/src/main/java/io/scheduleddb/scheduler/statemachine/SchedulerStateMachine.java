@@ -187,6 +187,14 @@ public final class SchedulerStateMachine implements StateMachine {
   }
 
   @Override
+  public @Nullable Command compensation(Command command, Reply reply) {
+    return command.unwrapped() instanceof LeaseCommand.TakeLeases take
+            && reply instanceof Reply.LeasesTaken taken
+        ? UndeliveredLeases.reports(take.request(), taken, fence.log())
+        : null;
+  }
+
+  @Override
   public boolean hasUrgentEffects() {
     return hasUrgentEffects;
   }

@@ -84,6 +84,7 @@ public final class WorkerTransitions {
                     .noneMatch(records -> records.state().hasSteps()))
         .forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null, true)));
     if (!taken.isEmpty()) {
+      taken.forEach(each -> UndeliveredLeases.repeated(each.lease(), context));
       return new Reply.LeasesTaken(taken);
     }
     LeaseLimits limits =

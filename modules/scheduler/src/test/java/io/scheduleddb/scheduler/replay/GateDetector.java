@@ -54,6 +54,8 @@ public final class GateDetector implements Predicate<String> {
           "DiagnosticsUpgradeTest#requestsSucceedWithoutDiagnosticsDuringARollingUpgrade",
           "HealthWatchTest#aNamespaceHasOneOverflowJobDuringARollingUpgrade",
           "HealthWatchTest#healthIsShownOnlyAfterARollingUpgrade",
+          "Format21UpgradeTest#anyStepResetsTheBudgetAndNoMarksAreOfferedDuringARollingUpgrade",
+          "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -153,6 +153,16 @@ public final class DiskCapacity implements Capacity {
     return look().limitBytes;
   }
 
+  @Override
+  public double limitUsage() {
+    return look().limitUsage;
+  }
+
+  @Override
+  public long storeBytes() {
+    return footprint.get().storeBytes;
+  }
+
   /// Returns a measurement that is at most one second old.
   public Look look() {
     Instant now = clock.instant();

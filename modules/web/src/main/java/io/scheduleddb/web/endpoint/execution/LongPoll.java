@@ -147,20 +147,18 @@ final class LongPoll {
     try {
       exchange.confirmKey();
     } catch (ProblemException refusal) {
-      release(leases);
+      release(leases, new LeaseReport.Release(Duration.ZERO, null));
       throw refusal;
     }
-    // With a request ID, the worker may be getting the same leases from another node.
-    if (leases.isEmpty() || request.requestId() != null || !ClientConnection.isDisconnected()) {
+    if (leases.isEmpty() || !ClientConnection.isDisconnected()) {
       return leases;
     }
     isDisconnected = true;
-    release(leases);
+    release(leases, LeaseReport.Release.ofUndelivered(request));
     return List.of();
   }
 
-  private void release(List<GrantedLease> leases) {
-    LeaseReport.Release release = new LeaseReport.Release(Duration.ZERO, null);
+  private void release(List<GrantedLease> leases, LeaseReport.Release release) {
     service.report(leases.stream().map(each -> new LeaseReport(each.token(), release)).toList());
   }
 
