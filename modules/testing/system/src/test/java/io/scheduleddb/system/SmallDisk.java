@@ -36,6 +36,11 @@ record SmallDisk(Path path) implements AutoCloseable {
     }
   }
 
+  /// Undoes [#fill].
+  void free() throws IOException {
+    Files.delete(path.resolve("filler"));
+  }
+
   @Override
   public void close() {
     try {

@@ -173,6 +173,11 @@ public final class NamespaceNetwork implements Network {
     filter(node, drop("output", "daddr"));
   }
 
+  /// Drops what a node's peers send to one of its ports. Its own connections to them still work.
+  public void closePort(String node, int port) {
+    filter(node, drop("input", "saddr").replace(" drop", " tcp dport " + port + " drop"));
+  }
+
   /// Removes the node's filter.
   public void heal(String node) {
     filter(node, "");

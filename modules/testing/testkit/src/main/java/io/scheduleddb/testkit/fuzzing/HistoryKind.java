@@ -42,6 +42,7 @@ public enum HistoryKind {
   STEP_BACKLOG(40, 31, setup -> new StepBacklogHistory(setup).play()),
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play()),
   LATE_CALLS(160, 42, setup -> new LateCallsHistory(setup).play()),
+  LATE_POLLS(80, 10, setup -> new LatePollsHistory(setup).play()),
   LATE_WAKES(160, 122, setup -> new LateWakesHistory(setup).play()),
   FAILING_PIPELINE(160, 138, setup -> new FailingPipelineHistory(setup).play()),
   MAX_AGE(160, 154, setup -> new MaxAgeHistory(setup).play()),

@@ -64,6 +64,9 @@ public final class SimulatedCluster implements AutoCloseable {
   /// Whether the leader holds deferred commands back.
   public boolean defersCommands;
 
+  /// Whether forwarded commands can reach the leader out of order, and after their timeout.
+  public boolean delaysForwarding;
+
   /// The smallest headroom of the voters.
   public Headroom headroom = Headroom.UNUSED;
 

@@ -115,10 +115,9 @@ public final class SimulatedLog implements Replicator {
     waiter = null;
     wait.accept(reply);
     waiter = wait;
-    return reply.isDone()
-        ? reply
-        : CompletableFuture.failedFuture(
-            new ProblemException(Problem.Kind.UNAVAILABLE, "the request timed out"));
+    reply.completeExceptionally(
+        new ProblemException(Problem.Kind.UNAVAILABLE, "the request timed out"));
+    return reply;
   }
 
   @Override

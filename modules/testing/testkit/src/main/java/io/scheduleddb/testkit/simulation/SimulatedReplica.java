@@ -182,7 +182,13 @@ final class SimulatedReplica {
       return false;
     }
     piggyback();
-    leader.replica().queue.addAll(queue);
+    List<WaitingCommand> message = List.copyOf(queue);
+    if (cluster.delaysForwarding && cluster.random().nextBoolean()) {
+      cluster.after(
+          cluster.randomFaults().millis(12_000), () -> leader.replica().queue.addAll(message));
+    } else {
+      leader.replica().queue.addAll(message);
+    }
     queue.clear();
     return true;
   }
@@ -253,8 +259,12 @@ final class SimulatedReplica {
     own.removeIf(each -> each.entry().position().equals(entry.position()));
     List<WaitingCommand> batch = expected.getOrDefault(entry.position(), List.of());
     for (int i = 0; i < batch.size(); i++) {
-      if (batch.get(i).home() == node) {
-        batch.get(i).reply().complete(replies.get(i));
+      if (batch.get(i).home() == node && !batch.get(i).reply().complete(replies.get(i))) {
+        Command compensation =
+            node.stateMachine().compensation(entry.commands().get(i), replies.get(i));
+        if (compensation != null) {
+          var _ = node.submit(compensation);
+        }
       }
     }
     expected.remove(entry.position());
