@@ -63,8 +63,11 @@ export function mavenTests() {
     assert.ok((await fetch(`${running.url}/test/clock`)).ok);
 
     assert.match(output, /INV-1/);
-    await assert.rejects(fetch(/dashboard is at (\S+)/.exec(output)[1]));
-    assert.match(await build('spring-boot:run'), /INV-2/);
+    const dashboard = (log) => [...log.matchAll(/dashboard is at (\S+)/g)].at(-1)[1];
+    await assert.rejects(fetch(dashboard(output)));
+    const restarted = await build('spring-boot:run');
+    assert.match(restarted, /INV-2/);
+    assert.equal(dashboard(restarted), dashboard(output));
     const packaged = [JAVA, JAR_ARGUMENTS[0], '-jar', 'target/shop-1.jar'];
     await assert.rejects(run(project, packaged, variables), /scheduled-db.url is not set.*is packaged/);
   });

@@ -66,10 +66,13 @@ final class DevelopmentNode implements AutoCloseable {
           throw missingUrl("scheduled-db-dev starts no node, because " + evidence);
         });
     try {
-      Path data = dataDirectory();
-      launch(BundledJar.unpack(jar), data);
+      Path directory = directory();
+      Path data = directory.resolve("data");
+      var port = new DevelopmentPort(directory.resolve("port"));
+      launch(BundledJar.unpack(jar), data, port.choose());
       String started = url.get(START_SECONDS, TimeUnit.SECONDS);
       awaitReady(started);
+      port.save(started);
       LOG.info(
           "Started a development node with its data in %s. Its dashboard is at %s/ui"
               .formatted(data, started));
@@ -106,7 +109,7 @@ final class DevelopmentNode implements AutoCloseable {
   }
 
   /** A test must neither run the developer's jobs nor compete for their directory. */
-  private Path dataDirectory() throws IOException {
+  private Path directory() throws IOException {
     if (StackWalker.getInstance()
         .walk(frames ->
             frames.anyMatch(frame ->
@@ -118,10 +121,10 @@ final class DevelopmentNode implements AutoCloseable {
     }
     Path directory = Files.createDirectories(Path.of(DIRECTORY).toAbsolutePath());
     Files.writeString(directory.resolve(".gitignore"), "*\n");
-    return directory.resolve("data");
+    return directory;
   }
 
-  private void launch(Path jar, Path data) throws IOException {
+  private void launch(Path jar, Path data, int port) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
             JavaFinder.find().toString(),
@@ -132,7 +135,7 @@ final class DevelopmentNode implements AutoCloseable {
             "-Dscheduled-db.child=true",
             "-jar",
             jar.toString(),
-            "--http-port=0",
+            "--http-port=" + port,
             "--data-dir=" + data,
             "--log-format=json");
     builder.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
