@@ -8,7 +8,9 @@ import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Stores marks: short texts in which a worker tells later passes how the calls of a handler
 /// overlapped. An execution has a set of them, so reports can be repeated and reordered. The server
@@ -20,14 +22,21 @@ final class StepMarks {
   /// The new marks of a suspension that are accepted even if there is no room for steps.
   private static final int RESERVED_MARKS = 16;
 
+  /// About how many marks a range query reads in the time of one lookup.
+  private static final int MARKS_PER_LOOKUP = 8;
+
   private StepMarks() {}
 
   /// Applies `change`, and adds the marks of its report: both, or neither if this throws.
   static ReportResult addWith(
       LeaseCommand.Report report, LeasedSteps steps, Function<LeasedSteps, ReportResult> change) {
     StepRecords records = steps.records();
-    List<String> added =
-        report.marks().stream().distinct().filter(mark -> !records.hasMark(mark)).toList();
+    // Parallel steps can each repeat hundreds of marks, which one query reads much faster.
+    Predicate<String> isKnown =
+        report.marks().size() > records.state().marks / MARKS_PER_LOOKUP
+            ? Set.copyOf(records.marks())::contains
+            : records::hasMark;
+    List<String> added = report.marks().stream().distinct().filter(isKnown.negate()).toList();
     if (added.isEmpty()) {
       return change.apply(steps);
     }
