@@ -33,6 +33,11 @@ record SmallDisk(Path path) implements AutoCloseable {
       for (long left = path.toFile().getUsableSpace() - freeBytes; left >= 4_096; left -= 4_096) {
         out.write(new byte[4_096]);
       }
+    } catch (IOException e) {
+      // A running node may have taken the last bytes.
+      if (freeBytes > 0) {
+        throw e;
+      }
     }
   }
 
