@@ -69,13 +69,15 @@ describe('observing handlers', () => {
     const run: Handler = (job) =>
       job
         .step('charge', () => Promise.reject(new Error('down')))
-        .catch((cause: unknown) => {
+        .catch(async (cause: unknown) => {
+          await (job.id === 'wrapped' || job.step('notify', () => {}));
           throw new Error('failed', job.id === 'caused' ? { cause } : {});
         });
     await node().work('q', { run }, QUIET);
-    await Promise.all([create('caused', ONCE), create('unrelated', ONCE)]);
+    await Promise.all(['caused', 'wrapped', 'unrelated'].map((id) => create(id, ONCE)));
     await node().advance('1s');
     assert.equal((await execution('caused')).attempts[0]?.failed_step, 'charge');
+    assert.equal((await execution('wrapped')).attempts[0]?.failed_step, 'charge');
     assert.equal((await execution('unrelated')).attempts[0]?.failed_step, undefined);
   });
 

@@ -111,7 +111,8 @@ describe('concurrent calls', () => {
     assert.deepEqual(errors, []);
     for (const [id, , seed] of jobs) {
       const actual = { id, result: results.get(id), effects: effects.get(id)?.sort() };
-      assert.deepEqual(actual, { id, ...(await runWithPlainPromises(randomHandler(seed))) });
+      const expected = await runWithPlainPromises(randomHandler(seed));
+      assert.deepEqual(actual, { id, result: expected.result, effects: expected.effects });
     }
     assert.ok(crashes > seeds.length, `crashes: ${crashes}`);
   });
@@ -249,7 +250,7 @@ describe('caught failures', () => {
     }, '1s');
     const [stored] = await node().client.executions.steps(waiting);
     assert.deepEqual(Object(stored?.result).fields, { response });
-    assert.deepEqual(lostParts(error), ['the field headers', 'the field config', 'the field user.apiKey']);
+    assert.deepEqual(lostParts(error), ['the field headers', 'the field config', 'the field user']);
   });
 
   it('can be retried after a sleep, with the same idempotency key', async () => {
@@ -412,11 +413,7 @@ describe('promises whose results can differ between passes', () => {
   };
   const settle = (job: LeasedJob) => Promise.allSettled([job.sleep('a', '1m'), job.step('b', () => 1)]);
   const cases: Record<string, [Handler, RegExp]> = {
-    'a timer that beats a step warns': [
-      (job) => slowly(job, async (slow, next) => await Promise.race([slow, pause(20)]).then(next)),
-      /^The handler "run" continued while the step "slow"/,
-    ],
-    'a step that beats another does not': [
+    'a step that beats another does not warn': [
       (job) =>
         slowly(job, (slow, next) => Promise.race([slow, job.step('quick', () => 1)]).then(() => pause(20).then(next))),
       /^$/,
@@ -506,7 +503,7 @@ describe('calls and events', () => {
 });
 
 describe('long jobs', () => {
-  it('a stopping worker hands back at the next step, and a failure that was in flight is still retried', async () => {
+  it('a stopping worker continues with the next step, and a failure that was in flight is still retried', async () => {
     const seen: string[] = [];
     const [stopping, stop] = gate();
     const handler: Handler = async (job) => {
@@ -524,24 +521,24 @@ describe('long jobs', () => {
     await create('a');
     await until('the step runs', () => seen.length, Boolean);
     await Promise.all([first.stop(), stop()]);
-    assert.deepEqual(seen, ['work 1']);
+    assert.deepEqual(seen, ['work 1', 'clean up 1']);
     await node().work('q', { run: handler }, QUIET);
     await node().advance('1h');
     assert.deepEqual([seen, (await execution()).outcome], [['work 1', 'clean up 1', 'work 2'], 'completed']);
   });
 
-  it('progress ends the last attempt', async () => {
+  it('the success of the step that failed ends the last attempt', async () => {
     const seen: boolean[] = [];
     const handler: Handler = async (job) => {
-      assert.equal(job.attempt, 2);
+      await job.step(`note ${job.attempt}`, () => 1);
       seen.push(job.isLastAttempt);
-      await job.step('a', () => 1);
+      await job.step('a', () => assert.equal(job.attempt, 2));
       seen.push(job.isLastAttempt);
     };
     await node().work('q', { run: handler }, QUIET);
     await create('a', { retry: { max_attempts: 2 } });
     await node().advance('1h');
-    assert.deepEqual(seen, [true, false]);
+    assert.deepEqual(seen, [false, true, false]);
   });
 
   it('a worker warns once if a job with a key waits without having chosen to hold it', async (t) => {

@@ -1,93 +1,105 @@
-import { PromiseConsumers } from './promise-consumers.js';
+type Callback = ((value: unknown) => unknown) | null | undefined;
 
-/** The name of the async function that awaits a handler. A stack that contains it shows what the handler is blocked on. */
-const HANDLER_FRAME = 'scheduled-db handler';
-const MAX_FRAMES = 200;
+const BY_PROMISE = new WeakMap<object, CallPromise>();
+/** The callbacks that have ended a combinator. All members of one `race`, `any` or `all` share them. */
+const SPENT = new WeakSet<object>();
+const { then: nativeThen, finally: nativeFinally } = Promise.prototype;
 
-/** Awaits a handler in a frame that `CallPromise.trace` recognizes. The computed name survives minification. */
-export const awaitHandler = { [HANDLER_FRAME]: async (run: () => unknown) => await run() }[HANDLER_FRAME];
-
-/** Who is waiting for a promise, according to V8's async stack. The stack ends early at a promise with two consumers. */
-export interface Trace {
-  blocksHandler: boolean;
-  /** Whether the path leads through `Promise.all`, `allSettled` or `any`. */
-  isBranch: boolean;
-  /** Whether it leads through `Promise.allSettled`, which hides a rejection. */
-  isSettledBranch: boolean;
-}
-
-export type Settlement = { value: unknown } | { error: unknown };
-
-/** The promise of a step or wait, which can detect what the handler does with it. */
+/**
+ * Records how a handler consumes a promise and those that it derives with `then`. The three ways differ in what they
+ * touch: `await` reads the promise's `constructor`, a combinator reads it and then calls `then`, and a chain only calls
+ * `then`.
+ */
 export class CallPromise {
-  readonly promise: Promise<unknown>;
-  readonly #consumers: PromiseConsumers;
-  /** The answer to the last `probe`. */
-  trace: Trace | undefined;
-  #resume: (settlement?: Settlement) => void = () => {};
+  static readonly #PROTOTYPE: object = Object.create(Promise.prototype, {
+    constructor: {
+      get(this: object) {
+        const consumers = BY_PROMISE.get(this);
+        if (consumers && !consumers.#isChaining) {
+          consumers.#awaits++;
+          consumers.#onChange();
+        }
+        return Promise;
+      },
+    },
+    // biome-ignore lint/suspicious/noThenProperty: this is a promise
+    then: {
+      writable: true,
+      value(this: object, onValue: Callback, onError: Callback) {
+        const consumers = BY_PROMISE.get(this);
+        return consumers ? consumers.#subscribe(onValue, onError) : nativeThen.call(this, onValue, onError);
+      },
+    },
+    finally: {
+      writable: true,
+      value(this: object, action: () => void) {
+        const consumers = BY_PROMISE.get(this);
+        const chain = () => nativeFinally.call(this, action);
+        return consumers ? consumers.#chaining(chain) : chain();
+      },
+    },
+  });
 
-  constructor(onConsumer: () => void) {
-    this.promise = this.#follow();
-    this.#consumers = new PromiseConsumers(this.promise, onConsumer);
+  readonly promise: Promise<unknown>;
+  readonly #onChange: () => void;
+  readonly #combinators: [onValue: object, onError: object][] = [];
+  readonly #chains: CallPromise[] = [];
+  #awaits = 0;
+  #isChaining = false;
+  /** Whether another promise follows it, as when an async function returns it. */
+  #isFollowed = false;
+
+  constructor(promise: Promise<unknown>, onChange: () => void) {
+    this.promise = Object.setPrototypeOf(promise, CallPromise.#PROTOTYPE);
+    this.#onChange = onChange;
+    BY_PROMISE.set(promise, this);
   }
 
   get isObserved(): boolean {
-    return this.#consumers.exist;
+    return this.#awaits + this.#chains.length + this.#combinators.length > 0;
   }
 
   get isCombined(): boolean {
-    return this.#consumers.includeCombinator;
+    return this.#combinators.length > 0 || this.#chains.some((chain) => chain.isCombined);
   }
 
+  /** Whether its consumers are all combinators that have ended, as for the loser of a race. */
   get hasLost(): boolean {
-    return this.#consumers.haveEnded;
+    return (
+      this.isObserved &&
+      this.#awaits === 0 &&
+      this.#combinators.every((callbacks) => callbacks.some((each) => SPENT.has(each))) &&
+      this.#chains.every((chain) => chain.hasLost)
+    );
   }
 
-  /** Sets `trace` in a microtask. Nothing may settle the promise before that. */
-  probe(): void {
-    this.#resume();
+  /** The number of branches that it blocks. */
+  get waiters(): number {
+    const own = this.#awaits + Number(this.#combinators.length > 0);
+    return this.#chains.reduce((sum, chain) => sum + chain.waiters, own) || Number(this.#isFollowed);
   }
 
-  settle(settlement: Settlement): void {
-    this.#consumers.watchCombinators();
-    'error' in settlement ? this.interrupt(settlement.error) : this.#resume(settlement);
-  }
-
-  /** Rejects the promise without deciding a race. */
-  interrupt(error: unknown): void {
-    this.#consumers.ignoreRejection();
-    this.#resume({ error });
-  }
-
-  async #follow(): Promise<unknown> {
-    for (;;) {
-      const settlement = await new Promise<Settlement | undefined>((resolve) => {
-        this.#resume = resolve;
-      });
-      if (!settlement) {
-        this.trace = currentTrace();
-      } else if ('error' in settlement) {
-        throw settlement.error;
-      } else {
-        return settlement.value;
-      }
+  #subscribe(onValue: Callback, onError: Callback): Promise<unknown> {
+    const isCombinator = this.#awaits > 0 && !this.#isChaining && onValue && onError;
+    const spending = (callback: Callback) =>
+      isCombinator && callback ? (value: unknown) => SPENT.add(callback) && callback(value) : callback;
+    const derived = this.#chaining(() => nativeThen.call(this.promise, spending(onValue), spending(onError)));
+    if (isCombinator) {
+      this.#awaits--;
+      this.#combinators.push([onValue, onError]);
+    } else {
+      this.#chains.push(new CallPromise(derived, this.#onChange));
+      this.#isFollowed ||= Boolean(onValue && onError);
     }
+    this.#onChange();
+    return derived;
   }
-}
 
-function currentTrace(): Trace {
-  const { prepareStackTrace, stackTraceLimit } = Error;
-  // `Reflect.set` doesn't throw if the built-in objects are frozen.
-  Reflect.set(Error, 'prepareStackTrace', (_: Error, frames: NodeJS.CallSite[]) => frames);
-  Reflect.set(Error, 'stackTraceLimit', MAX_FRAMES);
-  const stack: unknown = new Error().stack;
-  Reflect.set(Error, 'prepareStackTrace', prepareStackTrace);
-  Reflect.set(Error, 'stackTraceLimit', stackTraceLimit);
-  const frames: NodeJS.CallSite[] = Array.isArray(stack) ? stack : [];
-  const combinators = frames.filter((frame) => frame.isAsync?.() && typeof frame.getPromiseIndex?.() === 'number');
-  return {
-    blocksHandler: frames.some((frame) => frame.getFunctionName() === HANDLER_FRAME),
-    isBranch: combinators.length > 0,
-    isSettledBranch: combinators.some((frame) => frame.getFunctionName() === 'allSettled'),
-  };
+  #chaining<T>(action: () => T): T {
+    const wasChaining = this.#isChaining;
+    this.#isChaining = true;
+    const result = action();
+    this.#isChaining = wasChaining;
+    return result;
+  }
 }

@@ -1,7 +1,6 @@
 import { setImmediate } from 'node:timers';
 import { types } from 'node:util';
-import type { Settlement } from './call-promise.js';
-import { type Call, isBlocked } from './pending-call.js';
+import { type Call, isBlocked, type Settlement } from './pending-call.js';
 import { endTurn, guardTurn } from './rejection-guard.js';
 import type { StepJournal } from './step-journal.js';
 import { advance } from './step-names.js';
@@ -21,8 +20,6 @@ export class CallQueue {
   /** Set if the handler has returned right after starting branches. The calls made from then on are still served. */
   detachedAt: number | undefined;
   turns = 0;
-  /** The last turn in which a call was settled. */
-  settledInTurn = 0;
   readonly #journal: StepJournal;
   readonly #onTurn: () => void;
   /** A result that `read` has fetched, which is settled next. */
@@ -69,7 +66,7 @@ export class CallQueue {
   /** Keeps the pass open until `work`, which must not reject, has ended. */
   track(work: Promise<unknown>): void {
     this.#running++;
-    void work.finally(() => {
+    void work.then(() => {
       this.#running--;
       this.schedule();
     });
@@ -88,18 +85,6 @@ export class CallQueue {
   fail(call: Call, error: unknown): void {
     this.#failures++;
     call.failure = { rank: this.#journal.cursor + this.#failures / (this.#failures + 1), error };
-  }
-
-  /** Returns the finished call that is settled next. */
-  next(): { call: Call; rank: number } | undefined {
-    let first: { call: Call; rank: number } | undefined;
-    for (const call of this.pending) {
-      const entry = this.#journal.find(call.name, call.use);
-      const rank = call.failure?.rank ?? (entry?.done && entry.kind === call.kind ? entry.order : undefined);
-      first = rank !== undefined && !(first && first.rank <= rank) ? { call, rank } : first;
-    }
-    // The response to a running request can still have a lower order.
-    return first && (first.rank < this.#journal.cursor + 1 || !this.isBusy) ? first : undefined;
   }
 
   /** Settles a finished call. */
@@ -131,7 +116,7 @@ export class CallQueue {
     guardTurn(error);
     for (const call of calls) {
       this.#remove(call);
-      call.promise.interrupt(error);
+      call.settle({ error });
     }
     this.schedule();
   }
@@ -139,14 +124,13 @@ export class CallQueue {
   #settle(call: Call, settlement: Settlement): void {
     this.#remove(call);
     this.settled++;
-    this.settledInTurn = this.turns;
     if ('error' in settlement) {
       const { error } = settlement;
       const isLate = this.isEnding || this.detachedAt !== undefined || this.blocked.length > 0;
       call.rejection = { error, at: this.settled, unhandled: guardTurn(error), isLate };
       this.rejected.push(call);
     }
-    call.promise.settle(settlement);
+    call.settle(settlement);
     this.schedule();
   }
 

@@ -1,9 +1,9 @@
 import { chainOf } from '../errors/error-text.js';
-import { JobFailure } from '../tasks/leased-job.js';
 import type { HandlerPass } from './handler-pass.js';
 import { type Call, isUnhandled } from './pending-call.js';
+import type { StepHost } from './step-host.js';
 import { advance, storedFailure } from './step-names.js';
-import type { StepHost, StepRequests } from './step-requests.js';
+import type { StepRequests } from './step-requests.js';
 import { lostParts } from './stored-errors.js';
 import { MAX_NOTES, MAX_STEPS, RETRY_NOTE } from './worker-notes.js';
 
@@ -21,8 +21,7 @@ export class CaughtFailures {
   readonly #requests: StepRequests;
   /** The calls of this pass that have thrown a provisional failure. */
   readonly #provisional = new Set<Call>();
-  #storing: Promise<unknown> = Promise.resolve();
-  #hasProgress = false;
+  #storing: Promise<unknown> | undefined;
 
   constructor(host: StepHost, pass: HandlerPass, requests: StepRequests) {
     this.#host = host;
@@ -36,45 +35,71 @@ export class CaughtFailures {
     }
   }
 
-  /** Stores the failures that have led to a step whose work has succeeded. */
-  async storeBefore(call: Call): Promise<void> {
-    const { journal, names, size } = this.#pass;
-    this.#hasProgress = true;
-    if (!journal.isOrdered) {
-      return;
-    }
-    for (const [name, state] of names.failing()) {
-      const { use, failed } = state;
+  /** Stores the failures that have led to a new call. Its work must await the returned promise, if any. */
+  storeBefore(call: Call): Promise<unknown> | undefined {
+    const { journal, names, size, order } = this.#pass;
+    for (const [name, state] of journal.isOrdered && this.#host.budget.hasFailure ? names.failing() : []) {
+      const { use, failed, pending } = state;
       const last = failed.at(-1) as Call;
-      const isCaught = !isUnhandled(last) && (last.rejection?.at ?? Infinity) <= call.madeAt;
+      if (state === call.state || isUnhandled(last) || (last.outer !== undefined && last.outer !== call.outer)) {
+        continue;
+      }
       const hasRoom = journal.failures + this.#provisional.size < MAX_NOTES && size < MAX_STEPS - MAX_NOTES;
-      if (isCaught && hasRoom && !state.pending && last.outer === undefined) {
+      if (hasRoom && last.outer === undefined) {
         advance(state);
+        Object.assign(pending ?? {}, { use: state.use });
         this.#provisional.add(last);
-        this.#storing = this.#storing.then(() => this.#store(name, use, failed, true));
+        const storing = Promise.all([this.#storing, this.#store(name, use, failed, true)]).then(() => {
+          this.#storing = this.#storing === storing ? undefined : this.#storing;
+        });
+        this.#storing = storing;
+      } else if (call.kind === 'step') {
+        order.releaseAfter(last);
+        const reason = hasRoom ? 'it is inside another step' : 'the execution has too many steps or failures';
+        this.#host.handler.warnOnce(
+          'unstored',
+          `continues after a failure of the step "${name}" that isn't stored, because ${reason}, so a crash or a ` +
+            'retry runs that step again; catch the error inside the step and return a value',
+        );
       }
     }
+    return this.#storing;
+  }
+
+  /** Stores the failed tries of a step whose work has now succeeded. */
+  async storeTries(call: Call): Promise<void> {
+    const { journal, names, size } = this.#pass;
     await this.#storing;
+    const { use, failed } = call.state;
+    call.state.failed = [];
     // A later pass must fail as often as this one did. Otherwise it would skip the `catch` blocks, and number the later
     // steps differently. The record takes a step, so it is omitted near the limit if no numbers depend on it.
-    if (call.state.failed.length > 0 && (size < MAX_STEPS / 2 || names.hasRepeats)) {
-      await this.#requests.store(call.name, call.use, storedFailure(call.state.failed), true);
+    if (failed.length > 0 && journal.isOrdered && (size < MAX_STEPS / 2 || names.hasRepeats)) {
       advance(call.state);
       call.use = call.state.use;
+      await this.#requests.store(call.name, use, storedFailure(failed), true);
+    }
+  }
+
+  /** Tells the server that the step whose failure caused this attempt was reached, although it has failed again. */
+  async onCompletion(): Promise<void> {
+    for (const [name, { use, failed }] of this.#pass.names.failing()) {
+      if (this.#host.budget.isFailedStep(name)) {
+        await this.#requests.store(name, use, storedFailure(failed, true), true);
+      }
     }
   }
 
   /** A handler that reaches a wait has acted on the failures that it caught, whereas a snooze is used to retry. */
   async onSuspension(calls: Call[]): Promise<void> {
-    const waits = calls.filter(({ kind }) => kind !== 'snooze' && kind !== 'step');
+    const waits = calls.filter(({ kind }) => kind !== 'snooze');
     const isSnoozing = calls.some(({ kind }) => kind === 'snooze');
     const isRetried = ({ rejection }: Call) =>
       isSnoozing && !waits.some(({ madeAt }) => madeAt >= (rejection?.at ?? 0));
-    const provisional = calls.some((call) => call.isHandedBack) || undefined;
     const stores = this.#pass.names.failing().map(async ([name, { use, failed }]) => {
       const last = failed.at(-1) as Call;
       if (!isUnhandled(last) && !isRetried(last)) {
-        await this.#store(name, use, failed, provisional);
+        await this.#store(name, use, failed, undefined);
       }
     });
     await Promise.all(stores);
@@ -88,23 +113,30 @@ export class CaughtFailures {
   async onThrow(error: unknown, isOwn: boolean): Promise<void> {
     const chain = chainOf(error);
     const isOld = ({ failure }: Call) => (failure?.stored?.attempt ?? Infinity) < this.#host.lease.attempt;
-    const isFinal = error instanceof JobFailure && error.options.final;
-    const isReaction = (call: Call) => isOwn && (isFinal || (!this.#hasProgress && isOld(call)));
-    const isCause = (call: Call) => chain.includes(call.failure?.error) || isReaction(call);
-    const revoked = await this.#revoke([...this.#provisional].filter(isCause));
+    const { budget } = this.#host;
+    const isFinal = budget.isFinal(error);
+    const isReaction = (call: Call) => isOwn && (isFinal || (!budget.hasStartedStep && isOld(call)));
+    // The error of a failed undo can have the first failure as its cause.
+    const source = budget.sourceOf(error);
+    const inner = chainOf(source?.failure?.error).slice(1);
+    const isUndone = (call: Call) => inner.includes(call.failure?.error);
+    const isCause = (call: Call) => (chain.includes(call.failure?.error) && !isUndone(call)) || isReaction(call);
+    const revoked = await this.#revoke([...this.#provisional].filter(isCause), isFinal);
     if (!isFinal) {
       this.needsAnotherPass ||= revoked.some(isOld);
       this.#warnOfRetry(revoked, 'throws');
     }
   }
 
-  async #revoke(calls: Call[]): Promise<Call[]> {
+  async #revoke(calls: Call[], isFinal = false): Promise<Call[]> {
     const { journal } = this.#pass;
     const revoked = calls.filter(({ name, use }) => journal.lastFailures(name, use).length > 0);
     const keys = new Map(revoked.toReversed().map(({ name, use }) => [name, use]));
     const retried = [...keys].flatMap(([name, from]) => journal.lastFailures(name, from).map((use) => ({ name, use })));
     if (retried.length > 0) {
-      const note = { name: 'Retry', message: 'these failed steps run again', retried };
+      const final = isFinal ? this.#host.lease.attempt : undefined;
+      const note = { name: 'Retry', message: 'these failed steps run again', retried, final };
+      revoked.forEach((call) => this.#pass.order.releaseAfter(call));
       await this.#requests.store(RETRY_NOTE, journal.notes.nextUse(RETRY_NOTE), note, true);
     }
     calls.forEach((call) => this.#provisional.delete(call));
@@ -131,6 +163,7 @@ export class CaughtFailures {
           'if it depends on that, catch the error inside the step and return a value',
       );
     }
-    return this.#requests.store(name, use, storedFailure(tries, provisional), true);
+    const last = this.#host.budget.wasLast(tries.at(-1)) || undefined;
+    return this.#requests.store(name, use, { ...storedFailure(tries, provisional), last }, true);
   }
 }

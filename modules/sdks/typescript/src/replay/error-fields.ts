@@ -23,24 +23,18 @@ export function scalar(value: unknown): unknown {
   return typeof value === 'string' ? cut(value, MAX_TEXT_BYTES) : isExact ? value : undefined;
 }
 
-/** Returns as many fields as fit, shortest first, and the paths of the others. */
-export function fieldsOf(error: object): { fields: Record<string, unknown> | undefined; lost: string[] } {
-  const { found, lost } = collect(error);
+/** Returns as many fields as fit, shortest first. */
+export function fieldsOf(error: object): Record<string, unknown> | undefined {
   let fields: Record<string, unknown> | undefined;
-  for (const { path, value } of found.sort((a, b) => sizeOf(a) - sizeOf(b))) {
+  for (const { path, value } of collect(error).sort((a, b) => sizeOf(a) - sizeOf(b))) {
     const extended = withField(fields, error, path, value) as Record<string, unknown>;
-    if (sizeOf(extended) <= MAX_FIELDS_BYTES) {
-      fields = extended;
-    } else {
-      lost.push(path.join('.'));
-    }
+    fields = sizeOf(extended) <= MAX_FIELDS_BYTES ? extended : fields;
   }
-  return { fields, lost };
+  return fields;
 }
 
-function collect(error: object): { found: Field[]; lost: string[] } {
+function collect(error: object): Field[] {
   const found: Field[] = [];
-  const lost: string[] = [];
   const own = Object.getOwnPropertyNames(error).filter((key) => !STORED_ELSEWHERE.includes(key));
   const queue = own.map((key) => ({ path: [key], owner: error }));
   for (const [visits, { path, owner }] of queue.entries()) {
@@ -53,14 +47,15 @@ function collect(error: object): { found: Field[]; lost: string[] } {
     const isSensitive = SENSITIVE.test(key) && (path.length > 1 || !isSimple);
     const keys = isSimple ? [] : keysOf(value);
     if (!keys || isSensitive || !key.isWellFormed() || path.length > MAX_DEPTH || visits >= MAX_VISITS) {
-      lost.push(path.join('.'));
-    } else if (keys.length === 0) {
+      continue;
+    }
+    if (keys.length === 0) {
       found.push({ path, value: isSimple ? (scalar(value) ?? null) : Array.isArray(value) ? [] : {} });
     } else {
       queue.push(...keys.slice(0, MAX_VISITS).map((each) => ({ path: [...path, each], owner: value as object })));
     }
   }
-  return { found, lost };
+  return found;
 }
 
 /** Returns the keys to copy, or undefined if the value can't be copied. */
@@ -88,4 +83,24 @@ function withField(copy: unknown, original: unknown, [key, ...rest]: string[], v
 
 function sizeOf(value: unknown): number {
   return Buffer.byteLength(JSON.stringify(value));
+}
+
+/** Lists the paths at which a copy has another type or value, including those of getters. */
+export function differences(original: unknown, copy: unknown, path: string[] = []): string[] {
+  if (Object(original) !== original || Object(copy) !== copy) {
+    return original === copy ? [] : [path.join('.')];
+  }
+  const [left, right] = [original as object, copy as object];
+  if (path.length > 0 && (left.constructor?.name ?? 'Object') !== right.constructor.name) {
+    return [path.join('.')];
+  }
+  const prototype = Object.getPrototypeOf(left) ?? {};
+  const getters = Object.entries(Object.getOwnPropertyDescriptors(prototype)).filter(([, { get }]) => get);
+  const keys = new Set([...Object.getOwnPropertyNames(left), ...getters.map(([key]) => key)]);
+  const compared = [...keys].filter((key) => key !== 'stack' && key !== '__proto__').slice(0, MAX_VISITS);
+  return compared.flatMap((key) => {
+    const value = safely(() => Reflect.get(left, key));
+    const copied = safely(() => Reflect.get(Object.hasOwn(right, key) ? right : prototype, key, right));
+    return value === copied || path.length > MAX_DEPTH ? [] : differences(value, copied, [...path, key]);
+  });
 }

@@ -1,38 +1,34 @@
 import { inspect } from 'node:util';
-import type * as Api from '../api/schemas.js';
 import { chainOf, summaryOf } from '../errors/error-text.js';
 import { JobFailedError } from '../errors/outcome-errors.js';
 import { JobFailure } from '../tasks/leased-job.js';
 import { JobSuspension } from '../tasks/resumable.js';
+import { Branches } from './branches.js';
 import { CallPromise } from './call-promise.js';
 import { CallQueue } from './call-queue.js';
-import type { GracePeriods } from './grace-periods.js';
-import { IdleDetector } from './idle-detector.js';
+import { Marks } from './marks.js';
+import { Pacer, type PacerListener } from './pacer.js';
 import { type Call, describe, isBlocked, isUnhandled, type NameState } from './pending-call.js';
 import { guard } from './rejection-guard.js';
+import { ResultOrder } from './result-order.js';
+import type { StepHost } from './step-host.js';
 import { keyOf, StepJournal } from './step-journal.js';
 import { advance, StepNames } from './step-names.js';
 import { enclosingStep } from './step-work.js';
 import { forgetErrors, recreatedError } from './stored-errors.js';
-import { TimerRaces } from './timer-races.js';
 import { MAX_STEPS } from './worker-notes.js';
 
 const MAX_NAME_LENGTH = 128;
 
-export interface PassListener {
+export interface PassListener extends PacerListener {
   /** The pass stays open while these calls are blocked, so the server must begin their waits and report their ends. */
   onWaiting(calls: Call[]): void;
   /** Sets `job.suspended`. */
   onSuspended(isSuspended: boolean): void;
-  /** The handler was suspended although one of its branches could continue. */
-  onLateActivity(activity: string): void;
-  /** The handler has continued past a race that this running step will win in the next pass. */
-  onUnstoredRace(call: Call): void;
   /** A call will throw a stored failure. */
   onReplay(call: Call): void;
   /** The handler has returned while a function was awaiting this wait. */
   onDropped(call: Call): void;
-  onError(error: unknown): void;
 }
 
 /**
@@ -46,26 +42,29 @@ export class HandlerPass {
   readonly journal: StepJournal;
   readonly names: StepNames;
   readonly queue: CallQueue;
+  readonly marks: Marks;
+  readonly order: ResultOrder;
+  readonly pacer: Pacer;
   hasStepAfterFailure = false;
   readonly #listener: PassListener;
-  readonly #idle: IdleDetector;
-  readonly #races: TimerRaces;
+  readonly #host: StepHost;
   readonly #keys: Set<string>;
   readonly #recreated: unknown[] = [];
   /** The handlers and middleware that have ended, and wait for the running steps. */
   readonly #endings: { hasThrown: boolean; resume(): void }[] = [];
   #suspension: Call[] | undefined;
-  /** Whether the handler is still reacting to its suspension. */
-  #isUnwinding = false;
   #isClosed = false;
   #failure: { error: unknown } | undefined;
 
-  constructor(lease: Api.GrantedLease, grace: GracePeriods, listener: PassListener) {
+  constructor(host: StepHost, listener: PassListener) {
+    const { lease } = host;
+    this.#host = host;
     this.journal = new StepJournal(lease);
     this.names = new StepNames(this.journal);
     this.queue = new CallQueue(this.journal, () => this.#turn());
-    this.#idle = new IdleDetector(grace, () => this.queue.schedule());
-    this.#races = new TimerRaces(this.queue);
+    this.marks = new Marks(lease, () => this.order.markForReport());
+    this.order = new ResultOrder(host, this);
+    this.pacer = new Pacer(host, this, listener);
     this.#keys = new Set(this.journal.keys());
     this.#listener = listener;
   }
@@ -84,31 +83,37 @@ export class HandlerPass {
   call(kind: Call['kind'], name: string, start: (call: Call) => unknown, read: Call['read']): Promise<unknown> {
     this.#requireActive({ kind, name });
     const state = this.#enter(kind, name);
-    const promise = new CallPromise(() => this.queue.schedule());
-    const { settled: madeAt, turns: turn } = this.queue;
-    const call: Call = { kind, name, state, promise, read, madeAt, turn, outer: enclosingStep(this), use: state.use };
+    const outer = enclosingStep(this);
+    if (outer === undefined) {
+      this.#host.branches.onCall();
+    }
+    let settle: Call['settle'] = () => {};
+    const result = new Promise((resolve, reject) => {
+      settle = (settlement) => ('error' in settlement ? reject(settlement.error) : resolve(settlement.value));
+    });
+    result.catch(() => {});
+    const promise = new CallPromise(result, () => this.queue.schedule());
+    const [{ settled: madeAt, turns: turn }, { use }, since] = [this.queue, state, this.order.received];
+    const call: Call = { kind, name, state, promise, settle, read, outer, use, madeAt, turn, since, passed: 0 };
+    this.pacer.onCall(call);
     const stored = this.journal.find(name, state.use);
     state.pending = kind === 'snooze' ? undefined : call;
     this.queue.pending.add(call);
     this.queue.schedule();
-    this.#idle.onCall();
     this.hasStepAfterFailure ||= kind === 'step' && this.queue.rejected.length > 0;
-    if (call.outer === undefined) {
-      this.#races.onCall();
-    }
     if (stored?.kind === 'failure') {
       const { rank, error } = this.names.replay(state, stored);
       call.failure = { rank, error: recreatedError(error), stored };
       this.#recreated.push(call.failure.error);
       this.#listener.onReplay(call);
     } else if (!stored?.done) {
-      this.queue.track(this.#start(call, start));
+      Branches.run(undefined, () => this.queue.track(this.#start(call, start)));
     } else {
       for (const inner of this.journal.notes.inside(name)) {
         this.names.next(inner, false).outer = name;
       }
     }
-    return promise.promise;
+    return result;
   }
 
   async #start(call: Call, start: (call: Call) => unknown): Promise<void> {
@@ -119,7 +124,7 @@ export class HandlerPass {
       this.queue.fail(call, error);
     }
     call.isRunning = false;
-    this.#idle.reset();
+    this.pacer.onActivity();
   }
 
   #requireActive(call: Pick<Call, 'kind' | 'name'>): void {
@@ -130,8 +135,9 @@ export class HandlerPass {
       );
     }
     this.throwIfFailed();
-    if (this.#idle.assumption || this.#isClosed) {
-      this.#reportIfLate(`reached ${describe(call)}`);
+    if (this.#suspension) {
+      this.pacer.onLateCall(call.name, this.names.next(call.name, false).use, describe(call));
+      this.#host.branches.unwind();
     }
     // A running step can finish its nested steps.
     if (this.#suspension || (this.queue.isEnding && enclosingStep(this) === undefined)) {
@@ -142,23 +148,22 @@ export class HandlerPass {
     }
   }
 
-  #reportIfLate(activity: string): void {
-    if (this.#suspension && !this.#isUnwinding) {
-      this.#idle.onLateActivity();
-      this.#listener.onLateActivity(activity);
-    }
-  }
-
   #enter(kind: Call['kind'], name: string): NameState {
     if (kind === 'snooze') {
       return this.names.next('', false);
     }
     this.checkName('step name', name);
     const state = this.names.next(name, kind !== 'step');
-    if (kind === 'event' && (state.pending || state.use > 1)) {
+    if (kind === 'event' && (state.pending || (state.use > 1 && !this.journal.find(name, state.use - 1)?.timed_out))) {
       throw this.reject(
         `the name "${name}" is used twice, but an event has one value; use a new name such as "${name}-2", ` +
           'or keep the promise and await it again',
+      );
+    }
+    if (kind === 'event' && state.use > 1 && !this.marks.isSupported) {
+      throw this.reject(
+        `repeating the wait for the event "${name}" needs release 1.4 on all nodes of the cluster`,
+        false,
       );
     }
     if (state.pending?.kind === 'step' || state.pending?.promise.hasLost === false) {
@@ -179,7 +184,7 @@ export class HandlerPass {
     if (state.use > 1) {
       this.requireOrdered(`the step name "${name}" is used twice, which`);
     }
-    const stored = this.journal.claim(name, state.use);
+    const stored = this.journal.find(name, state.use);
     if (stored && (stored.kind === 'failure' ? 'step' : stored.kind) !== kind) {
       throw this.reject(
         `the step "${name}" was stored with the kind ${stored.kind}, but is now used by ` +
@@ -194,29 +199,26 @@ export class HandlerPass {
 
   #turn(): void {
     const { queue } = this;
-    const loser = this.#races.takeLoser();
-    if (loser) {
-      this.#listener.onUnstoredRace(loser);
-    }
-    const next = this.#failure ? undefined : queue.next();
+    const next = this.#failure ? undefined : this.pacer.next();
     const refused = this.#failure ? [...queue.pending].filter((call) => !call.isRunning) : [];
-    if (next) {
-      const mayOvertake = next.call.promise.isCombined && !queue.isEnding && this.journal.hasUnclaimedBefore(next.rank);
-      if (!mayOvertake || this.#idle.canSkipSteps()) {
-        this.#idle.reset();
-        queue.deliver(next.call);
-      }
+    if (next === 'withheld') {
+      this.#listener.onWaiting(queue.blocked);
+    } else if (next) {
+      this.order.onDelivery(next);
+      this.#host.budget.onDelivery(next);
+      this.pacer.onActivity();
+      this.#host.branches.onResult();
+      queue.deliver(next);
     } else if (refused.length > 0) {
       queue.unwind(refused, this.#failure?.error);
     } else if (queue.isEnding || this.#haveBranchesEnded()) {
       queue.isEnding = true;
       queue.detachedAt = undefined;
       this.#end();
-    } else if (!queue.isBusy && this.#isBlocked()) {
+    } else if (!queue.isBusy && this.pacer.maySuspend()) {
       this.#suspend(queue.blocked);
     } else {
-      this.#isUnwinding = false;
-      this.#listener.onWaiting(this.#idle.isProbing ? [] : queue.blocked);
+      this.#listener.onWaiting(queue.blocked);
     }
   }
 
@@ -226,27 +228,21 @@ export class HandlerPass {
     return detachedAt !== undefined && ![...pending].some((call) => call.madeAt >= detachedAt && isNeeded(call));
   }
 
-  #isBlocked(): boolean {
-    const awaited = this.queue.blocked.filter(({ promise }) => promise.isObserved && !promise.hasLost);
-    return (
-      awaited.some((call) => call.isHandedBack) ||
-      (awaited.length > 0 && this.#idle.isBlockedOn(awaited, this.queue.settled))
-    );
-  }
-
   #suspend(calls: Call[]): void {
     this.#failIfUnhandled();
     if (this.#failure) {
       this.queue.schedule();
     } else {
+      this.order.markForReport();
+      calls.forEach((call) => Object.assign(call, { hasLost: call.promise.hasLost }));
       this.#suspension = calls;
       this.#unwind(calls);
     }
   }
 
   #unwind(calls: Call[]): void {
-    this.#isUnwinding = true;
     this.#listener.onSuspended(true);
+    this.#host.branches.unwind();
     this.queue.unwind(calls, new JobSuspension());
   }
 
@@ -270,7 +266,10 @@ export class HandlerPass {
     const { blocked } = queue;
     const hasReturned = !this.#endings.some(({ hasThrown }) => hasThrown);
     if (blocked.length === 0) {
-      queue.isEnding = this.#isUnwinding = false;
+      queue.isEnding = false;
+      if (this.#suspension) {
+        this.#host.branches.unwind();
+      }
       this.#endings.splice(0).forEach(({ resume }) => resume());
     } else if (hasReturned && blocked.some(({ promise }) => !promise.isObserved)) {
       this.#suspend(blocked);
@@ -287,12 +286,13 @@ export class HandlerPass {
    * Waits for the running steps after a handler or a middleware has ended, because their work must not overlap with the
    * next lease. Rejects if the attempt has failed.
    */
-  async settle(thrown?: { error: unknown }): Promise<void> {
+  async settle(isHandler: boolean, thrown?: { error: unknown }): Promise<void> {
+    this.#host.branches.onHandlerEnd();
     // `Promise.any` combines a suspension with the errors of the other branches.
     const source = thrown && !isSuspension(thrown.error) ? this.#sourceOf(thrown.error) : undefined;
     const own = this.#failure || (this.#suspension && (!source || source.failure?.stored)) ? undefined : thrown;
-    if (!thrown && this.#idle.assumption === 'race') {
-      this.#reportIfLate('returned');
+    if (this.#suspension && isHandler && !own && !isSuspension(thrown?.error)) {
+      this.pacer.onLateCall('', 1, 'its end');
     }
     // A branch that has only just begun, as with `forEach`, can't have lost a race.
     const isDetached = ({ turn, promise }: Call) =>
@@ -317,7 +317,7 @@ export class HandlerPass {
     }
     this.throwIfFailed();
     if (thrown && !isSuspension(thrown.error)) {
-      this.#listener.onError(thrown.error);
+      this.#host.onError(thrown.error);
     }
   }
 
@@ -344,10 +344,10 @@ export class HandlerPass {
   /** Refuses all further calls, once the handler and its middleware have ended. */
   close(): void {
     this.#isClosed = true;
-    this.#idle.stop();
+    this.pacer.onActivity();
     forgetErrors(this.#recreated);
     if (!this.#suspension && !this.#failure) {
-      this.queue.rejected.filter(isUnhandled).forEach(({ rejection }) => this.#listener.onError(rejection?.error));
+      this.queue.rejected.filter(isUnhandled).forEach(({ rejection }) => this.#host.onError(rejection?.error));
     }
   }
 
@@ -376,7 +376,7 @@ export class HandlerPass {
   /** Fails the execution, even if the handler catches the returned error. */
   reject(message: string, final = true): unknown {
     const error = new JobFailure(message, { final });
-    this.#listener.onError(error);
+    this.#host.onError(error);
     return this.fail(error);
   }
 

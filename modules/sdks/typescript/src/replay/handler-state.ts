@@ -1,8 +1,5 @@
-import { GracePeriods } from './grace-periods.js';
-
-/** What a worker remembers about one of its handlers between passes. */
+/** Limits the warnings about one handler of a worker. */
 export class HandlerState {
-  readonly grace = new GracePeriods();
   readonly #name: string;
   readonly #warn: (message: string) => void;
   readonly #topics = new Set<string>();
@@ -13,12 +10,16 @@ export class HandlerState {
   }
 
   warnOnce(
-    topic: 'key' | 'branch' | 'class' | 'retry' | 'loop' | 'dropped' | 'race' | 'settled',
+    topic: 'key' | 'branch' | 'class' | 'retry' | 'loop' | 'dropped' | 'unstored' | 'missing' | 'settled',
     predicate: string,
   ): void {
     if (!this.#topics.has(topic)) {
       this.#topics.add(topic);
-      this.#warn(`The handler "${this.#name}" ${predicate}`);
+      this.warn(predicate);
     }
+  }
+
+  warn(predicate: string): void {
+    this.#warn(`The handler "${this.#name}" ${predicate}`);
   }
 }

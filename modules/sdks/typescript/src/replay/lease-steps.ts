@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { types } from 'node:util';
 import type * as Api from '../api/schemas.js';
-import { chainOf, summaryOf } from '../errors/error-text.js';
+import { summaryOf } from '../errors/error-text.js';
 import { messageOf } from '../errors/errors.js';
 import { decode, encode } from '../json/json.js';
 import { JobFailure } from '../tasks/leased-job.js';
@@ -13,8 +13,9 @@ import { type ChildJobs, childGroup, encodedChildren } from './child-groups.js';
 import { HandlerPass, isSuspension } from './handler-pass.js';
 import { OpenWaits } from './open-waits.js';
 import { type Call, describe } from './pending-call.js';
+import type { StepHost } from './step-host.js';
 import { type Entry, keyOf } from './step-journal.js';
-import { LARGE_VALUE_ADVICE, type StepHost, StepRequests } from './step-requests.js';
+import { LARGE_VALUE_ADVICE, StepRequests } from './step-requests.js';
 import { enclosingStep, insideStep } from './step-work.js';
 import { withParsedResults } from './task-children.js';
 import { clampedDuration } from './wait-durations.js';
@@ -37,8 +38,9 @@ export class LeaseSteps {
   readonly #caught: CaughtFailures;
   /** The names of the steps that have succeeded inside each step, at any depth. */
   readonly #inside = new Map<string, string[]>();
-  /** The last error of each step that has failed in this pass. */
-  readonly #errors = new Map<string, unknown>();
+  #isReported = false;
+  #isLate = false;
+  #isSuspensionHidden = false;
 
   constructor(host: StepHost) {
     const { lease, handler } = host;
@@ -46,21 +48,11 @@ export class LeaseSteps {
       throw new JobFailure('steps and waits need a release later than 1.1 on all nodes of the cluster');
     }
     this.#host = host;
-    this.pass = new HandlerPass(lease, handler.grace, {
+    this.pass = new HandlerPass(host, {
       onWaiting: (calls) => this.#waits.watch(calls),
       onSuspended: (suspended) => this.#onSuspended(suspended),
-      onUnstoredRace: ({ name }) =>
-        handler.warnOnce(
-          'race',
-          `continued while the step "${name}" was still running in a race. If a timer or other work outside steps ` +
-            'has won, the step wins instead in the next pass; race it against job.sleep, or move the race into the step',
-        ),
-      onLateActivity: (activity) =>
-        handler.warnOnce(
-          'branch',
-          `${activity} after it was suspended, so it is delayed until a pending wait ends; ` +
-            'while a wait is pending, do slow work only inside steps',
-        ),
+      onLate: () => this.#wake(),
+      flush: () => this.#requests.flush(),
       onReplay: (call) => this.#caught.onReplay(call),
       onDropped: (call) => {
         const predicate =
@@ -69,7 +61,6 @@ export class LeaseSteps {
         host.job.log(`The handler ${predicate}`);
         handler.warnOnce('dropped', predicate);
       },
-      onError: host.onError,
     });
     this.#requests = new StepRequests(host, this.pass);
     this.#waits = new OpenWaits(this.pass, this.#requests);
@@ -82,13 +73,17 @@ export class LeaseSteps {
   }
 
   #onSuspended(isSuspended: boolean): void {
-    const { job, handler } = this.#host;
-    const isHidden = (call: Call) => call.promise.trace?.isSettledBranch;
-    if (isSuspended && this.pass.queue.blocked.some(isHidden)) {
+    const { job, handler, branches } = this.#host;
+    const combinators = isSuspended && this.pass.queue.blocked.length > 0 ? [...branches.combinators] : [];
+    const inspect = (value: unknown) => {
+      this.#isSuspensionHidden ||= Array.isArray(value) && value.some((each) => isSuspension(each?.reason));
+    };
+    if (combinators.length > 0) {
+      combinators.forEach((combinator) => void combinator.then(inspect).catch(() => {}));
       watchSuspended(job);
       return;
     }
-    if (isUnread(job)) {
+    if (isUnread(job) && this.#isSuspensionHidden) {
       handler.warnOnce(
         'settled',
         'continues after Promise.allSettled, which reports pending waits as rejected when the execution is ' +
@@ -98,13 +93,15 @@ export class LeaseSteps {
     setSuspended(job, isSuspended);
   }
 
+  #wake(): void {
+    this.#isLate = true;
+    if (this.#isReported) {
+      this.#host.wake(this.#waits.suspension(this.pass.suspension ?? [], true));
+    }
+  }
+
   step(name: string, work: (step: StepContext) => unknown): Promise<unknown> {
-    const start = (call: Call) => {
-      if (this.#host.job.signal.aborted) {
-        throw this.pass.fail(this.#host.job.signal.reason);
-      }
-      return this.#shouldHandBack() ? Object.assign(call, { delay: '0s', isHandedBack: true }) : this.#run(call, work);
-    };
+    const start = (call: Call) => this.#run(call, work);
     const outer = enclosingStep(this.pass);
     return this.pass.call('step', name, start, (entry) => {
       if (outer !== undefined) {
@@ -115,34 +112,45 @@ export class LeaseSteps {
     });
   }
 
-  #shouldHandBack(): boolean {
-    const { stopping, lease } = this.#host;
-    const { journal, names } = this.pass;
-    return (
-      stopping.aborted &&
-      (lease.shutdown_returns ?? 0) > 0 &&
-      enclosingStep(this.pass) === undefined &&
-      // With a 1.2 server, a stored failure could never be retried.
-      (journal.isOrdered || names.failing().length === 0)
-    );
+  /** Stores what has led to a call before it has an effect: a caught failure, or the outcome of a race. */
+  #storeDecisions(call: Call): Promise<unknown> | undefined {
+    const storing = this.#caught.storeBefore(call);
+    return this.pass.order.mustFlush(call) ? Promise.resolve(storing).then(() => this.#requests.flush()) : storing;
+  }
+
+  /** Blocks a call on a wait of the server. */
+  async #begin(call: Call, wait: Api.Wait): Promise<void> {
+    await this.#caught.storeBefore(call);
+    call.wait = wait;
   }
 
   async #run(call: Call, work: (step: StepContext) => unknown): Promise<void> {
     const { job, lease } = this.#host;
     const { name, state } = call;
+    const storing = this.#storeDecisions(call);
+    if (storing) {
+      await storing;
+      this.pass.throwIfFailed();
+    }
+    if (job.signal.aborted) {
+      throw this.pass.fail(job.signal.reason);
+    }
     const identity = `${lease.webhook_id}\n${lease.restarts ?? 0}\n${keyOf(name, state.successes + 1)}`;
     const idempotencyKey = createHash('sha256').update(identity).digest('hex').slice(0, 32);
+    this.#host.budget.onStart(name);
     try {
       const value = this.#checked(name, await insideStep(this.pass, name, () => work({ idempotencyKey })));
-      await this.#caught.storeBefore(call);
-      await this.#storeNesting(name);
+      if (this.#host.budget.hasFailure || this.#inside.size > 0) {
+        await this.#caught.storeTries(call);
+        await this.#storeNesting(name);
+      }
       await this.#requests.store(name, call.use, value);
     } catch (error) {
       if (!isSuspension(error)) {
-        this.#errors.set(name, error);
         job.log(`The step "${name}" failed: ${summaryOf(error)}`);
         if (job.signal.aborted) {
           // The step was interrupted, so the handler must not continue as if it had failed.
+          this.#host.budget.onFailure(call, error);
           this.pass.fail(error);
         }
       }
@@ -179,11 +187,10 @@ export class LeaseSteps {
   sleep(name: string, duration: string | number | Date): Promise<unknown> {
     const start = (call: Call) => {
       if (types.isDate(duration)) {
-        call.wait = { name, until: duration.toJSON() ?? String(duration) };
-      } else {
-        const isInstant = typeof duration === 'string' && ISO_DATE.test(duration);
-        call.wait = isInstant ? { name, until: duration } : { name, delay: clampedDuration(duration, 0) };
+        return this.#begin(call, { name, until: duration.toJSON() ?? String(duration) });
       }
+      const isInstant = typeof duration === 'string' && ISO_DATE.test(duration);
+      return this.#begin(call, isInstant ? { name, until: duration } : { name, delay: clampedDuration(duration, 0) });
     };
     return this.pass.call('sleep', name, start, () => {});
   }
@@ -201,7 +208,7 @@ export class LeaseSteps {
     const wait = { event: name, timeout: clampedDuration(options.timeout, MIN_WAIT_MS) };
     const read = (entry: Entry) =>
       entry.timed_out ? { timedOut: true } : { timedOut: false, value: entry.result ?? null };
-    return this.pass.call('event', name, (call) => Object.assign(call, { wait }), read);
+    return this.pass.call('event', name, (call) => this.#begin(call, wait), read);
   }
 
   /** @param convert replaces the group as the value of the call */
@@ -215,6 +222,7 @@ export class LeaseSteps {
     const start = async (call: Call) => {
       if (!this.pass.journal.find(name, call.use)?.sealed) {
         const children = await encodedChildren(this.pass, name, jobs, this.#host.queue);
+        await this.#storeDecisions(call);
         if (!(await this.#requests.addChildren(name, call.use, children))) {
           // The children that exist may need this worker's slot.
           call.delay = `${Math.max(MIN_QUOTA_SNOOZE_MS, children.length * SNOOZE_MS_PER_CHILD)}ms`;
@@ -238,9 +246,10 @@ export class LeaseSteps {
   async suspension(): Promise<Partial<Api.LeaseReport> | undefined> {
     const calls = this.pass.suspension;
     if (!calls) {
+      await this.#caught.onCompletion();
       return undefined;
     }
-    const fields = this.#waits.suspension(calls);
+    await this.pass.pacer.beforeReport();
     await this.#caught.onSuspension(calls);
     if (this.#host.lease.hold_key_unset && calls.some((call) => call.wait)) {
       this.#host.handler.warnOnce(
@@ -249,16 +258,17 @@ export class LeaseSteps {
           'set hold_key to true to keep the key, or to false to accept this',
       );
     }
-    return fields;
+    this.#isReported = true;
+    return this.#waits.suspension(calls, this.#isLate);
   }
 
   /** Ends a handler or a middleware. Rejects if the attempt has failed. */
   async settle(isHandler: boolean, thrown?: { error: unknown }): Promise<void> {
     const isOwn = isHandler && thrown !== undefined && this.pass.isOwn(thrown.error);
     try {
-      await this.pass.settle(thrown);
+      await this.pass.settle(isHandler, thrown);
     } catch (error) {
-      if (isHandler && this.pass.hasStepAfterFailure && error instanceof JobFailure && error.options.final) {
+      if (isHandler && this.pass.hasStepAfterFailure && this.#host.budget.isFinal(error)) {
         this.#host.job.log(
           'Steps have run after a caught failure. If they undid work, redeliver with restart, because any other ' +
             'redelivery skips the work that they undid',
@@ -275,12 +285,6 @@ export class LeaseSteps {
   /** Whether a failed pass is repeated at once, because it has only replayed the failure of an earlier attempt. */
   get needsAnotherPass(): boolean {
     return this.#caught.needsAnotherPass;
-  }
-
-  /** Returns the step that has thrown an error or one of its causes. A 1.2 server would reject the name. */
-  failedStep(error: unknown): string | undefined {
-    const chain = this.pass.journal.isOrdered ? chainOf(error) : [];
-    return [...this.#errors].findLast(([, thrown]) => chain.includes(thrown))?.[0];
   }
 
   close(): void {

@@ -51,18 +51,14 @@ export class OpenWaits {
   }
 
   /** Returns the fields of the report that suspends the execution until one of these calls can continue. */
-  suspension(calls: Call[]): Partial<Api.LeaseReport> {
-    const isHandedBack = calls.some((call) => call.isHandedBack);
-    const delay = calls.find((call) => call.delay !== undefined)?.delay;
+  suspension(calls: Call[], isImmediate: boolean): Partial<Api.LeaseReport> {
+    const delay = isImmediate ? '0s' : calls.find((call) => call.delay !== undefined)?.delay;
     if (this.#pass.journal.isOrdered) {
       const waits = waitsOf(calls);
-      return isHandedBack ? { waits, delay: '0s' } : waits.length > 0 ? { waits, delay } : { delay };
-    }
-    if (isHandedBack) {
-      return { delay: '1s' };
+      return { waits: waits.length > 0 || isImmediate ? waits : undefined, delay, marks: this.#pass.marks.unsent() };
     }
     // A 1.2 server has one wait at a time. Groups can take turns, but a sleep would end late.
-    const needed = calls.filter(({ promise }) => !promise.hasLost);
+    const needed = calls.filter(({ hasLost }) => !hasLost);
     const sleep = needed.find(({ kind }) => kind === 'sleep');
     if (sleep && needed.length > 1) {
       this.#pass.requireOrdered(`${describe(sleep)} is concurrent with another wait, which`);

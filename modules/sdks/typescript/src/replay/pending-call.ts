@@ -3,6 +3,8 @@ import type { CallPromise } from './call-promise.js';
 import type { UnhandledPromises } from './rejection-guard.js';
 import type { Entry } from './step-journal.js';
 
+export type Settlement = { value: unknown } | { error: unknown };
+
 /** One call of a step or wait by a handler. */
 export interface Call {
   readonly kind: 'step' | 'sleep' | 'children' | 'event' | 'snooze';
@@ -10,6 +12,7 @@ export interface Call {
   readonly name: string;
   readonly state: NameState;
   readonly promise: CallPromise;
+  readonly settle: (settlement: Settlement) => void;
   /** Converts the stored step to the value of the call. No other call is settled until a returned promise is. */
   readonly read: (entry: Entry) => unknown;
   /** The number of calls that had been settled when this one was made. */
@@ -18,18 +21,41 @@ export interface Call {
   readonly turn: number;
   /** The name of the step whose work has made it. */
   readonly outer: string | undefined;
+  /** The highest rank that the handler had received when it made the call. */
+  readonly since: number;
+  /** The highest rank that it has received while the call was pending. */
+  passed: number;
   use: number;
+  /** Set if an earlier pass has made it. */
+  interval?: Interval | undefined;
+  /** The use under which it is marked as concurrent. */
+  markedUse?: number;
+  /** Whether it is a new step that stored results may follow. */
+  isAdded?: boolean;
+  /** Set once it is known to have lost a race. The suspension, which ends every race, doesn't count. */
+  hasLost?: boolean;
   isRunning?: boolean;
   /** Set once the call is blocked on a wait of the server. */
   wait?: Api.Wait;
   /** Set once the call is blocked until the next pass, which should begin after this delay. */
   delay?: string;
-  /** Whether it is a step that a stopping worker leaves to another. */
-  isHandedBack?: boolean;
   /** Set once it has thrown. The rank places it among the orders of the steps that have finished. */
   failure?: { rank: number; error: unknown; stored?: Entry };
   /** Set once it has been rejected. */
   rejection?: { error: unknown; at: number; unhandled: UnhandledPromises; isLate: boolean };
+}
+
+/** When a call of an earlier pass was pending. */
+export interface Interval {
+  /** Set if it is marked as concurrent. */
+  id?: string | undefined;
+  entry?: Entry;
+  /** The ID of the call that was delivered when the period ran out for this one. */
+  expiredFor?: string | undefined;
+  /** The highest rank that the handler had received when it first made the call. */
+  since: number;
+  /** The position of its result, or infinity. */
+  rank: number;
 }
 
 /** How far one pass has come with a name. */

@@ -8,18 +8,18 @@ export type Entry = Pick<Api.Step, 'name' | 'kind' | 'done'> & Partial<Api.Step>
 export class StepJournal {
   /** False before release 1.3, whose servers have no orders, repeated names, events or concurrent waits. */
   readonly isOrdered: boolean;
-  readonly notes = new WorkerNotes();
+  readonly notes: WorkerNotes;
   /** The number of failures that earlier leases have stored. */
   readonly failures: number;
   readonly #entries = new Map<string, Entry>();
-  readonly #unclaimed = new Set<Entry>();
   /** The known orders beyond the cursor. */
   readonly #ahead = new Set<number>();
   /** The entries that a wait follows. */
   readonly #beforeWait = new WeakSet<Entry>();
   #cursor: number;
 
-  constructor({ steps = [], last_order }: Api.GrantedLease) {
+  constructor({ steps = [], last_order, attempt, failures = 0 }: Api.GrantedLease) {
+    this.notes = new WorkerNotes(attempt - failures);
     this.isOrdered = last_order !== undefined;
     this.#cursor = last_order ?? steps.length;
     this.failures = steps.filter(({ kind }) => kind === 'failure').length;
@@ -27,10 +27,8 @@ export class StepJournal {
     for (const [index, step] of [...steps.entries()].reverse()) {
       const entry = { order: index + 1, ...step };
       this.#entries.set(keyOf(step.name, step.use), entry);
-      if (!this.notes.read(entry) && step.done && step.kind !== 'event') {
-        this.#unclaimed.add(entry);
-      }
-      if (step.until !== undefined || step.kind === 'children') {
+      this.notes.read(entry);
+      if (isWait(step)) {
         hasLaterWait = true;
       } else if (hasLaterWait) {
         this.#beforeWait.add(entry);
@@ -47,20 +45,12 @@ export class StepJournal {
     return this.#entries.keys();
   }
 
+  entries(): Iterable<Entry> {
+    return this.#entries.values();
+  }
+
   find(name: string, use: number): Entry | undefined {
     return this.#entries.get(keyOf(name, use));
-  }
-
-  /** Returns an entry, and records that the handler has reached it. */
-  claim(name: string, use: number): Entry | undefined {
-    const entry = this.find(name, use);
-    this.#unclaimed.delete(entry as Entry);
-    return entry;
-  }
-
-  /** Returns whether an earlier pass has finished a step before this order that this pass hasn't reached. */
-  hasUnclaimedBefore(order: number): boolean {
-    return [...this.#unclaimed].some((entry) => (entry.order ?? Infinity) < order);
   }
 
   /** Returns the uses of a name from this one on if all are failures, and otherwise none. */
@@ -93,4 +83,9 @@ export class StepJournal {
 /** Identifies one use of a name. No name contains NUL. */
 export function keyOf(name: string, use = 1): string {
   return use === 1 ? name : `${name}\0${use}`;
+}
+
+/** Returns whether the handler has waited for an entry, which it hasn't for an event that was sent early. */
+export function isWait({ kind, until }: Entry): boolean {
+  return until !== undefined || kind === 'children';
 }

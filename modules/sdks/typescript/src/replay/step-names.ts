@@ -13,6 +13,8 @@ export interface StoredFailure extends StoredError {
   earlier?: StoredError[] | undefined;
   /** Stored before any wait. The handler may still rethrow it, and then a note revokes it. */
   provisional?: true | undefined;
+  /** The handler caught it in its last attempt. */
+  last?: true | undefined;
 }
 
 /** Numbers the uses of step names in one pass, and matches them with what earlier passes have stored. */
@@ -40,7 +42,7 @@ export class StepNames {
     const state = this.#states.get(name) ?? { use: 1, successes: 0, failed: [], replays: 0, waitsAtReplay: 0 };
     this.#states.set(name, state);
     this.#waits += Number(isWait);
-    while (!state.pending && this.#isReplayed(state, this.#journal.claim(name, state.use))) {
+    while (!state.pending && this.#isReplayed(state, this.#journal.find(name, state.use))) {
       advance(state);
     }
     return state;

@@ -1,15 +1,15 @@
 import { path } from '../api/request.js';
 import type * as Api from '../api/schemas.js';
 import { ApiError, QuotaError } from '../errors/errors.js';
-import { pause, type Transport, type TransportRequest } from '../http/transport.js';
+import { pause, type TransportRequest } from '../http/transport.js';
 import { guardResult } from '../json/results.js';
 import { describeWaits } from '../reporting/failure-report.js';
 import { isLeaseLost, isPermanent, isTemporary, type Report, type ReportResult } from '../reporting/lease-reporter.js';
 import type { Page } from '../resources/resource.js';
-import type { LeasedJob } from '../tasks/leased-job.js';
 import type { HandlerPass } from './handler-pass.js';
-import type { HandlerState } from './handler-state.js';
 import { guard } from './rejection-guard.js';
+import type { StepHost } from './step-host.js';
+import { isWait } from './step-journal.js';
 
 const NAMESPACE_FULL = ['max_jobs_reached', 'max_bytes_reached'];
 const MAX_CHUNK_JOBS = 500;
@@ -17,29 +17,12 @@ const MAX_CHUNK_BYTES = 512 << 10;
 const CHUNK_DIVISOR = 4;
 /** The number of consecutive 507s for a single child after which the cluster counts as full. */
 const MAX_REFUSALS = 10;
+/** Reports repeat the marks that aren't acknowledged, but wait for a report that has more than this many. */
+const MAX_REPEATED_MARKS = 16;
 const RETRY_PAUSE_MS = 500;
 
 export const LARGE_VALUE_ADVICE =
   'Store the data elsewhere and return a reference to it, return only the fields that you need, or use children';
-
-/** Where a worker got a lease. A callback has no such origin. */
-export interface LeaseOrigin {
-  lease: Api.GrantedLease;
-  queue: string;
-  transport: Transport;
-  handler: HandlerState;
-  /** Is aborted when the worker begins to shut down. */
-  stopping: AbortSignal;
-}
-
-/** What steps need from their attempt. */
-export interface StepHost extends LeaseOrigin {
-  job: LeasedJob;
-  /** Repeats a report until the work timeout, and stops the handler if the response calls for that. */
-  deliver(fields: Partial<Report>, onRetry: (error: unknown) => void): Promise<ReportResult>;
-  onLeaseLost(): void;
-  onError(error: unknown): void;
-}
 
 export interface EncodedChild {
   key: string;
@@ -51,6 +34,8 @@ export class StepRequests {
   readonly #host: StepHost;
   readonly #pass: HandlerPass;
   #lastObstacle = '';
+  #largeReport: Promise<ReportResult> | undefined;
+  #flushing: Promise<unknown> | undefined;
 
   constructor(host: StepHost, pass: HandlerPass) {
     this.#host = host;
@@ -62,9 +47,6 @@ export class StepRequests {
     const fields = { action: 'step', name, use: wireUse(use), result: value, failure } as const;
     const { result, order } = await this.#report(`the step "${name}"`, fields);
     this.#pass.journal.add({ name, use, kind: failure ? 'failure' : 'step', done: true, result, order });
-    if (!failure) {
-      this.#onProgress();
-    }
   }
 
   /** Begins waits without ending the lease, and returns the time after which to ask again whether any has ended. */
@@ -72,29 +54,48 @@ export class StepRequests {
     return (await this.#report(describeWaits({ waits }), { action: 'wait', waits })).check_after_ms;
   }
 
-  async #report(subject: string, fields: Partial<Report>): Promise<ReportResult> {
+  /** Stores the new marks. All callers of one moment share a request. */
+  flush(): Promise<unknown> {
+    this.#flushing ??= Promise.resolve().then(() => {
+      this.#flushing = undefined;
+      return this.#pass.marks.unsent() && this.#report('the order of calls', { action: 'wait', waits: [] });
+    });
+    return this.#flushing;
+  }
+
+  #report(subject: string, fields: Partial<Report>): Promise<ReportResult> {
+    if (this.#largeReport) {
+      return this.#largeReport.then(() => this.#report(subject, fields));
+    }
+    const marks = this.#pass.marks.unsent();
+    const response = this.#deliver(subject, marks ? { ...fields, marks } : fields);
+    if (marks && marks.length > MAX_REPEATED_MARKS) {
+      this.#largeReport = response.finally(() => {
+        this.#largeReport = undefined;
+      });
+    }
+    return this.#largeReport ?? response;
+  }
+
+  async #deliver(subject: string, fields: Partial<Report>): Promise<ReportResult> {
     const { journal } = this.#pass;
     const after = journal.isOrdered ? journal.cursor : undefined;
     try {
-      const response = await this.#host.deliver({ ...fields, after }, (error) => this.#showObstacle(subject, error));
-      for (const ended of response.steps ?? []) {
-        journal.add(ended);
-        if (ended.kind !== 'event' || ended.until !== undefined) {
-          this.#onProgress();
-        }
+      const response = await this.#host.deliver(Object.assign(fields, { after }), (error) =>
+        this.#showObstacle(subject, error),
+      );
+      const { steps = [], budget_reset } = response;
+      this.#pass.marks.acknowledge(fields.marks);
+      steps.forEach((ended) => journal.add(ended));
+      // With a 1.3 server, any progress resets the budget.
+      const isProgress = (fields.action === 'step' && !fields.failure) || steps.some(isWait);
+      if (budget_reset ?? (journal.isOrdered && isProgress)) {
+        this.#host.budget.onReset();
       }
       return response;
     } catch (error) {
       // The work is done, so the handler must not continue as if it had failed.
       throw this.#pass.fail(this.#failure(subject, error, fields.action === 'step'));
-    }
-  }
-
-  /** Progress resets the retry budget, so only a job that allows a single attempt is still in its last. */
-  #onProgress(): void {
-    const { job, lease } = this.#host;
-    if (job.isLastAttempt && this.#pass.journal.isOrdered && (lease.failures ?? lease.attempt - 1) > 0) {
-      Object.assign(job, { isLastAttempt: false });
     }
   }
 

@@ -14,7 +14,8 @@ export async function insideStep(owner: object, step: string, action: () => unkn
   const work = { owner, step };
   running.add(work);
   try {
-    return await current.run(work, action);
+    // Awaiting inside the context shows if the work only returns a promise of the handler.
+    return await current.run(work, async () => await action());
   } finally {
     running.delete(work);
     if (running.size === 0) {

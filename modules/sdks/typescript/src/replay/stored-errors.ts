@@ -1,11 +1,13 @@
 // Converts the error of a step to JSON and back, so that it matches the same `catch` clause in a later pass.
 
-import { cut, safely, summaryOf } from '../errors/error-text.js';
+import { types } from 'node:util';
+import { chainOf, cut, safely, summaryOf } from '../errors/error-text.js';
 import { messageOf } from '../errors/errors.js';
-import { fieldsOf, scalar } from './error-fields.js';
+import { differences, fieldsOf, scalar } from './error-fields.js';
 
 const MAX_MESSAGE_BYTES = 512;
 const MAX_NAME_BYTES = 128;
+const MAX_CAUSES = 2;
 const MAX_CLASSES = 6;
 const MAX_LISTED_FIELDS = 5;
 
@@ -16,14 +18,17 @@ export interface StoredError {
   /** The names of its class and superclasses, up to `Error` or `Object`, which are left out. */
   classes?: string[] | undefined;
   fields?: Record<string, unknown> | undefined;
+  cause?: StoredError | undefined;
+  /** For a plain object, which of `name`, `message` and `code` it has. */
+  plain?: string[] | undefined;
   /** The thrown value, if it wasn't an object. */
   value?: unknown;
 }
 
 /** Returns what a step keeps of its error. */
-export function storedError(error: unknown): StoredError {
+export function storedError(error: unknown, depth = 0): StoredError {
   const stored = safely(() => {
-    const { name = 'Error', message = messageOf(error), code } = Object(error);
+    const { name = 'Error', message = messageOf(error), code, cause } = Object(error);
     const isObject = Object(error) === error;
     const classes = isObject ? classesOf(error).map((type) => cut(type.name, MAX_NAME_BYTES)) : [];
     return {
@@ -31,25 +36,32 @@ export function storedError(error: unknown): StoredError {
       message: cut(String(message), MAX_MESSAGE_BYTES),
       code: typeof code === 'boolean' ? undefined : (scalar(code) as StoredError['code']),
       classes: classes.length > 0 ? classes : undefined,
-      fields: isObject ? safely(() => fieldsOf(error as object).fields) : undefined,
-      value: scalar(error),
+      fields: isObject ? safely(() => fieldsOf(error as object)) : undefined,
+      cause: types.isNativeError(cause) && depth < MAX_CAUSES ? storedError(cause, depth + 1) : undefined,
+      plain:
+        Object(error).constructor === Object && isObject
+          ? ['name', 'message', 'code'].filter((key) => key in Object(error))
+          : undefined,
+      value: error === null ? null : scalar(error),
     };
   });
   return stored ?? { name: 'Error', message: summaryOf(error) };
 }
 
-/** Describes what a recreated error will lack. */
+/** Recreates an error at once, and describes what the copy lacks. */
 export function lostParts(error: unknown): string[] {
   const isLost = (type: Class) => !Object.prototype.isPrototypeOf.call(Error, type) && !globalClass(type.name);
   const describe = () => {
-    const type = classesOf(error).find(isLost);
-    const fields = fieldsOf(error as object).lost.slice(0, MAX_LISTED_FIELDS);
+    const type = Object(error) === error && classesOf(error).find(isLost);
+    const copy = recreatedError(JSON.parse(JSON.stringify(storedError(error))));
+    forgetErrors([copy]);
+    const fields = differences(error, copy).slice(0, MAX_LISTED_FIELDS);
     return [
       ...(type ? [`its class ${type.name} (which doesn't extend Error)`] : []),
-      ...fields.map((path) => `the field ${cut(path, MAX_NAME_BYTES)}`),
+      ...fields.map((path) => (path ? `the field ${cut(path, MAX_NAME_BYTES)}` : 'its value')),
     ];
   };
-  return (Object(error) === error && safely(describe)) || [];
+  return safely(describe) ?? [];
 }
 
 interface Class {
@@ -93,11 +105,30 @@ function installHook(): Recreated {
  * Recreates a stored error. An application's class can't be looked up by name, so until `forgetErrors` is called,
  * `instanceof` compares the names of the classes for this one object, and gives it the prototype that matches.
  */
-export function recreatedError({ name, message, code, classes = [], fields, value }: Partial<StoredError>): unknown {
+export function recreatedError({
+  name,
+  message,
+  code,
+  classes = [],
+  fields,
+  value,
+  cause,
+  plain,
+}: Partial<StoredError>): unknown {
   if (value !== undefined) {
     return value;
   }
-  const own = { ...fields, name: name ?? 'Error', message: message ?? '', ...(code === undefined ? {} : { code }) };
+  if (plain) {
+    const parts = Object.entries({ name, message, code }).filter(([key]) => plain.includes(key));
+    return { ...fields, ...Object.fromEntries(parts) };
+  }
+  const own = {
+    ...fields,
+    ...(cause && { cause: recreatedError(cause) }),
+    name: name ?? 'Error',
+    message: message ?? '',
+    ...(code === undefined ? {} : { code }),
+  };
   const error = Object.defineProperties(new Error(message), Object.getOwnPropertyDescriptors(own));
   const builtIn = classes.map(globalClass).find(Boolean);
   Object.setPrototypeOf(error, (builtIn ?? Error).prototype);
@@ -114,7 +145,7 @@ export function recreatedError({ name, message, code, classes = [], fields, valu
 
 export function forgetErrors(errors: Iterable<unknown>): void {
   const recreated = recreatedErrors();
-  for (const error of errors) {
+  for (const error of [...errors].flatMap(chainOf)) {
     if (recreated?.delete(error) && recreated.size === 0) {
       Reflect.deleteProperty(Error, Symbol.hasInstance);
     }

@@ -19,17 +19,21 @@ export class WorkerNotes {
   readonly #inside = new Map<string, string[]>();
   readonly #retried = new Set<string>();
 
+  /** @param firstAttempt the first attempt that counts toward the retry budget, which a redelivery renews */
+  constructor(readonly firstAttempt: number) {}
+
   /** Reads a stored step, and returns whether it is a note. */
   read({ name, use = 1, result }: Pick<Partial<Api.Step>, 'name' | 'use' | 'result'>): boolean {
     if ((name !== NESTED_NOTE && name !== RETRY_NOTE) || use <= MAX_STEPS - 2 * MAX_NOTES) {
       return false;
     }
-    const { step, inside, retried = [] } = Object(result);
+    const { step, inside, retried = [], final = 0 } = Object(result);
     this.#lowest[name] = Math.min(this.#lowest[name], use);
     if (inside) {
       this.#inside.set(step, inside);
     }
-    for (const each of retried) {
+    // A final failure is revoked only for a redelivery, and not if the worker died before reporting it.
+    for (const each of final < this.firstAttempt ? retried : []) {
       this.#retried.add(`${each.use} ${each.name}`);
     }
     return true;

@@ -28,8 +28,9 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   readonly attempt: number;
   /**
    * Whether the retry policy allows no further attempt, also after a redelivery. `retry.max_age` or a recurring job's
-   * next execution can end the retries without this notice. It becomes false when a step or wait resets the retry
-   * budget. Always false for a callback, and with a 1.1 server.
+   * next execution can end the retries without this notice. If it is true when the handler catches an error,
+   * rethrowing that error is final. It becomes false when the retry budget is reset. Always false for a callback, and
+   * with a 1.1 server.
    */
   readonly isLastAttempt: boolean;
   /** Is higher for each later attempt. Store it with your writes, and reject lower ones. */
@@ -56,7 +57,7 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   /**
    * Runs `work` unless the step is stored, and resolves to the stored value. A crash before that repeats the work. After a
    * retry or a wait, the handler runs again from its beginning. A name that is used again after it has succeeded is
-   * numbered. An error that the handler catches is stored by the next step or wait, and later passes get it again.
+   * numbered. An error that the handler catches is stored before the next step or wait, and later passes get it.
    */
   step<T>(name: string, work: (step: StepContext) => T): Promise<Stored<Awaited<T>>>;
   /**
@@ -68,7 +69,10 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   /** Runs the handler again after at least a second, without using an attempt or storing a step. */
   snooze(delay: string | number): Promise<never>;
   snooze(delay: string): Promise<never>;
-  /** Waits for the value that `sendEvent` stores under this name, even if it was sent earlier. Each name has one value. */
+  /**
+   * Waits for the value that `sendEvent` stores under this name, even if it was sent earlier. Each name has one value,
+   * but a wait that has timed out can be repeated.
+   */
   waitForEvent<T = unknown>(name: string, options: EventOptions): Promise<EventResult<T>>;
   /**
    * Runs a task as one child, and resolves to its result.

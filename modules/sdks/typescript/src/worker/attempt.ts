@@ -7,10 +7,12 @@ import { abortable, startTimer } from '../http/timing.js';
 import { pause } from '../http/transport.js';
 import { decode, encode } from '../json/json.js';
 import { shortenedResult } from '../json/results.js';
-import { awaitHandler } from '../replay/call-promise.js';
+import { Branches } from '../replay/branches.js';
 import { LeaseSteps } from '../replay/lease-steps.js';
+import { PERIOD_MS } from '../replay/pacer.js';
 import { type Resumable, resumable } from '../replay/resumable-methods.js';
-import type { LeaseOrigin } from '../replay/step-requests.js';
+import { RetryBudget } from '../replay/retry-budget.js';
+import type { LeaseOrigin } from '../replay/step-host.js';
 import { AttemptLog } from '../reporting/attempt-log.js';
 import { failureFields, shortenedMessage } from '../reporting/failure-report.js';
 import { isLeaseLost, type LeaseReporter, type Report, type ReportResult } from '../reporting/lease-reporter.js';
@@ -84,6 +86,9 @@ export class Attempt {
   #isOver = false;
   #isLost = false;
   #steps: LeaseSteps | undefined;
+  #branches: Branches | undefined;
+  #budget: RetryBudget | undefined;
+  #running: Promise<void> | undefined;
   #handlerRuns = 0;
   #refused: RefusedCalls | undefined;
   /** Continues as if the innermost running handler or middleware had thrown. */
@@ -181,6 +186,7 @@ export class Attempt {
       this.endHeartbeats();
     }
     this.#reportHang();
+    this.#branches?.close(0);
     onAbandon?.();
     this.#context.events?.emit('abandoned', this.#job);
     const message = `The handler in attempt ${attempt} of ${executionId} ignored its stop signal and was abandoned`;
@@ -214,9 +220,23 @@ export class Attempt {
   }
 
   /** Resolves when the outcome has been reported or the attempt has timed out, and never rejects. */
-  async run(handler: Handler): Promise<void> {
+  run(handler: Handler): Promise<void> {
+    this.#running = this.#run(handler);
+    return this.#running;
+  }
+
+  async #run(handler: Handler): Promise<void> {
     this.#context.events?.emit('started', this.#job);
+    const { origin } = this.#context;
+    // Promise hooks would slow down jobs without steps, so a first pass is normally observed from its first call.
+    if (origin?.lease.steps?.length || origin?.lease.marks?.length || origin?.hasTestClock) {
+      this.#branches = new Branches();
+    }
+    if (origin?.lease.last_attempt || origin?.lease.failed_step) {
+      this.#budget = new RetryBudget(origin, this.#job);
+    }
     const [report, value] = await this.#outcome(handler);
+    this.#branches?.close(report.action === 'suspend' ? PERIOD_MS : 0);
     this.#end();
     await this.#saving;
     this.#context.onEnd?.(report);
@@ -250,9 +270,11 @@ export class Attempt {
           resolve(undefined);
         };
         this.#interrupt = interrupt;
-        awaitHandler(() =>
-          middleware ? callAround(middleware, this.#job, () => this.#call(index + 1, handler)) : handler(this.#job),
-        ).then(resolve, interrupt);
+        const invoke = async () =>
+          await (middleware
+            ? callAround(middleware, this.#job, () => this.#call(index + 1, handler))
+            : handler(this.#job));
+        Branches.run(this.#branches, invoke).then(resolve, interrupt);
       });
       if (this.#steps) {
         await this.#steps.settle(!middleware, thrown);
@@ -287,13 +309,22 @@ export class Attempt {
         { final: true },
       );
     }
+    this.#branches ??= new Branches();
+    this.#budget ??= new RetryBudget(origin, this.#job);
     this.#steps ??= new LeaseSteps({
-      ...origin,
       job: this.#job,
+      branches: this.#branches,
+      budget: this.#budget,
+      deadline: this.#deadline,
+      wake: (fields) =>
+        void this.#running
+          ?.then(() => reporter.deliver({ ...fields, token: this.#token, action: 'suspend' }, giveUp))
+          .catch((error: unknown) => isLeaseLost(error) || onError(error, this.#job)),
       deliver: (fields, onRetry) =>
         this.#untilTimeout(this.#beat(fields, (report) => reporter.deliver(report, giveUp, onRetry))),
       onLeaseLost: () => this.stop('lease_lost'),
       onError: (error) => onError(error, this.#job),
+      ...origin,
     });
     return this.#steps;
   }
@@ -305,6 +336,7 @@ export class Attempt {
       if (suspension) {
         return [{ ...suspension, token: this.#token, action: 'suspend', log: this.#log?.brief() }, undefined];
       }
+      this.#budget?.onCompletion();
       return [{ token: this.#token, action: 'complete', result: this.#result(value), log: this.#log?.brief() }, value];
     } catch (error) {
       if (this.#steps?.needsAnotherPass) {
@@ -323,7 +355,7 @@ export class Attempt {
       token: this.#token,
       action: 'fail',
       ...failureFields(error, this.#stopError?.reason === 'shutdown', this.#context.hasShutdownReturns),
-      step: this.#steps?.failedStep(error),
+      ...(this.#steps && this.#budget?.failureFields(error)),
       // The stack of the stop signal shows only this worker's timer.
       ...this.#log?.details(error === this.#stopError ? undefined : error),
       result: error instanceof JobFailure ? this.#result(error.options.result) : undefined,

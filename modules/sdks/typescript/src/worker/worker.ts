@@ -17,6 +17,7 @@ import type { Handler, LeasedJob, Middleware } from '../tasks/leased-job.js';
 import { type AbandonedHandler, AbandonedHandlers, refusalBehind } from './abandoned-handlers.js';
 import { Attempt, type JobFacts } from './attempt.js';
 import { errorListener, type HandlerOptions, middlewareOf, stopTimeoutOf } from './handler-options.js';
+import { hasTestClock } from './test-clocks.js';
 import { EventListeners, type WorkerEvents } from './worker-events.js';
 
 const MAX_LEASES_PER_POLL = 100;
@@ -255,6 +256,7 @@ export class Worker {
         transport: this.#transport,
         handler: this.#stateOf(lease.handler),
         stopping: this.#stopping.signal,
+        hasTestClock: hasTestClock(this.#transport.cluster, lease),
       },
       onAbandon: () => {
         this.#abandoned.add(attempt, lease.handler);

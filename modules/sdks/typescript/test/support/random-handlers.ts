@@ -1,4 +1,5 @@
 // Generates handlers from steps, waits and combinators, and runs them with plain promises to get the expected effects.
+import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 
 /** What a generated handler needs. Durations are in seconds. */
@@ -10,9 +11,11 @@ export interface Runtime {
   /** Waits for an event that is sent after a delay. Returns its name, or `undefined` after the timeout. */
   event(name: string, seconds: number, timeoutSeconds: number): Promise<unknown>;
   effect(text: string): void;
+  /** Is called between calls, where a handler can work outside steps, and a deployment can add or remove a step. */
+  between?(place: string): Promise<unknown> | undefined;
 }
 
-type Program = (runtime: Runtime) => Promise<unknown>;
+export type Program = (runtime: Runtime) => Promise<unknown>;
 
 class Declined extends Error {}
 
@@ -28,20 +31,41 @@ export function randomOf(seed: number): (bound: number) => number {
   };
 }
 
+export interface Shape {
+  /** Receives the names of the events that must be sent before the handler starts. Without it, there are none. */
+  earlyEvents?: string[];
+  /** Gives each branch one wait, so that the winners don't depend on when a worker is available. */
+  isFlat?: boolean;
+}
+
 /** Returns a handler in which every race has a clear winner, so that its effects don't depend on real time. */
-export function randomHandler(seed: number): Program {
+export function randomHandler(seed: number, { earlyEvents, isFlat }: Shape = {}): Program {
   const random = randomOf(seed);
   const pick = <T>(...choices: (() => T)[]) => (choices[random(choices.length)] as () => T)();
   const several = <T>(make: (index: number) => T) => Array.from({ length: 2 + random(2) }, (_, index) => make(index));
   let names = 0;
   const fresh = (kind: string) => `${kind}${names++}`;
 
-  /** Passes the value on through a step, whose effect shows it. */
-  function noted(program: Program): Program {
-    const name = fresh('note');
+  function delayed(program: Program): Program {
+    const [before, after] = [fresh('before'), fresh('after')];
     return async (runtime) => {
-      const value = JSON.stringify((await program(runtime)) ?? null);
-      await runtime.step(name, () => runtime.effect(`${name} ${value}`));
+      const work = runtime.between?.(before);
+      if (work) {
+        await work;
+      }
+      const value = await program(runtime);
+      await runtime.between?.(after);
+      return value;
+    };
+  }
+
+  /** Passes the value on through a step that is named after it, so that each path has its own effect. */
+  function noted(program: Program): Program {
+    const [name, inner] = [fresh('note'), delayed(program)];
+    return async (runtime) => {
+      const value = JSON.stringify((await inner(runtime)) ?? null);
+      const path = createHash('sha256').update(value).digest('hex').slice(0, 4);
+      await runtime.step(`${name} ${path}`, () => runtime.effect(`${name} ${value}`));
       return JSON.parse(value);
     };
   }
@@ -67,6 +91,35 @@ export function randomHandler(seed: number): Program {
       () => (runtime) => runtime.call(name, seconds),
       () => (runtime) => runtime.event(name, seconds, timeout),
     );
+  }
+
+  function earlyEvent(): Program {
+    const name = fresh('early');
+    earlyEvents?.push(name);
+    return earlyEvents ? (runtime) => runtime.event(name, 0, 1) : step();
+  }
+
+  function nestedSteps(): Program {
+    const [name, inner] = [fresh('outer'), step()];
+    return (runtime) => runtime.step(name, () => inner(runtime));
+  }
+
+  /** Begins waits one after another, and races them afterward. */
+  function raceOfWaits(): Program {
+    const waits = several(() => [pick(wait, () => sequence([wait()])), fresh('between')] as const);
+    return async (runtime) => {
+      const promises: Promise<unknown>[] = [];
+      for (const [program, place] of waits) {
+        promises.push(program(runtime));
+        await runtime.between?.(place);
+      }
+      return Promise.race(promises);
+    };
+  }
+
+  function raceOfBranches(): Program {
+    const branches = several(() => delayed(wait()));
+    return (runtime) => Promise.race(branches.map((branch) => branch(runtime)));
   }
 
   function sequence(programs: Program[]): Program {
@@ -122,7 +175,7 @@ export function randomHandler(seed: number): Program {
     const immediate = random(3);
     const branches = several((index) => {
       const branch = random(5) === 0 ? failingStep() : any(depth + 1);
-      return index === immediate ? branch : sequence([wait(), branch]);
+      return delayed(index === immediate ? branch : sequence([wait(), branch]));
     });
     const combine = pick<(promises: Promise<unknown>[]) => Promise<unknown>>(
       () => (promises) => Promise.all(promises),
@@ -134,20 +187,24 @@ export function randomHandler(seed: number): Program {
   }
 
   function any(depth: number): Program {
-    const leaf = () => pick(step, wait, loop, raceOfSteps);
+    const leaf = () => pick(step, wait, loop, raceOfSteps, raceOfWaits, raceOfBranches, earlyEvent, nestedSteps);
     const nested = [() => combination(depth), () => sequence(several(() => any(depth + 1)))];
     return noted(depth < MAX_DEPTH ? pick(leaf, ...nested) : leaf());
   }
 
+  if (isFlat) {
+    return sequence([...several(() => noted(pick(raceOfWaits, raceOfBranches))), wait()]);
+  }
   // The last wait separates the end of the handler from the steps of branches that have lost.
   return sequence([noted(combination(1)), any(1), noted(wait()), wait()]);
 }
 
-/** Runs a handler once, on a virtual clock, and returns its result and its effects. */
-export async function runWithPlainPromises(handler: Program): Promise<{ result: unknown; effects: string[] }> {
+/** Runs a handler once, on a virtual clock, and returns its result, its effects and whether waits ended together. */
+export async function runWithPlainPromises(handler: Program) {
   const effects: string[] = [];
   const timers: { at: number; fire(): void }[] = [];
   let now = 0;
+  let hasTie = false;
   const after = (seconds: number, value?: string) =>
     new Promise((resolve) => timers.push({ at: now + seconds, fire: () => resolve(value) }));
   let outcome: { result: unknown } | undefined;
@@ -155,7 +212,8 @@ export async function runWithPlainPromises(handler: Program): Promise<{ result: 
     step: async (_, work) => (await work()) ?? null,
     sleep: (_, seconds) => after(seconds),
     call: (name, seconds) => after(seconds, name),
-    event: (name, seconds, timeout) => (seconds < timeout ? after(seconds, name) : after(timeout)),
+    event: (name, seconds, timeout) =>
+      seconds === 0 ? Promise.resolve(name) : seconds < timeout ? after(seconds, name) : after(timeout),
     effect: (text) => effects.push(text),
   }).then((result) => {
     outcome = { result: JSON.parse(JSON.stringify(result)) };
@@ -163,7 +221,8 @@ export async function runWithPlainPromises(handler: Program): Promise<{ result: 
   for (await setImmediate(); !outcome; await setImmediate()) {
     const [next] = timers.sort((a, b) => a.at - b.at).splice(0, 1);
     now = next?.at ?? now;
+    hasTie ||= timers[0]?.at === now;
     next?.fire();
   }
-  return { ...outcome, effects: effects.sort() };
+  return { ...outcome, effects: effects.sort(), hasTie };
 }

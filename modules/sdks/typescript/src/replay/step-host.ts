@@ -1,0 +1,34 @@
+import type * as Api from '../api/schemas.js';
+import type { Transport } from '../http/transport.js';
+import type { Report, ReportResult } from '../reporting/lease-reporter.js';
+import type { LeasedJob } from '../tasks/leased-job.js';
+import type { Branches } from './branches.js';
+import type { HandlerState } from './handler-state.js';
+import type { RetryBudget } from './retry-budget.js';
+
+/** Where a worker got a lease. A callback has no such origin. */
+export interface LeaseOrigin {
+  lease: Api.GrantedLease;
+  queue: string;
+  transport: Transport;
+  handler: HandlerState;
+  /** Is aborted when the worker begins to shut down. */
+  stopping: AbortSignal;
+  /** Whether the server's time can jump as soon as the execution is suspended. */
+  hasTestClock: boolean;
+}
+
+/** What steps need from their attempt. */
+export interface StepHost extends LeaseOrigin {
+  job: LeasedJob;
+  budget: RetryBudget;
+  branches: Branches;
+  /** The work timeout, as a value of `performance.now()`. */
+  deadline: number;
+  /** Sends a second suspension once the first has been reported. */
+  wake(fields: Partial<Report>): void;
+  /** Repeats a report until the work timeout, and stops the handler if the response calls for that. */
+  deliver(fields: Partial<Report>, onRetry: (error: unknown) => void): Promise<ReportResult>;
+  onLeaseLost(): void;
+  onError(error: unknown): void;
+}
