@@ -1,7 +1,36 @@
+import inspect
+
 import pytest
 from support import python
 
-from scheduled_db import App
+from scheduled_db import App, current_job
+
+
+class Effects(list):
+    def __call__(self, name, fails=0):
+        self.append(name)
+        if self.count(name) <= fails:
+            raise ConnectionResetError(104, name)
+        return name
+
+
+@pytest.fixture
+def effect():
+    return Effects()
+
+
+@pytest.fixture
+def run(app, scheduled_db):
+    def run(function, max_attempts=4):
+        async def call():
+            return await function(current_job())
+
+        handler = call if inspect.iscoroutinefunction(function) else lambda: function(current_job())
+        handle = app.task(name="flow", retry={"max_attempts": max_attempts})(handler).enqueue()
+        scheduled_db.advance("10d", raise_errors=False)
+        return handle.result()
+
+    return run
 
 
 @pytest.fixture

@@ -1,7 +1,6 @@
 """What is specific to Python. ResumableContractIT runs the scenarios that all SDKs share."""
 
 import asyncio
-import inspect
 import json
 import subprocess
 import urllib.error
@@ -14,38 +13,10 @@ from random import Random
 from types import SimpleNamespace
 from uuid import uuid4
 
-import pydantic
 import pytest
 
 from scheduled_db import JobFailedError, current_job
 from scheduled_db._steps.stored_errors import recreated, stored
-
-
-class Effects(list):
-    def __call__(self, name, fails=0):
-        self.append(name)
-        if self.count(name) <= fails:
-            raise ConnectionResetError(104, name)
-        return name
-
-
-@pytest.fixture
-def effect():
-    return Effects()
-
-
-@pytest.fixture
-def run(app, scheduled_db):
-    def run(function):
-        async def call():
-            return await function(current_job())
-
-        handler = call if inspect.iscoroutinefunction(function) else lambda: function(current_job())
-        handle = app.task(name="flow", retry={"max_attempts": 4})(handler).enqueue()
-        scheduled_db.advance("10d", raise_errors=False)
-        return handle.result()
-
-    return run
 
 
 def test_steps_children_and_events_keep_their_types(app, scheduled_db):
@@ -256,6 +227,7 @@ def test_a_stored_error_keeps_its_class_and_message(error):
 
 
 def test_a_stored_error_has_no_credentials_and_imports_nothing():
+    pydantic = pytest.importorskip("pydantic")
     error = pydantic.ValidationError.from_exception_data("Order", [])
     assert isinstance(recreated(stored(error)), pydantic.ValidationError)
     error = OSError()

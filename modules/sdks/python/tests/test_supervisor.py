@@ -88,14 +88,42 @@ def test_a_shutdown_cancels_coroutines(work, read, tmp_path):
     assert (tmp_path / "cleaned").exists()
 
 
-def test_a_shutdown_hands_a_job_over_at_its_next_step(app, work, read):
-    worker = work()
-    handle = unruly.many_steps.enqueue()
+def test_a_shutdown_lets_steps_continue_in_their_transaction(scheduled_db, start_worker, read, tmp_path):
+    worker = start_worker(scheduled_db.url, "unruly:app --processes 1", stderr=subprocess.PIPE, text=True)
+    handle = unruly.insert_rows.enqueue()
+    read("awaiting-go")
+    worker.terminate()
+    next(line for line in worker.stderr if "Shutting down" in line)
+    (tmp_path / "go").touch()
+    assert handle.result(PATIENCE) == 6
+
+
+@pytest.mark.parametrize("task", [unruly.swallow, unruly.aswallow])
+def test_a_job_that_swallows_the_interrupt_of_a_shutdown_returns_to_the_queue(scheduled_db, work, read, task):
+    worker = work("--shutdown-timeout 0s")
+    handle = task.enqueue()
     read("started")
     worker.terminate()
+    worker.wait(PATIENCE)
+    scheduled_db.advance("1m")
     work()
-    assert len(set(handle.result(PATIENCE))) == 2
-    assert len(execution_of(app, handle)["attempts"]) == 1
+    assert handle.result(PATIENCE) == "finished"
+
+
+def test_sets_keep_their_order_in_processes_with_different_hash_seeds(work, monkeypatch):
+    monkeypatch.setenv("PYTHONHASHSEED", "random")
+    work("--max-jobs-per-process 1")
+    users = ["ann", "bob", "cy", "dee", "eve", "fay"]
+    first, second = unruly.list_sets.enqueue(set(users)).result(PATIENCE)
+    assert first[0] != second[0]
+    assert first[1:] == second[1:] == [users] * 4
+
+
+def test_a_job_whose_process_dies_once_in_each_step_completes(app, scheduled_db, work):
+    work("--preload")
+    handle = unruly.crash_in_steps.enqueue()
+    until(lambda: scheduled_db.advance("1s") or app.jobs.get(handle.id)["status"] in ("completed", "failed"))
+    assert handle.result(PATIENCE) == "finished"
 
 
 @pytest.mark.parametrize(

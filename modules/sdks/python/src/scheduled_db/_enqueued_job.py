@@ -11,7 +11,7 @@ from ._creates import Create
 from ._errors import ApiError, JobFailedError, ResultTooLargeError, ScheduledDbError, WaitTimeoutError, is_temporary
 from ._threads import REQUESTS, Threads
 from ._transport import WAIT_SECONDS, Transport
-from ._values import decode
+from ._values import decode_stored
 from ._wire import Duration, Json, route, seconds
 
 R = TypeVar("R", covariant=True)
@@ -28,7 +28,7 @@ def read_result(holder: Json, hint: Any) -> Any:
         raise JobFailedError(job_id, outcome, error)
     if holder.get("result_truncated") or holder.get("result_omitted"):
         raise ResultTooLargeError(f'the result of the job "{job_id}" is too large; return a reference to the data')
-    return decode(holder.get("result"), hint, f'the result of the job "{job_id}"')
+    return decode_stored(holder.get("result"), hint, f'the result of the job "{job_id}"')
 
 
 def _last_error(execution: Json) -> str | None:

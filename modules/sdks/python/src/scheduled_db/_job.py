@@ -11,8 +11,9 @@ from ._errors import StopReason
 from ._lease import Lease
 from ._steps import waits
 from ._steps.async_steps import AsyncSteps
+from ._steps.calls import running_step
 from ._steps.groups import ChildGroup, ChildJobs, JobOutcome
-from ._steps.handler_pass import HandlerPass, running_step
+from ._steps.handler_pass import HandlerPass
 from ._steps.sync_steps import SyncSteps
 from ._task import NewJob
 from ._threads import WORK
@@ -81,10 +82,8 @@ class Job:
 
     @property
     def is_last_attempt(self) -> bool:
-        """Whether a failure would now be final. A new step resets the count of failures."""
-        granted = self._lease.granted
-        is_reset = self._pass and self._pass.has_progress and granted.get("failures")
-        return bool(granted.get("last_attempt") and not is_reset)
+        """Whether a failure would now be final. If it is true in an `except` block, raising that error is final."""
+        return self._open_pass().read_is_last_attempt()
 
     @property
     def idempotency_key(self) -> str:

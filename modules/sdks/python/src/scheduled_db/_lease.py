@@ -17,8 +17,6 @@ MAX_LOG_CHARACTERS = 16384
 class Host(Protocol):
     """The worker of a handler."""
 
-    is_draining: bool
-
     def notify(self, kind: str, token: str, value: Any) -> None:
         """Pass a message to `Dispatcher.receive`, from any thread."""
 
@@ -31,6 +29,8 @@ class Lease:
         self.transport = app._transport
         self.host = host
         self.stop_reason: StopReason | None = None
+        # Tells a supervisor which step is running, in case the process dies.
+        self.note_step: Callable[[str | None], object] = lambda _: None
         self.on_stop: Callable[[], object] | None = None
         # The thread of a synchronous handler, while that runs.
         self.thread: int | None = None

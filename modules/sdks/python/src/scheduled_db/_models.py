@@ -8,6 +8,8 @@ import sys
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from ._sets import stable_set
+
 
 @functools.lru_cache(maxsize=1024)
 def _adapter(kind: Any) -> Any:
@@ -15,7 +17,19 @@ def _adapter(kind: Any) -> Any:
 
 
 def read(data: object, kind: Any) -> Any:
-    return _adapter(kind).validate_json(json.dumps(data))
+    return _with_stable_sets(_adapter(kind).validate_json(json.dumps(data)))
+
+
+def _with_stable_sets(value: Any, depth: int = 32) -> Any:
+    if type(value) in (set, frozenset):
+        return stable_set(value, frozen=type(value) is frozenset)
+    if depth and not isinstance(value, str | int | float | type):
+        if type(value) is tuple:
+            return tuple(_with_stable_sets(each, depth - 1) for each in value)
+        for name, part in (_parts(value) or {}).items():
+            if (stable := _with_stable_sets(part, depth - 1)) is not part:
+                (value if isinstance(value, list | dict) else getattr(value, "__dict__", {}))[name] = stable
+    return value
 
 
 def write(value: object, kind: Any, *, reader_has_defaults: bool) -> Any:

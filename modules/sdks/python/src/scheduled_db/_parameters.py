@@ -55,7 +55,7 @@ class Parameters:
             if name in self._all and name != self._kwargs:
                 raise ConversionError(f"{self._task}: the keyword {name!r} is also a positional parameter's name")
             arguments[name] = value
-        write = partial(encode, reader_has_defaults=is_own)
+        write = partial(encode, reader_has_defaults=is_own, omits_defaults=is_own)
         fields = {name: self._convert(write, name, value) for name, value in arguments.items()}
         return fields.get(self._whole) if self._whole else fields
 

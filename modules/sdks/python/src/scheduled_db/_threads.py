@@ -43,6 +43,13 @@ def post(loop: asyncio.AbstractEventLoop, function: Callable[..., object], *args
         loop.call_soon_threadsafe(function, *args)
 
 
+def is_on_event_loop() -> bool:
+    try:
+        return bool(asyncio.get_running_loop())
+    except RuntimeError:
+        return False
+
+
 class Threads(PerProcess):
     """A pool of daemon threads. With `ThreadPoolExecutor`, a long poll or a stuck handler would delay the exit."""
 

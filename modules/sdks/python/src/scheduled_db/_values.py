@@ -12,6 +12,7 @@ import types
 import typing
 from collections import abc, deque
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from enum import Enum
@@ -21,6 +22,7 @@ from uuid import UUID
 
 from . import _models
 from ._errors import ConversionError
+from ._sets import builtin_type, stable_frozenset, stable_set
 from ._wire import iso_duration, parse_iso_duration
 
 TEXT_FORMS: dict[type, tuple[Callable[[Any], str], Callable[[str], Any]]] = {
@@ -34,23 +36,32 @@ TEXT_FORMS: dict[type, tuple[Callable[[Any], str], Callable[[str], Any]]] = {
     **{kind: (str, kind) for kind in (Path, PurePath, PurePosixPath)},
 }
 _COLLECTIONS: dict[Any, Callable[[Any], Any]] = {
-    **{kind: kind for kind in (list, tuple, set, frozenset, deque)},
+    **{kind: kind for kind in (list, tuple, deque)},
+    frozenset: stable_frozenset,
     **dict.fromkeys((abc.Sequence, abc.MutableSequence, abc.Collection, abc.Iterable), list),
-    **dict.fromkeys((abc.Set, abc.MutableSet), set),
+    **dict.fromkeys((set, abc.Set, abc.MutableSet), stable_set),
 }
 _WRAPPERS = (typing.Annotated, typing.Required, typing.NotRequired, typing.Final)
 
 
-def encode(value: object, hint: Any, subject: str, *, reader_has_defaults: bool = False) -> Any:
+def encode(
+    value: object, hint: Any, subject: str, *, reader_has_defaults: bool = False, omits_defaults: bool = False
+) -> Any:
     """Return a JSON copy of a value that `decode` can read. Errors begin with `subject`."""
     try:
-        return _Conversion(to_json=True, reader_has_defaults=reader_has_defaults).convert(value, hint, subject)
+        conversion = _Conversion(to_json=True, reader_has_defaults=reader_has_defaults, omits_defaults=omits_defaults)
+        return conversion.convert(value, hint, subject)
     except RecursionError:
         raise ConversionError(f"{subject} contains itself, or is nested too deeply") from None
 
 
 def decode(data: object, hint: Any, subject: str) -> Any:
     return _DECODING.convert(data, hint, subject)
+
+
+def decode_stored(data: object, hint: Any, subject: str) -> Any:
+    """Like `decode`, but ignore unknown fields, which newer code may have stored before a rollback."""
+    return _Conversion(to_json=False, ignores_unknown=True).convert(data, hint, subject)
 
 
 def signature_of(function: Callable[..., Any]) -> inspect.Signature:
@@ -127,16 +138,18 @@ def _required_keys(kind: Any) -> frozenset[str]:
     return frozenset(key for key in kind.__required_keys__ if get_origin(hints[key]) is not typing.NotRequired)
 
 
+@dataclasses.dataclass(kw_only=True)
 class _Conversion:
     """One direction. Both share their walk through the hints, so that they accept the same shapes."""
 
-    def __init__(self, *, to_json: bool, reader_has_defaults: bool = False) -> None:
-        self._reader_has_defaults = reader_has_defaults
-        self._to_json = to_json
+    to_json: bool
+    reader_has_defaults: bool = False
+    omits_defaults: bool = False
+    ignores_unknown: bool = False
 
     def convert(self, value: Any, hint: Any, path: str) -> Any:
         if hint is Any or hint is object or isinstance(hint, typing.TypeVar | typing.ForwardRef):
-            return self._untyped(value, path) if self._to_json else value
+            return self._untyped(value, path) if self.to_json else value
         if hint in (str, int, float, bool, None, types.NoneType):
             return self._primitive(value, hint or types.NoneType, path)
         kind, arguments = get_origin(hint) or hint, get_args(hint)
@@ -179,7 +192,7 @@ class _Conversion:
     def _primitive(self, value: Any, kind: type, path: str) -> Any:
         if kind is str and type(value).__module__ == "django.utils.functional" and hasattr(value, "casefold"):
             return str(value)  # A lazy translation.
-        if kind is int and not self._to_json and isinstance(value, float) and value.is_integer():
+        if kind is int and not self.to_json and isinstance(value, float) and value.is_integer():
             return int(value)
         if not isinstance(value, (int, float) if kind is float else kind) or isinstance(value, bool) != (kind is bool):
             raise _mismatch(value, kind, path)
@@ -198,15 +211,22 @@ class _Conversion:
         if isinstance(value, abc.Iterator):  # A member that doesn't fit would consume it.
             value = list(value)
         # `datetime` is last, because it also reads a date.
-        for member in sorted(members, key=lambda each: (type(value) not in (each, get_origin(each)), each is datetime)):
+        members.sort(key=lambda each: (builtin_type(value) not in (each, get_origin(each)), each is datetime))
+        if self.ignores_unknown:
+            with suppress(ConversionError):
+                return decode(value, hint, path)
+            members.sort(key=lambda each: -_known_fields(value, each))
+        for member in members:
             try:
                 converted = self.convert(value, member, path)
             except ConversionError:
                 continue
             # A function that takes `str | Path` treats both alike, whereas `Refund | Charge` must stay apart.
-            if self._to_json and not (str in members and isinstance(converted, str)):
+            if self.to_json and not (str in members and isinstance(converted, str)):
                 read, meant = decode(converted, hint, path), decode(converted, member, path)
                 if not _is_alike(read, meant):
+                    if self.omits_defaults:
+                        return dataclasses.replace(self, omits_defaults=False).convert(value, hint, path)
                     raise ConversionError(
                         f"{path} would be read as {reprlib.repr(read)}, because members of {hint} have the same JSON; "
                         "tell them apart with a Literal field"
@@ -217,14 +237,14 @@ class _Conversion:
     def _literal(self, value: Any, choices: tuple[Any, ...], path: str) -> Any:
         for choice in choices:
             data = encode(choice, type(choice), path)
-            given, converted = (choice, data) if self._to_json else (data, choice)
+            given, converted = (choice, data) if self.to_json else (data, choice)
             if value == given and isinstance(value, bool) == isinstance(given, bool):
                 return converted
         raise _mismatch(value, f"one of {list(choices)}", path)
 
     def _text(self, value: Any, kind: type, path: str) -> Any:
         write, read = TEXT_FORMS[kind]
-        if self._to_json:
+        if self.to_json:
             if isinstance(value, kind) and not (kind is date and isinstance(value, datetime)):
                 return write(value)
         elif isinstance(value, str) or (kind is Decimal and type(value) in (int, float)):
@@ -243,7 +263,7 @@ class _Conversion:
         if len(hints) != len(items):
             raise _mismatch(value, f"{len(hints)} items", path)
         items = [self.convert(item, hints[index], f"{path}[{index}]") for index, item in enumerate(items)]
-        if not self._to_json:
+        if not self.to_json:
             return _COLLECTIONS[kind](items)
         # A repeated request must have the same content, whatever the hash seed of its process.
         return sorted(items, key=repr) if isinstance(value, set | frozenset) else items
@@ -257,7 +277,7 @@ class _Conversion:
         }
 
     def _key(self, key: Any, hint: Any, path: str) -> Any:
-        if self._to_json:
+        if self.to_json:
             data = self.convert(key, hint, path)
             text = data if isinstance(data, str) else json.dumps(data)
             if hint is not str and _DECODING._key(text, hint, path) != key:
@@ -276,37 +296,65 @@ class _Conversion:
             member = kind(tuple(value) if isinstance(value, list) else value)
         except ValueError:
             raise _mismatch(value, f"one of {[each.value for each in kind]}", path) from None
-        return self._untyped(member.value, path) if self._to_json else member
+        return self._untyped(member.value, path) if self.to_json else member
 
     def _model(self, value: Any, kind: Any, path: str) -> Any:
         try:
-            if not self._to_json:
+            if not self.to_json:
                 return _models.read(value, kind)
             # A subclass would lose its own fields.
             if hasattr(kind, "model_fields") and not (
                 isinstance(value, kind) and type(value).model_fields.keys() == kind.model_fields.keys()
             ):
                 raise _mismatch(value, kind, path)
-            return _models.write(value, kind, reader_has_defaults=self._reader_has_defaults)
+            return _models.write(value, kind, reader_has_defaults=self.reader_has_defaults)
         except ValueError as error:
             raise ConversionError(f"{path} is not a valid {kind.__name__}: {error}") from None
 
     def _record(self, value: Any, kind: Any, arguments: tuple[Any, ...], path: str) -> Any:
         hints = _fields_of(kind, arguments)
         is_dict = issubclass(kind, dict)
-        if self._to_json and not is_dict:
+        if self.to_json and not is_dict:
             # A subclass would lose its own fields.
             if type(value) is not kind:
                 raise _mismatch(value, kind, path)
             value = {name: getattr(value, name) for name in hints}
+            if self.omits_defaults:
+                value = {name: item for name, item in value.items() if not _is_default(kind, name, hints[name], item)}
         if not isinstance(value, dict):
             raise _mismatch(value, kind, path)
+        if self.ignores_unknown and (known := {name: item for name, item in value.items() if name in hints}):
+            value = known
         if unknown := [name for name in value if name not in hints]:
             raise ConversionError(f"{path} has the unknown field {unknown[0]!r}; expected {', '.join(hints)}")
         if is_dict and (missing := _required_keys(kind) - value.keys()):
             raise ConversionError(f"{path} lacks the field {min(missing)!r}")
         fields = {name: self.convert(item, hints[name], f"{path}.{name}") for name, item in value.items()}
-        return fields if self._to_json or is_dict else _construct(kind, fields, path)
+        return fields if self.to_json or is_dict else _construct(kind, fields, path)
+
+
+def _known_fields(data: object, hint: Any) -> int:
+    if isinstance(data, list) and get_args(hint):
+        return sum(_known_fields(item, get_args(hint)[0]) for item in data)
+    names: Any = getattr(hint, "__dataclass_fields__", None) or getattr(hint, "__annotations__", ())
+    return sum(name in names for name in data) if isinstance(data, dict) else 0
+
+
+def _is_default(kind: Any, name: str, hint: Any, value: object) -> bool:
+    """Return whether a field has a constant default value. The tag of a union's member is always written."""
+    default = getattr(kind, "_field_defaults", {}).get(name, dataclasses.MISSING)
+    if (field := getattr(kind, "__dataclass_fields__", {}).get(name)) and field.init:
+        default = field.default_factory() if field.default_factory in (list, dict, set, tuple) else field.default
+    is_tag = get_origin(hint) is typing.Literal and len(get_args(hint)) == 1
+    # A default such as `date.today()` or `uuid4()` differs between processes.
+    is_constant = isinstance(default, str | int | float | Decimal | timedelta | Enum) or default in (
+        None,
+        (),
+        [],
+        {},
+        set(),
+    )
+    return is_constant and not is_tag and value == default and repr(value) == repr(default)
 
 
 def _is_alike(read: Any, meant: Any) -> bool:

@@ -14,7 +14,7 @@ from . import _app, _hooks
 from ._errors import ApiError, ScheduledDbError
 from ._test_clock import waiting_for_slow_handlers
 from ._test_process import running_node
-from ._threads import WORK
+from ._threads import WORK, is_on_event_loop
 from ._transport import Settings, Transport
 from ._wire import Duration, Json, duration_text, time_text
 from ._worker import handlers
@@ -83,7 +83,7 @@ class TestNode:
         Args:
             raise_errors: Whether to raise the first exception of a handler afterward. Clear it to test retries.
         """
-        if asyncio._get_running_loop():
+        if is_on_event_loop():
             raise RuntimeError("this call would block the event loop; use aadvance and aresult in an async test")
         for app in self._apps():
             for hook in handlers.pending_process_hooks(app):

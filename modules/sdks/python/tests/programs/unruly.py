@@ -8,6 +8,7 @@ import signal
 import socket
 import subprocess
 import time
+from contextlib import suppress
 from pathlib import Path
 
 from scheduled_db import App, current_job
@@ -74,9 +75,61 @@ def pooled() -> list[int]:
 
 
 @app.task
-def many_steps() -> list[int]:
-    pids = []
-    while len(set(pids)) < 2:
-        pids.append(current_job().step("work", lambda: time.sleep(0.2) or os.getpid()))
+def insert_rows() -> int:
+    from sqlalchemy import create_engine, text
+    from sqlalchemy.orm import Session
+
+    def insert(number: int) -> None:
+        session.execute(text("insert into numbers values (:number)"), {"number": number})
+        if number == 2:
+            await_file("go")
+
+    with Session(create_engine("sqlite://")) as session, session.begin():
+        session.execute(text("create table numbers (number)"))
+        for number in range(6):
+            current_job().step(f"insert {number}", insert, number)
+        return session.scalar(text("select count(*) from numbers"))
+
+
+@app.task
+def swallow() -> str:
+    if Path("started").exists():
+        return "finished"
+    with suppress(BaseException):
         publish("started")
-    return pids
+        await_file("never")
+    return "interrupted"
+
+
+@app.task
+async def aswallow() -> str:
+    if Path("started").exists():
+        return "finished"
+    with suppress(BaseException):
+        await forever()
+    return "interrupted"
+
+
+@app.task
+def list_sets(users: set[str]) -> list:
+    def load() -> frozenset[str]:
+        return frozenset(users)
+
+    job = current_job()
+    sets = [users, job.step("typed", load), untyped := job.step("untyped", lambda: set(users)), untyped - {"zed"}]
+    listed = [str(hash("seed")), *map(list, sets)]
+    first = job.step("first", lambda: listed)
+    job.sleep("next process", 0)
+    return [first, listed]
+
+
+@app.task(retry={"max_attempts": 2, "initial_backoff": "100ms"})
+def crash_in_steps() -> str:
+    def work(name: str) -> None:
+        if not Path(name).exists():
+            publish(name)
+            crash()
+
+    for name in "abc":
+        current_job().step(name, work, name)
+    return "finished"

@@ -3,69 +3,40 @@
 A handler can catch anything, so a suspension or a misuse is recorded here before it is raised. From then on, no step
 starts, and the record decides the outcome.
 
-A failure that the handler has caught is stored before the next step or wait, so that later passes take the same path.
-Until a wait follows, it is provisional, because that step may be in a `finally` block: if the handler then raises the
-failure or snoozes, a note revokes it, and its step runs again.
+A failure that the handler has caught is stored before the next step's work or wait begins, so that later passes take
+the same path.
 """
 
 import hashlib
+import itertools
+import math
 import threading
-from collections import Counter
-from collections.abc import Iterator
-from contextlib import contextmanager
-from contextvars import ContextVar
-from dataclasses import dataclass, field
+from collections.abc import Collection, Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
 from typing import Any, TypeVar
 
-from .. import _hooks
-from .._errors import ApiError, ConversionError, JobFailure, JobStopped, JobSuspension, chain_of, summary_of
+from .. import _hooks, _open_writes
+from .._errors import (
+    ApiError,
+    ConversionError,
+    JobFailure,
+    JobStopped,
+    JobSuspension,
+    WaitTimeoutError,
+    summary_of,
+)
 from .._lease import Lease
 from .._logs import warn_once
 from .._task import MAX_VALUE_BYTES
 from .._wire import Json, dumps, present
 from . import step_values, stored_errors
-from .journal import MAX_STEPS, RETRY_NOTE, Journal, Key
+from .calls import Call, Scope, running_step, stored_name
+from .journal import MAX_STEPS, NESTING, Journal, Key, id_of, rank_of
 
 E = TypeVar("E", bound=BaseException)
-MAX_NAME_LENGTH = 128
-_NESTING = "»"
-
-
-@dataclass
-class _Scope:
-    """Numbers the uses of names in the handler, or in one run of a step."""
-
-    uses: Counter[str] = field(default_factory=Counter)
-    successes: Counter[str] = field(default_factory=Counter)
-    pending: set[str] = field(default_factory=set)
-
-
-@dataclass(eq=False)
-class Call:
-    """One use of a step or a wait."""
-
-    kind: str
-    key: Key
-    # Stays the same when a failed step is tried again.
-    identity: str = ""
-    outer: "Call | None" = None
-    # The number of failures that the handler had seen when it made the call.
-    failures_before: int = 0
-    inner: _Scope = field(default_factory=_Scope)
-    hint: Any = Any
-    # What a blocked call needs: a wait in the API's form, or another pass after a delay.
-    wait: Json | None = None
-    delay: str | None = None
-
-
-@dataclass
-class _Failure:
-    call: Call
-    error: Exception
-    rank: float
-
-
-running_step: ContextVar[Call | None] = ContextVar("scheduled_db.step", default=None)
+_MAX_REPEATED_MARKS = 16
+_MAX_CONCURRENT_REPORTS = 32
 
 
 class HandlerPass:
@@ -73,16 +44,50 @@ class HandlerPass:
         self.lease = lease
         self.journal = Journal(lease.granted)
         self.suspension: list[Call] = []
+        # Whether the suspension has interrupted a busy branch, so that the next pass follows at once.
+        self.continues = False
         self.fatal: BaseException | None = None
         self.has_progress = False
         self.has_ended = False
         # The number of branches that are reading the results of children.
         self.reads = 0
-        self._scope = _Scope()
+        self._scope = Scope()
         self._keys = set(self.journal.entries)
-        self._failures: list[_Failure] = []
-        self._settled_errors: list[BaseException] = []
+        # The steps whose failures the handler has seen, those that no call has followed, and those that one has.
+        self.failures: list[Call] = []
+        self.unhandled: list[Call] = []
+        self.unstored: list[Call] = []
+        self.settled_errors: list[BaseException] = []
+        self.interrupted_step: str | None = None
+        self.has_run_failed_step = False
+        self.last_start_rank = -1.0
+        self._last_failure_rank = 0.0
+        self._changed_names: set[str] = set()
+        self._is_budget_reset = False
+        # Counts failures, starts of steps and reads of `is_last_attempt`, to tell which came first.
+        self._moments = itertools.count(1)
+        self._started_at = self._read_true_at = 0
+        self._last_read = False
         self._lock = threading.Lock()
+        self._report_slots = threading.Semaphore(_MAX_CONCURRENT_REPORTS)
+        self._marks_lock = threading.Lock()
+
+    @property
+    def _is_budget_spent(self) -> bool:
+        granted = self.lease.granted
+        return bool(granted.get("last_attempt") and not (self._is_budget_reset and granted.get("failures")))
+
+    def read_is_last_attempt(self) -> bool:
+        """Return whether a failure is final. That stays so while the handler undoes a last attempt's failure."""
+        self._last_read = self._is_budget_spent or bool(self.failures and self.failures[-1].is_last)
+        if self._last_read:
+            self._read_true_at = next(self._moments)
+        return self._last_read
+
+    def has_acted_on_last_attempt(self, cause: Call | None) -> bool:
+        if cause and self._read_true_at > cause.failed_at:
+            return True
+        return self._last_read and self._started_at > max(self._read_true_at, cause.failed_at if cause else 0)
 
     def idempotency_key(self, identity: str) -> str:
         granted = self.lease.granted
@@ -98,7 +103,7 @@ class HandlerPass:
 
     def settled(self, error: E) -> E:
         """Mark an error that every retry would get again, so that it is final unless the handler catches it."""
-        self._settled_errors.append(error)
+        self.settled_errors.append(error)
         return error
 
     def warn(self, predicate: str) -> None:
@@ -140,32 +145,46 @@ class HandlerPass:
         outer = running_step.get()
         self._check(kind, name, outer)
         if kind == "snooze":
-            yield Call(kind, ("", 0), failures_before=len(self._failures))
+            yield Call(kind, ("", 0), failures_before=len(self.failures))
             return
         scope = outer.inner if outer else self._scope
-        name = name if kind == "event" else _stored_name(name, outer)
+        name = name if kind == "event" else stored_name(name, outer)
         with self._lock:
             key = self._next_key(kind, name, scope)
-        identity = f"{name} {_NESTING}{scope.successes[name] + 1}" if scope.successes[name] else name
+        identity = f"{name} {NESTING}{scope.successes[name] + 1}" if scope.successes[name] else name
+        call = Call(kind, key, id_of(*key), identity, outer, len(self.failures))
         try:
-            yield Call(kind, key, identity, outer, len(self._failures))
+            yield call
             scope.successes[name] += 1
-        except Exception:
-            if outer:  # The failure of a nested step isn't stored.
+            if self.failures and self.failures[-1].key[0] == name:
+                self.failures[-1].is_last = False
+        except BaseException as error:
+            if kind == "event":
+                # Only a timeout ends a use. Until then, all waits for the event share it.
+                if isinstance(error, WaitTimeoutError):
+                    scope.uses[name] = key[1]
+            elif (outer or call.is_withdrawn) and scope.uses[name] == key[1]:  # Neither is stored.
                 scope.uses[name] -= 1
             raise
         finally:
             scope.pending.discard(name)
 
-    def _next_key(self, kind: str, name: str, scope: _Scope) -> Key:
+    def _next_key(self, kind: str, name: str, scope: Scope) -> Key:
         if kind == "event" and scope.successes[name]:
             raise self.reject(f'the event "{name}" is awaited twice, but has one value; use a name such as "{name}-2"')
         if name in scope.pending and kind in ("step", "children"):
             raise self.reject(f'the step name "{name}" is used twice at the same time; add an ID to the name')
-        scope.uses[name] += 1
-        while (name, scope.uses[name]) in self.journal.revoked:
-            scope.uses[name] += 1
-        key = (name, 1 if kind == "event" else scope.uses[name])
+        key = (name, scope.uses[name] + 1)
+        while key in self.journal.revoked:
+            key = (name, key[1] + 1)
+        if kind != "event":
+            scope.uses[name] = key[1]
+        elif key[1] > 1 and not self.journal.entries.get((name, 1), {}).get("timed_out"):
+            key = (name, 1)
+        elif key[1] > 1 and not self.journal.marks.are_supported:
+            raise self.fail(
+                JobFailure(f'repeating the wait for "{name}" needs release 1.4 on all nodes of the cluster')
+            )
         stored_kind = self.journal.entries.get(key, {}).get("kind", kind)
         if stored_kind.replace("failure", "step") != kind:
             raise self.reject(
@@ -174,35 +193,94 @@ class HandlerPass:
         self._keys.add(key)
         if len(self._keys) > MAX_STEPS or scope.uses[name] > MAX_STEPS:
             raise self.reject(f'the step "{name}" exceeds the limit of {MAX_STEPS} steps; use children for more work')
-        self.journal.unreached.pop(key, None)
         scope.pending.add(name)
         return key
 
-    def hand_back(self, call: Call) -> bool:
-        """Block a new step if the worker is shutting down, so that another worker continues at once."""
-        if self.lease.host.is_draining and self.lease.granted.get("shutdown_returns") and not call.outer:
-            call.delay = "0s"
-        return call.delay is not None
+    def describe(self, call: Call, work: partial[Any]) -> None:
+        """Read a step's return hint, and warn if the uses of its name have moved to other items."""
+        call.hint = step_values.hint_of(work)
+        name, marks = call.key[0], self.journal.marks
+        if digest := step_values.digest_of(work):
+            if call.key not in self.journal.entries:
+                marks.add("a", call.id, digest, into=call.marks)
+            elif digest not in marks["a"].get(call.id, [digest]):
+                self._changed_names.add(name)
+        if name in self._changed_names and ((name, 2) in self.journal.entries or self._scope.successes[name]):
+            self._changed_names.discard(name)
+            self.warn(
+                f'repeats the step "{name}" with other arguments than in an earlier pass, so it may skip or repeat '
+                "items; put each item's ID in the name"
+            )
 
     @contextmanager
     def working(self, call: Call) -> Iterator[None]:
+        self._started_at = next(self._moments)
+        self.has_run_failed_step |= call.key[0].replace("\n", " ") == self.lease.granted.get("failed_step")
+        if call.outer and f" {NESTING} " not in call.key[0]:  # A shortened name doesn't show its nesting.
+            self.journal.marks.add("f", call.id)
+        if call.outer and (caught := call.outer.failed_inner) and caught.key != call.key:
+            self.warn(
+                "continues after a step inside another has failed. That failure isn't stored, so a retry can take "
+                "another path; catch the error inside the inner step, and return a value"
+            )
+        self.lease.note_step(call.key[0])
         token = running_step.set(call)
         try:
             yield
+            if call.outer:
+                call.outer.failed_inner = None
         except BaseException as error:
             if self.lease.stop_reason:
                 # The step was interrupted, so the handler must not continue as if it had failed.
                 self.fail(error)
-            elif isinstance(error, Exception) and not call.outer:
+                self.interrupted_step = self.interrupted_step or call.key[0]
+            elif call.outer:
+                call.error, call.outer.failed_inner = error, call
+            elif isinstance(error, Exception):
                 self.lease.log(f'The step "{call.key[0]}" failed: {summary_of(error)}')
-                rank = self.journal.cursor + (len(self._failures) + 1) / (MAX_STEPS + 1)
-                self._failures.append(_Failure(call, error, rank))
             raise
         finally:
             running_step.reset(token)
+            self.lease.note_step(call.outer.key[0] if call.outer else None)
+
+    def rank_failure(self, call: Call) -> None:
+        if call.rank == math.inf:
+            call.rank = self._last_failure_rank = max(self.journal.cursor, self._last_failure_rank) + 1 / (
+                MAX_STEPS + 1
+            )
+
+    def note_failure(self, call: Call, error: E) -> E:
+        """Record a failure that the handler is about to see."""
+        call.error, call.failed_at, call.is_last = error, next(self._moments), self._is_budget_spent
+        if entry := self.journal.entries.get(call.key):
+            call.rank = rank_of(entry)
+            call.is_last |= entry["result"].get("last", False)
+        else:
+            self.rank_failure(call)
+            self.unhandled.append(call)
+        self.failures.append(call)
+        return error
+
+    def handle_failures(self, call: Call, excluded: Collection[Call] = ()) -> None:
+        """Note that the handler has continued after its failures, so that they must be stored."""
+        if self.unhandled and call.kind != "snooze" and not call.outer:
+            with self._lock:
+                for each in self.failures[: call.failures_before]:
+                    if each in self.unhandled and each not in excluded:
+                        self.unstored.append(each)
+                        self.unhandled.remove(each)
+
+    def cancellation_of(self, call: Call) -> Json | None:
+        entry = self.journal.entries.get(call.key)
+        return entry["result"].get("cancelled") if entry and entry["kind"] == "failure" else None
 
     def encoded(self, call: Call, value: object) -> Any:
         """Convert a step's value. A failure is final, because each retry would repeat the work."""
+        if _open_writes.exist():
+            self.warn(
+                "finishes a step while a SQLAlchemy transaction has uncommitted writes, so a rollback could undo work "
+                "that is stored as finished; commit inside the step"
+            )
         subject = f'the value of the step "{call.key[0]}"'
         try:
             data = step_values.stored(value, call.hint, subject)
@@ -215,17 +293,17 @@ class HandlerPass:
         return data
 
     def store(self, call: Call, data: object) -> None:
-        self._store_failures(self._failures[: call.failures_before], provisional=True)
-        self._store(call.key, data, "step")
+        self.store_entry(call, data, "step")
         self.has_progress = True
+        self._is_budget_reset |= not self.journal.marks.are_supported
 
     def value_of(self, call: Call) -> Any:
         """Return a finished step's value, or raise its failure. The first pass gets the same copy as later ones."""
+        if call.error:
+            raise self.note_failure(call, call.error)
         entry = self.journal.entries[call.key]
         if entry["kind"] == "failure":
-            error = stored_errors.recreated(entry["result"])
-            self._failures.append(_Failure(call, error, 0))
-            raise error
+            raise self.note_failure(call, stored_errors.recreated(entry["result"]))
         try:
             return step_values.restored(
                 entry.get("result"), call.hint, f'the stored value of the step "{call.key[0]}"', self.lease.app
@@ -234,20 +312,37 @@ class HandlerPass:
             self.fail(error)
             raise
 
-    def _store(self, key: Key, data: object, kind: str) -> None:
-        fields = {"name": key[0], "use": key[1], "result": data}
-        response = self.report(f'the step "{key[0]}"', fields | {"action": "step", "failure": kind == "failure"})
-        with self._lock:
-            self.journal.add(
-                fields | {"kind": kind, "done": True, "order": response["order"], "result": response.get("result")}
-            )
+    def store_entry(self, call: Call, data: object, kind: str) -> None:
+        fields = {"name": call.key[0], "use": call.key[1], "result": data}
+        response = self._report(
+            f'the step "{call.key[0]}"', fields | {"action": "step", "failure": kind == "failure"}, call.marks
+        )
+        self.journal.add(
+            fields | {"kind": kind, "done": True, "order": response["order"], "result": response.get("result")}
+        )
 
-    def report(self, subject: str, fields: Json) -> Json:
-        with self.requesting(subject):
-            response = self.lease.report(fields | {"after": self.journal.cursor})
-        with self._lock:
-            for entry in response.get("steps", ()):
-                self.journal.add(entry)
+    def flush(self) -> None:
+        """Store the caught failures and the marks."""
+        self.store_failures(self.unstored)
+        if self.journal.marks.unsent:
+            self.begin_waits([])
+
+    def begin_waits(self, waits: list[Json]) -> Json:
+        self.store_failures(self.unstored)
+        return self._report("a wait", {"action": "wait", "waits": waits})
+
+    def _report(self, subject: str, fields: Json, own_marks: Collection[str] = ()) -> Json:
+        unsent = self.journal.marks.unsent
+        with self._report_slots, ExitStack() as turn, self.requesting(subject):
+            # Concurrent reports repeat a few unconfirmed marks, but wait for the report that carries many.
+            turn.enter_context(self._marks_lock)
+            if len(marks := unsent.union(own_marks)) <= _MAX_REPEATED_MARKS:
+                turn.close()
+            response = self.lease.report(fields | present(after=self.journal.cursor, marks=sorted(marks) or None))
+            unsent -= marks
+        self._is_budget_reset |= response.get("budget_reset", bool(response.get("steps")))
+        for entry in response.get("steps", ()):
+            self.journal.add(entry)
         return response
 
     @contextmanager
@@ -261,96 +356,21 @@ class HandlerPass:
             self.fail(error)
             raise
 
-    def _store_failures(self, failures: list[_Failure], *, provisional: bool) -> None:
-        for failure in failures:
-            if failure.call.key not in self.journal.entries:
-                record = stored_errors.stored(failure.error)
-                if lost := stored_errors.lost_parts(failure.error, record):
+    def store_failures(self, failures: list[Call], *, provisional: bool = True) -> None:
+        for call in list(failures):
+            if call.key not in self.journal.entries:
+                error = (
+                    call.error if isinstance(call.error, Exception) else TimeoutError("the handler cancelled the step")
+                )
+                record = stored_errors.stored(error)
+                if lost := stored_errors.lost_parts(error, record):
                     self.warn(
                         f"catches a {record['name']} from a step, which later passes get without {', '.join(lost)}; "
                         "if it depends on that, catch the error inside the step and return a value"
                     )
-                self._store(failure.call.key, record | {"rank": failure.rank, "provisional": provisional}, "failure")
-
-    def _revoke(self, failures: list[_Failure]) -> list[Key]:
-        journal = self.journal
-        stored = [each.call.key for each in failures if each.call.key in journal.entries]
-        keys = sorted(
-            {key for first in stored if not journal.is_permanent(first) for key in journal.last_failures(first)}
-        )
-        if keys:
-            retried = [{"name": name, "use": use} for name, use in keys]
-            note = {"name": "Retry", "message": "these failed steps run again", "retried": retried}
-            self._store((RETRY_NOTE, journal.next_note), note, "failure")
-        return keys
-
-    def suspension_report(self) -> Json:
-        """Store the caught failures. A handler that waits has acted on them, whereas one that snoozes retries."""
-        waiting = [call for call in self.suspension if call.wait]
-        delays = [call.delay for call in self.suspension if call.delay]
-        handled = len(self._failures)
-        if any(call.kind == "snooze" for call in self.suspension):
-            handled = max((call.failures_before for call in waiting), default=0)
-        self._store_failures(self._failures[:handled], provisional=not waiting)
-        self._revoke(self._failures[handled:])
-        if waiting and self.lease.granted.get("hold_key_unset"):
-            self.warn(
-                "waits while its job has a concurrency key, so other jobs with that key can run in between; "
-                "set hold_key to True to keep the key, or to False to accept this"
-            )
-        delay = "0s" if "0s" in delays else next(iter(delays), None)
-        waits = list({call.key: call.wait for call in waiting}.values())
-        return present(action="suspend", waits=waits if waits or delay == "0s" else None, delay=delay)
-
-    def failure_report(self, error: BaseException, report: Json) -> Json:
-        """Revoke the failures that have caused an error, and amend or replace the error's report.
-
-        An error of the handler's own can be a reaction to them, as in "3 items failed", or be unrelated. It counts as
-        a reaction if it is final, or once a later attempt gets no further.
-        """
-        if self.lease.stop_reason:
-            return report
-        chain = chain_of(error)
-        # The nearest cause is first. Others may only be the context, as when a step in an `except` block fails.
-        causes = [each for link in chain for each in self._failures if each.error is link]
-        raised = [error, error.__cause__, *getattr(error, "exceptions", ())]
-        if any(each in raised for each in self._settled_errors):
-            report["final"] = True
-        if causes:
-            causes = [each for each in causes if each.error in raised] or causes[:1]
-            key = causes[0].call.key
-            report["step"] = key[0]
-            if causes[0].error in raised and key in self.journal.entries and self.journal.is_permanent(key):
-                message = (
-                    f'the step "{key[0]}" failed before a wait, so only a restart runs it again: {report["error"]}'
+                record |= present(
+                    rank=call.rank, provisional=provisional, last=call.is_last or None, cancelled=call.cancellation
                 )
-                return {"action": "fail", "final": True, "error": message, "stack_trace": report["stack_trace"]}
-        elif not self.fatal:
-            is_final = report.get("final")
-            causes = [
-                each for each in self._failures if is_final or (not self.has_progress and self._is_old(each.call.key))
-            ]
-        revoked = self._revoke(causes)
-        if revoked and not report.get("final"):
-            self.warn(
-                "raises after a step has failed and later steps have run. The failed step will run again, but no "
-                "stored step will. If the later steps undo work, raise JobFailure(final=True) after them"
-            )
-            if any(map(self._is_old, revoked)):
-                # This pass has only replayed the failure of an earlier attempt.
-                return {"action": "suspend", "waits": [], "delay": "0s"}
-        return report
-
-    def _is_old(self, key: Key) -> bool:
-        attempt = self.lease.granted["attempt"]
-        return bool(self.journal.entries.get(key, {}).get("attempt", attempt) < attempt)
-
-
-def _stored_name(name: str, outer: Call | None) -> str:
-    """Qualify a nested step's name, because later passes skip it, and would number its other uses differently."""
-    name = name.replace(_NESTING, _NESTING * 2)
-    if outer:
-        name = f"{outer.identity} {_NESTING} {name}"
-    if len(name.encode("utf-16-le", "replace")) > 2 * MAX_NAME_LENGTH:
-        return f"{name[:50]}…{hashlib.sha256(dumps(name)).hexdigest()[:24]}"
-    return name
+                self.store_entry(call, record, "failure")
+            with suppress(ValueError):
+                self.unstored.remove(call)

@@ -1,14 +1,15 @@
 """Runs the steps and waits of a synchronous handler. Any thread can run steps, but only the handler's own can wait."""
 
-import asyncio
 import inspect
 import threading
 from collections.abc import Callable
-from typing import Any, NoReturn
+from functools import partial
+from typing import Any
 
 from .._errors import JobSuspension
-from .handler_pass import Call, HandlerPass
-from .step_values import hint_of
+from .._threads import is_on_event_loop
+from .calls import Call
+from .handler_pass import HandlerPass
 from .waits import Wait
 
 
@@ -17,20 +18,24 @@ class SyncSteps:
         self._pass = handler_pass
         self._is_handler_thread = threading.get_ident() == handler_pass.lease.thread
 
-    def step(self, name: str, work: Callable[[], Any]) -> Any:
-        if not self._is_handler_thread and asyncio._get_running_loop():
+    def step(self, name: str, work: partial[Any]) -> Any:
+        if not self._is_handler_thread and is_on_event_loop():
             raise self._pass.reject(f'step("{name}") would block the event loop; use await job.astep(...)')
         with self._pass.call("step", name) as call:
-            call.hint = hint_of(work)
+            self._pass.describe(call, work)
             if not self._pass.journal.finished(call.key):
                 self._run(call, work)
             return self._pass.value_of(call)
 
     def _run(self, call: Call, work: Callable[[], Any]) -> None:
-        if self._is_handler_thread and self._pass.hand_back(call):
-            self._suspend(call)
-        with self._pass.working(call):
-            value = work()
+        self._store_failures(call)
+        try:
+            with self._pass.working(call):
+                value = work()
+        except Exception as error:
+            if not call.outer:
+                self._pass.note_failure(call, error)
+            raise
         with self._pass.lease.shielded():
             if inspect.iscoroutine(value):
                 value.close()
@@ -46,9 +51,15 @@ class SyncSteps:
         with self._pass.call(wait.kind, wait.name) as call:
             if entry := self._pass.journal.finished(call.key):
                 return wait.value(self._pass, entry)
+            if wait.kind == "children":
+                self._store_failures(call)
             wait.begin(self._pass, call)
-            self._suspend(call)
+            self._pass.suspension = [call]
+            raise JobSuspension
 
-    def _suspend(self, call: Call) -> NoReturn:
-        self._pass.suspension = [call]
-        raise JobSuspension
+    def _store_failures(self, call: Call) -> None:
+        self._pass.handle_failures(call)
+        if self._pass.unstored:
+            with self._pass.lease.shielded():
+                self._pass.flush()
+            self._pass.require_active()

@@ -10,8 +10,9 @@ from .._resources import new_job
 from .._task import NewJob
 from .._values import decode
 from .._wire import Duration, Json, delay_text, dumps, present, route, time_text
+from .calls import MAX_NAME_LENGTH, Call
 from .groups import ChildGroup, ChildJobs
-from .handler_pass import MAX_NAME_LENGTH, Call, HandlerPass
+from .handler_pass import HandlerPass
 
 _MIN_WAIT_SECONDS = 1
 _MAX_CHILDREN = 100_000
@@ -64,7 +65,7 @@ class Event(Wait):
         self._timeout = delay_text("timeout", timeout, _MIN_WAIT_SECONDS)
 
     def begin(self, handler_pass: HandlerPass, call: Call) -> None:
-        call.wait = {"event": self.name, "timeout": self._timeout}
+        call.wait = present(event=self.name, timeout=self._timeout, use=call.key[1] if call.key[1] > 1 else None)
 
     def value(self, handler_pass: HandlerPass, entry: Json) -> Any:
         if entry.get("timed_out"):

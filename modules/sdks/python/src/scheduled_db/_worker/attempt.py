@@ -39,6 +39,7 @@ class Attempt:
         self.abandoned_at = math.inf
         # Whether no handler of the job has ended in time since this one was abandoned.
         self.is_job_hanging = True
+        self.running_step: str | None = None
         self.status: Json = {}
         self.log = ""
         self.sent_log = ""

@@ -87,6 +87,14 @@ class Child:
     def has_exited(self) -> bool:
         return self._process.exitcode is not None
 
+    def read_steps(self) -> None:
+        def note(token: str, name: str | None) -> None:
+            if attempt := self.attempts.get(token):
+                attempt.running_step = name
+
+        while self.control.read(note):
+            pass
+
     def dismiss(self) -> None:
         """Let an idle process exit by itself."""
         if self.dismissed_at == math.inf:
@@ -109,6 +117,7 @@ class Child:
         self._kill_group()
         while self.work.read(self._on_message):
             pass
+        self.read_steps()
         status = self._process.exitcode
         for resource in (self.work, self.control, self._lifeline, self._process):
             resource.close()

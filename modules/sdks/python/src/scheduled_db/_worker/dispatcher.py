@@ -46,9 +46,6 @@ class Runner(Protocol):
 
     def stop(self, attempt: Attempt, reason: StopReason) -> None: ...
 
-    def drain(self) -> None:
-        """Make resumable handlers return to the queue at their next step."""
-
 
 class Dispatcher:
     def __init__(
@@ -256,7 +253,6 @@ class Dispatcher:
         """Stop polling, give the handlers `timeout` seconds, stop the rest, and report their outcomes."""
         self._is_stopping = True
         self._synchronizer.cancel()
-        self._runner.drain()
         polls = self._loop.create_task(self.poller.stop())
 
         def have_ended() -> bool:

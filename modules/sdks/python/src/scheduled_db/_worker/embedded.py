@@ -46,7 +46,6 @@ class LocalRunner:
         stop_timeout: float,
         execute: Callable[[Invocation], None],
     ) -> None:
-        self.is_draining = False
         self._app = app
         self._concurrency = concurrency
         self._execute = execute
@@ -95,9 +94,6 @@ class LocalRunner:
     def stop(self, attempt: Attempt, reason: StopReason) -> None:
         if found := self._leases.get(attempt.token):
             found[1].stop(reason)
-
-    def drain(self) -> None:
-        self.is_draining = True
 
     def notify(self, kind: str, token: str, value: Any) -> None:
         if kind == "end":

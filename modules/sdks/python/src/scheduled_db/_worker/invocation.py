@@ -20,11 +20,12 @@ from contextlib import (
 from email.utils import parsedate_to_datetime
 from typing import Any
 
-from .. import _hooks
+from .. import _hooks, _open_writes
 from .._errors import ConversionError, JobFailure, JobStopped, JobSuspension, summary_of
 from .._job import Job, running_job
 from .._lease import Lease
 from .._logs import log, warn_once
+from .._steps import outcomes
 from .._steps.async_steps import AsyncSteps
 from .._task import AsyncTask
 from .._threads import WORK
@@ -81,7 +82,13 @@ class Invocation:
                     self._keep(await self._job._async_steps.run(self._call))
         except BaseException as error:
             raised = error
-        if raised is not None or handler_pass.suspension or handler_pass.fatal:
+        if (
+            raised is not None
+            or handler_pass.suspension
+            or handler_pass.fatal
+            or handler_pass.unhandled
+            or handler_pass.unstored
+        ):
             await asyncio.shield(WORK.run(self._end, raised))  # It may have to store failures.
         else:
             self._end(None)
@@ -91,13 +98,17 @@ class Invocation:
             raise LookupError(f"the task {self._job.handler} was removed after the worker started; restart the worker")
         args, kwargs = self._task._parameters.arguments(self._job.data)
         self._result_hint = self._task._parameters.result
+        _open_writes.watch()
         return self._task.function(*args, **kwargs)
 
     def _call_interruptibly(self) -> Any:
         try:
             self.lease.thread = threading.get_ident()
             self.lease.raise_if_stopped()
-            return self._call()
+            value = self._call()
+            if self.lease.was_interrupted and self.lease.stop_reason == "shutdown":
+                raise JobStopped("shutdown")  # The handler has swallowed its interrupt, and may not have finished.
+            return value
         finally:
             self.lease.thread = None
 
@@ -134,13 +145,15 @@ class Invocation:
         self.lease.host.notify("end", self.lease.token, report)
 
     def _report(self, error: BaseException | None) -> Json:
-        if handler_pass := self._job._pass:
+        if self._job._pass or "failed_step" in self.lease.granted:
+            handler_pass = self._job._open_pass()
             handler_pass.has_ended = True
             error = handler_pass.fatal or error
             if error is not None:
-                return handler_pass.failure_report(error, self._failure(error))
+                return outcomes.failure_report(handler_pass, error, self._failure(error))
             if handler_pass.suspension:
-                return handler_pass.suspension_report()
+                return outcomes.suspension_report(handler_pass)
+            outcomes.before_completion(handler_pass)
         if error is not None:
             return self._failure(error)
         if self._result is not None and len(dumps(self._result)) > _MAX_RESULT_BYTES:

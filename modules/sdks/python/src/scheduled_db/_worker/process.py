@@ -28,6 +28,9 @@ from .._wire import dumps
 from . import handlers
 from .invocation import Invocation
 
+# They must fit into a socket's buffer, which has only 8 KB on macOS.
+_MAX_UNREAD_NOTES = 64 if sys.platform == "linux" else 8
+
 
 def load(target: str) -> App:
     """Import the application that the command line names."""
@@ -53,7 +56,7 @@ def main(
     control.set_inheritable(False)
     _detach(lifeline.fileno())
     multiprocessing.set_start_method(None, force=True)  # The application may choose its own.
-    host = _Host(work, concurrency == 1, max_memory)
+    host = _Host(work, control, concurrency == 1, max_memory)
     threading.Thread(target=host.obey, args=[control], name="scheduled-db-control", daemon=True).start()
     app = load(target)
     handlers.run_process_hooks(app, handlers.BACKGROUND_LOOP)
@@ -97,9 +100,10 @@ def _resident_bytes() -> int:
 
 
 class _Host:
-    def __init__(self, work: socket.socket, is_single: bool, max_memory: int | None) -> None:
-        self.is_draining = False
+    def __init__(self, work: socket.socket, control: socket.socket, is_single: bool, max_memory: int | None) -> None:
         self._work = work
+        self._control = control
+        self._notes = 0
         self._is_single = is_single
         self._max_memory = max_memory
         self._pid = os.getpid()
@@ -131,6 +135,7 @@ class _Host:
             lease.interrupt()
 
     def _register(self, lease: Lease) -> Lease:
+        lease.note_step = functools.partial(self._note_step, lease.token)
         with self._lock:
             self._leases[lease.token] = lease
             for token, reason in self._early_stops:
@@ -138,15 +143,22 @@ class _Host:
                     lease.stop(reason)
         return lease
 
+    def _note_step(self, token: str, name: str | None) -> None:
+        """Write to `control`, which the supervisor reads only on request, so that a step doesn't wake it."""
+        if os.getpid() == self._pid:
+            with self._write_lock:
+                self._control.sendall(dumps([token, name]) + b"\n")
+                self._notes += 1
+                if self._notes % _MAX_UNREAD_NOTES == 0:
+                    self.notify("steps", "", None)
+
     def obey(self, control: socket.socket) -> None:
         control.settimeout(None)
         with suppress(OSError):
             for line in control.makefile("rb"):
                 token, reason = json.loads(line)
                 with self._lock:
-                    if token is None:
-                        self.is_draining = True
-                    elif lease := self._leases.get(token):
+                    if lease := self._leases.get(token):
                         lease.stop(reason)
                     else:
                         self._early_stops.append((token, reason))

@@ -15,7 +15,7 @@ from .._errors import StopReason
 from .._logs import info, warn
 from .._threads import post
 from .._transport import Settings, Transport
-from .._wire import dumps
+from .._wire import dumps, present
 from .attempt import Attempt
 from .child import Child
 from .dispatcher import TICK_SECONDS, Dispatcher, until
@@ -124,8 +124,9 @@ class Supervisor:
         description = child.close()
         if not child.is_killed and (child.attempts or not child.is_retired) and not self._stopping.is_set():
             self._on_crash(f"The worker process {child.pid} {description}", has_worked=child.jobs > 0)
-        for token in list(child.attempts):
-            self._on_message(child, "end", token, {"action": "fail", "error": f"the worker process {description}"})
+        for token, attempt in list(child.attempts.items()):
+            report = present(action="fail", error=f"the worker process {description}", step=attempt.running_step)
+            self._on_message(child, "end", token, report)
 
     def _on_crash(self, message: str, *, has_worked: bool) -> None:
         warn(message)
@@ -142,6 +143,8 @@ class Supervisor:
             if not self._stopping.is_set():
                 self._dispatcher = self._dispatcher or self._connect(Settings(**value[0]), Manifest(**value[1]))
                 self._dispatcher.fill()
+        elif kind == "steps":
+            child.read_steps()
         elif kind == "retire":
             if not child.is_retired and not self._stopping.is_set():
                 info(f"Replacing the worker process {child.pid}, because {value}")
@@ -185,10 +188,6 @@ class Supervisor:
         for child in self._children:
             if attempt.token in child.attempts:
                 child.control.send([attempt.token, reason])
-
-    def drain(self) -> None:
-        for child in self._children:
-            child.control.send([None, "shutdown"])
 
     async def _answer_probe(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with closing(writer), suppress(OSError, EOFError, asyncio.LimitOverrunError):
