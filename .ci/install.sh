@@ -32,6 +32,12 @@ install_python_tools() {
   if [ ! -x "$PYTHON_TOOLS/bin/python" ] && command -v micromamba >/dev/null; then
     micromamba create -q -y -p "$PYTHON_TOOLS" -f modules/sdks/python/environment.yml
   fi
+  for version in $OTHER_PYTHON_VERSIONS; do
+    if [ ! -x "$PYTHON_TOOLS-$version/bin/python" ] && command -v micromamba >/dev/null; then
+      # shellcheck disable=SC2086 # word splitting is intended
+      micromamba create -q -y -p "$PYTHON_TOOLS-$version" -c conda-forge "python=$version" $OTHER_PYTHON_PACKAGES
+    fi
+  done
 }
 
 # Installs the Python tools, and the programs in the given lists, such as tools.txt.
