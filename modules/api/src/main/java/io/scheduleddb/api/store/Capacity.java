@@ -10,8 +10,14 @@ public interface Capacity {
   /// if there is room. Cheap and thread-safe.
   @Nullable String shortage();
 
-  /// Returns whether the disk is close enough to its limit that space should be freed early. Cheap
+  /// Returns whether the disk is close enough to its limit that the log should be kept short. Cheap
   /// and thread-safe.
+  default boolean isNearlyFull() {
+    return isUnderPressure();
+  }
+
+  /// Returns whether the disk is nearly full, and purging history early can relieve that. Cheap and
+  /// thread-safe.
   default boolean isUnderPressure() {
     return false;
   }

@@ -22,18 +22,11 @@ import org.jspecify.annotations.Nullable;
 public final class DiskCapacity implements Capacity {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  /// Disk pressure, which triggers early purging, begins and ends at these fractions of the limit.
-  /// With a limit of 80%, it begins when the disk is 70% full and ends below 68%.
+  /// A disk is nearly full from the first of these fractions of the limit, until it is below the
+  /// second. With a limit of 80%, they are 70% and 68% of the disk.
   private static final double PRESSURE_BEGINS = 0.875;
 
   private static final double PRESSURE_ENDS = 0.85;
-
-  /// A store that is smaller than this fraction of the limit isn't purged early. In that case the
-  /// disk is mostly filled by other data, so purging wouldn't help.
-  private static final double SIGNIFICANT_STORE = 0.05;
-
-  /// With less free space than this, even a small store is worth purging.
-  private static final long SCARCE_BYTES = 256 << 20;
 
   /// The Raft log and SQLite's write-ahead log can't reuse the store's free pages, so the file
   /// system itself must have this much free space.
@@ -70,6 +63,7 @@ public final class DiskCapacity implements Capacity {
   /// @param limit the fraction at which new jobs are refused
   /// @param limitUsage see [StorageLimit.Usage#fraction]
   /// @param shortage see [Capacity#shortage]
+  /// @param nearlyFull see [Capacity#isNearlyFull]
   /// @param pressure see [Capacity#isUnderPressure]
   public record Look(
       Instant at,
@@ -77,11 +71,12 @@ public final class DiskCapacity implements Capacity {
       double limit,
       double limitUsage,
       @Nullable String shortage,
+      boolean nearlyFull,
       boolean pressure,
       long limitBytes,
       Headroom headroom) {
     private static Look unknown(Instant at, @Nullable String shortage, long limitBytes) {
-      return new Look(at, 0, 0, 0, shortage, false, limitBytes, Headroom.UNUSED);
+      return new Look(at, 0, 0, 0, shortage, false, false, limitBytes, Headroom.UNUSED);
     }
   }
 
@@ -136,6 +131,11 @@ public final class DiskCapacity implements Capacity {
   @Override
   public @Nullable String shortage() {
     return look().shortage;
+  }
+
+  @Override
+  public boolean isNearlyFull() {
+    return look().nearlyFull;
   }
 
   @Override
@@ -218,18 +218,18 @@ public final class DiskCapacity implements Capacity {
               ? null
               : shortage + ". " + SpaceAdvice.of(used, own, known, purgesAll.getAsBoolean());
     }
-    StorageLimit.Usage lasting =
-        limit.usage(total, Math.max(0, used - own.temporaryBytes), own.storeBytes);
-    boolean pressure =
-        lasting.fraction() >= (latest.pressure ? PRESSURE_ENDS : PRESSURE_BEGINS)
-            && (own.storeBytes >= lasting.countedLimitBytes() * SIGNIFICANT_STORE
-                || free < SCARCE_BYTES);
+    PurgeRelief relief =
+        new PurgeRelief(limit, total, Math.max(0, used - own.temporaryBytes), own.storeBytes);
+    boolean nearlyFull =
+        relief.usageWithout(0) >= (latest.nearlyFull ? PRESSURE_ENDS : PRESSURE_BEGINS);
+    boolean pressure = nearlyFull && relief.isPossible(contents.get(), headroom, PRESSURE_ENDS);
     return new Look(
         now,
         (double) used / total,
         usage.limitBytes() / total,
         usage.fraction(),
         shortage,
+        nearlyFull,
         pressure,
         (long) usage.limitBytes(),
         headroom);

@@ -48,7 +48,7 @@ class DiskCapacityTest {
     "1048576, 3000, 2048, true, true",
     "1048576, 1100, 1, false, false",
     "1048576, 1000, 1, false, true",
-    "1048576, 200, 1, true, true",
+    "1048576, 200, 1, false, true",
     "102400, 30000, 72000, true, false",
     "102400, 20000, 82000, true, true",
     "102400, 40000, 62000, false, false",
@@ -172,6 +172,33 @@ class DiskCapacityTest {
         lost,
         List.of("nothing", "new jobs", "output", "starts", "steps", "everything")
             .get(stages.lastIndexOf(true) + 1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // Of 1,024 MB: free, the store, its audit records and unfinished jobs; whether purging helps.
+    "250, 1, 0, 0, false",
+    "100, 1, 0, 0, false",
+    "20, 60, 0, 0, false",
+    "100, 60, 0, 0, true",
+    "290, 60, 0, 0, true",
+    "208, 5, 0, 0, true",
+    "202, 5, 0, 0, true",
+    "260, 700, 699, 0, false",
+    "180, 700, 699, 0, false",
+    "50, 700, 699, 0, false",
+    "180, 700, 0, 699, false",
+    "180, 700, 0, 600, true",
+    "50, 700, 0, 699, true",
+  })
+  void aNearlyFullDiskIsUnderPressureOnlyIfPurgingCanRelieveIt(
+      long free, long store, long audit, long unfinished, boolean helps) {
+    contents = new StoreContents(unfinished * MB, 0, 0, 0, audit * MB, 0, 0);
+
+    Look look = look(StorageLimit.DEFAULT, GB, free * MB, new Footprint(store * MB, 0, 0, 0, 0));
+
+    assertTrue(look.nearlyFull());
+    assertEquals(helps, look.pressure());
   }
 
   @Test
