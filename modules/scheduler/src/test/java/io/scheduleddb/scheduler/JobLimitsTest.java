@@ -1,5 +1,12 @@
 package io.scheduleddb.scheduler;
 
+import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.api.schema.JobSchema;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.ArrayList;
+import io.scheduleddb.api.log.Precondition;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -82,9 +89,9 @@ class JobLimitsTest {
     simulation.apply(JobSamples.every("recurring", Duration.ofSeconds(30), Simulation.in(1)));
     run("old", 2);
     simulation.format = LogFormat.NEWEST;
-    run("new", 17);
+    run("new", 18);
     assertEquals(18, jobs());
-    assertFalse(exists("old0") || exists("old1"));
+    assertFalse(exists("old0") || exists("old1") || exists("new0"));
     assertEquals(Simulation.in(31), simulation.history("recurring").getFirst().due());
     assertEquals(
         Problem.Code.JOB_PURGED,
@@ -102,29 +109,156 @@ class JobLimitsTest {
     assertEquals(9, jobs());
   }
 
-  @Test
-  void aRefusedBatchGetsTheRoomThatItNeeds() {
-    limitNamespace(20);
-    run("a", 18);
-    List<JobDraft> batch = IntStream.range(0, 12).mapToObj(i -> draft("b" + i)).toList();
-    assertEquals(Problem.Code.MAX_JOBS_REACHED, refusal(batch).code());
-    simulation.advance(Duration.ofSeconds(1));
-    assertEquals(8, jobs());
-    assertEquals(12, simulation.ask(jobs -> jobs.createAll(batch, null)).size());
+  private void limit(boolean ofCluster, int jobs) {
+    if (ofCluster) {
+      simulation.restart(jobs, EarlyPurge.AUTO, AuditSummaries.AUTO);
+    } else {
+      limitNamespace(jobs);
+    }
+  }
+
+  private List<JobDraft> batch(String prefix, int count) {
+    return IntStream.range(0, count).mapToObj(i -> draft(prefix + i)).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFullStoreLosesNothingUntilACreateNeedsRoom(boolean ofCluster) {
+    limit(ofCluster, 10);
+    run("a", 10);
+    simulation.crash();
+    simulation.advance(Duration.ofMinutes(2));
+    assertEquals(10, jobs());
+
+    simulation.ask(jobs -> jobs.create(draft("posted")));
+    simulation.ask(jobs -> jobs.replace(draft("put"), Precondition.none()));
+
+    assertEquals(10, jobs());
+    assertFalse(exists("a0") || exists("a1"));
   }
 
   @Test
-  void aBatchThatTheClusterRefusesGetsRoomThroughTheLog() {
-    simulation.restart(20, EarlyPurge.AUTO, AuditSummaries.AUTO);
+  void theCreatesOfAReplayedLogNeedNoRoom() {
+    simulation.format = LogFormat.VERSION_1_2;
+    limitNamespace(10);
+    run("a", 9);
+    simulation.lose();
+    simulation.apply(JobSamples.once("last", simulation.now().plusSeconds(1)));
+    simulation.format = LogFormat.NEWEST;
+    simulation.depose();
+    simulation.advance(Duration.ofMinutes(2));
+
+    assertEquals(10, jobs());
+  }
+
+  @Test
+  void aRepeatedCreateNeedsNoRoomAtMaxJobs() {
+    limitNamespace(3);
+    run("a", 2);
+    JobDraft last = new JobDraft(draft("last").values(), "same", null, NamespaceName.DEFAULT);
+    simulation.ask(jobs -> jobs.create(last));
+
+    assertFalse(simulation.ask(jobs -> jobs.create(last)).created());
+    simulation.advance(Duration.ofSeconds(10));
+    assertEquals(3, jobs());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBatchGetsTheRoomThatItNeedsAndATenthMore(boolean ofCluster) {
+    limit(ofCluster, 20);
     run("a", 18);
-    List<JobDraft> batch = IntStream.range(0, 12).mapToObj(i -> draft("b" + i)).toList();
-    assertEquals(Problem.Kind.CAPACITY, refusal(batch).kind());
+
+    assertEquals(12, simulation.ask(jobs -> jobs.createAll(batch("b", 12), null)).size());
+    assertEquals(20, jobs());
+    simulation.advance(Duration.ofMinutes(3));
+    assertEquals(18, jobs());
+    run("c", 2);
+    assertEquals(20, jobs());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void concurrentCreatesEachGetRoomAndKeepTheirOrder(boolean ofCluster) {
+    limit(ofCluster, 10);
+    run("a", 10);
+    JobValues dependent =
+        new JobValues()
+            .set(JobSchema.QUEUE, "q")
+            .set(JobSchema.HANDLER, "h")
+            .set(JobSchema.AFTER, List.of("b0"));
+    List<JobDraft> drafts = new ArrayList<>(batch("b", 5));
+    drafts.add(new JobDraft(dependent, null, null, NamespaceName.DEFAULT));
+
+    var replies = drafts.stream().map(simulation.scheduler().services().jobs()::propose).toList();
+    simulation.applyLog();
+
+    replies.forEach(reply -> assertTrue(reply.join().created()));
+    assertEquals(10, jobs());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aJobThatHasJustCompletedMakesNoRoom(boolean ofCluster) {
+    limit(ofCluster, 1);
+    simulation.ask(jobs -> jobs.create(draft("a")));
+    simulation.advance(Duration.ofSeconds(30));
+
+    refusal(batch("b", 1));
+    assertTrue(exists("a"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRefusedBatchGetsRoomFromTheLeaderDuringARollingUpgrade(boolean ofCluster) {
+    simulation.format = LogFormat.VERSION_1_3;
+    limit(ofCluster, 20);
+    run("a", 18);
+
+    assertEquals(
+        ofCluster ? Problem.Kind.CAPACITY : Problem.Kind.LIMITED, refusal(batch("b", 12)).kind());
     simulation.advance(Duration.ofSeconds(2));
     assertEquals(8, jobs());
-    // This is all that the leader sees of a follower's refusal.
-    simulation.apply(new HistoryCommand.RequestRoom(15));
-    simulation.advance(Duration.ofSeconds(2));
-    assertEquals(5, jobs());
+  }
+
+  @Test
+  void createsKeepATenthFreeDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_3;
+    limitNamespace(20);
+    run("a", 19);
+
+    assertEquals(18, jobs());
+  }
+
+  /// Stores two completed jobs and ten that aren't due.
+  private void createBacklog() {
+    run("a", 2);
+    IntStream.range(0, 10)
+        .forEach(i -> simulation.apply(JobSamples.once("later" + i, Simulation.in(9_000))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLimitThatUnfinishedJobsFillCostsNoHistory(boolean ofCluster) {
+    createBacklog();
+    limit(ofCluster, 10);
+
+    refusal(batch("b", 1));
+    simulation.advance(Duration.ofSeconds(20));
+    assertEquals(12, jobs());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"70, 12", "87, 10"})
+  void aByteQuotaCostsHistoryOnlyIfTheRestFits(int percent, int left) {
+    createBacklog();
+    long bytes = store.namespaces().usage(NamespaceName.DEFAULT).total() * percent / 100;
+    simulation.apply(
+        new NamespaceCommand.PutNamespace(
+            NamespaceName.DEFAULT, new Quota(0, null, null, 0, bytes)));
+    simulation.advance(Duration.ofSeconds(20));
+
+    assertEquals(left, jobs());
   }
 
   @Test

@@ -1,5 +1,10 @@
 package io.scheduleddb.storage;
 
+import java.util.List;
+import java.util.Set;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.store.EarlyPurgeStore;
@@ -62,6 +67,16 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   @Override
   public int expireMarks(Instant before, Instant now, int limit) {
     return mayHaveMarks ? table.expireMarks(before, now, limit) : 0;
+  }
+
+  @Override
+  public List<Recorded> ofOneTimeJobs(NamespaceName namespace, JobStatus status, int limit) {
+    return table.ofOneTimeJobs(namespace, status, limit);
+  }
+
+  @Override
+  public Set<Long> notifyingJobs() {
+    return table.notifyingJobs();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.scheduleddb.api.log;
 
+import io.scheduleddb.api.NamespaceName;
 import static io.scheduleddb.api.log.LogFormat.FIRST;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
@@ -48,8 +49,16 @@ public sealed interface HistoryCommand extends Command {
     }
   }
 
-  /// Asks the leader to purge early until a refused batch of `jobs` fits under the cluster's limit.
-  /// Changes nothing.
+  /// Purges the oldest finished one-time jobs for a create. It is refused, and purges nothing, if
+  /// too few of them can go.
+  ///
+  /// @param namespace the namespace under whose `max_jobs` as many as `jobs` new ones must fit. If
+  ///   null, that many jobs of any namespace are purged
+  record MakeRoom(@Nullable NamespaceName namespace, int jobs, boolean includesCancelled)
+      implements HistoryCommand, ClientCommand<Reply.Done> {}
+
+  /// Asks the leader to purge early until a batch of `jobs` fits under the cluster's limit. Changes
+  /// nothing.
   record RequestRoom(int jobs) implements HistoryCommand, ClientCommand<Reply.Done> {}
 
   /// An execution whose outcome was recorded at `at`. For [PurgeStage#EARLIER_OUTPUT], it may be
@@ -123,6 +132,20 @@ public sealed interface HistoryCommand extends Command {
                 .write((out, it) -> out.number(1, it.jobs()))
                 .read(in -> new RequestRoom(in.small(1)))
                 .since(LogFormat.VERSION_1_3)
+                .notAudited()
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(190, MakeRoom.class)
+                .write((out, it) -> {
+                  out.maybeText(1, it.namespace() == null ? null : it.namespace().value());
+                  out.number(2, it.jobs());
+                  out.flag(3, it.includesCancelled());
+                })
+                .read(in ->
+                    new MakeRoom(
+                        in.has(1) ? new NamespaceName(in.text(1)) : null, in.small(2), in.flag(3)))
+                .since(LogFormat.VERSION_1_4)
                 .notAudited()
                 .takesNoLock()
                 .exemptFromStorageLimits()

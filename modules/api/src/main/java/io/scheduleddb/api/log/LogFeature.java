@@ -145,7 +145,10 @@ public enum LogFeature {
   /// An execution keeps its workers' marks and the step that failed, and can wait for an event
   /// again. Steps that handle an error, and the workers of release 1.2, don't reset its retry
   /// budget.
-  CHECKED_REPLAY(VERSION_1_4);
+  CHECKED_REPLAY(VERSION_1_4),
+
+  /// A create makes its own room at `max_jobs`, so the leader needn't keep any in advance.
+  ROOM_ON_DEMAND(VERSION_1_4);
 
   private final int since;
 

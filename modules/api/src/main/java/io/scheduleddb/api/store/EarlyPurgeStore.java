@@ -1,5 +1,7 @@
 package io.scheduleddb.api.store;
 
+import java.util.Set;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -76,6 +78,13 @@ public interface EarlyPurgeStore {
     /// Removes up to `limit` marks that are older than `before` or have expired by `now`, and
     /// returns how many.
     int expireMarks(Instant before, Instant now, int limit);
+
+    /// Returns the first `limit` executions of a namespace's one-time jobs with `status`, ordered
+    /// by job and scheduled time.
+    List<Recorded> ofOneTimeJobs(NamespaceName namespace, JobStatus status, int limit);
+
+    /// Returns the jobs of the first 10,000 unsent notifications.
+    Set<Long> notifyingJobs();
 
     /// Returns whether a job has an outcome for a scheduled time after `due`.
     boolean hasLaterOutcome(long job, Instant due);

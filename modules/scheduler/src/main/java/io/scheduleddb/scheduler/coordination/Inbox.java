@@ -77,9 +77,15 @@ public final class Inbox {
     /// Rows were purged. `all` is true if the purge reached its limit, so more rows may remain.
     record Purged(int rows, boolean all) implements ForTasks {}
 
-    /// A request for `jobs` new jobs was refused, because of the `max_jobs` of a namespace or, if
-    /// that is null, the limit of the cluster.
-    record RoomWanted(@Nullable NamespaceName namespace, int jobs) implements ForTasks {}
+    /// A request for `jobs` new jobs has reached the `max_jobs` of a namespace or, if that is null,
+    /// the limit of the cluster.
+    ///
+    /// @param mayOverdraw whether they may exceed the limit, as children do
+    record RoomWanted(@Nullable NamespaceName namespace, int jobs, boolean mayOverdraw)
+        implements ForTasks {}
+
+    /// An execution needs more than the `max_bytes` of its namespace.
+    record BytesOverdrawn(NamespaceName namespace) implements ForTasks {}
 
     /// The settings of a namespace have changed.
     record NamespacesChanged() implements ForEntries {}

@@ -30,8 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/// Purges history while a voter's disk is under pressure, or the cluster or a namespace is close to
-/// a limit on bytes or jobs.
+/// Purges history while a voter's disk is under pressure, or for the [SpaceShortages] of the cluster
+/// and its namespaces.
 ///
 /// A *round* goes through the [PurgeStage]s in order, and within each through the namespaces that
 /// need room, largest first. Its cutoff is fixed, so that it ends even while jobs keep completing.
@@ -136,13 +136,17 @@ public final class EarlyPurger implements LeaderTask {
     round = null;
     inFlight = null;
     pressureSince = null;
+    // Earlier requests may come from the replay of an old log.
+    shortages.forgetAll();
     stepAt = now;
   }
 
   @Override
   public void receive(Inbox.Message.ForTasks message, Instant now) {
-    if (message instanceof Inbox.Message.RoomWanted request) {
-      shortages.note(request);
+    if (message instanceof Inbox.Message.BytesOverdrawn(NamespaceName namespace)) {
+      shortages.noteOverdraft(namespace, now);
+    } else if (message instanceof Inbox.Message.RoomWanted request) {
+      shortages.note(request, now);
       if (round == null && !now.isBefore(wokenAt.plus(URGENT_IDLE))) {
         wokenAt = now;
         stepAt = now;
@@ -210,7 +214,7 @@ public final class EarlyPurger implements LeaderTask {
       round = newRound(now);
     }
     if (round == null) {
-      shortages.forgetRequests();
+      shortages.forgetRequests(now);
       return IDLE;
     }
     Sweep sweep = next(round, now);
@@ -220,7 +224,7 @@ public final class EarlyPurger implements LeaderTask {
     if (sweep != null) {
       return purgeWindow(sweep, round, now);
     }
-    shortages.forgetRequests();
+    shortages.forgetRequests(now);
     Duration idle = isUrgent(round) ? URGENT_IDLE : IDLE;
     round = null;
     return idle;

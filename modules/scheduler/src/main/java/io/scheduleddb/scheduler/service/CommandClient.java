@@ -85,10 +85,16 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader, boole
   }
 
   /// Like [#submitAs], but doesn't wait.
-  @SuppressWarnings("unchecked") // The state machine returns the declared reply or a refusal.
   <R extends Reply> CompletableFuture<R> proposeAs(ClientCommand<R> command, Command sent) {
+    return proposal(command, sent).get();
+  }
+
+  /// Returns a [#proposeAs] that any thread can run, also repeatedly, for the current request.
+  @SuppressWarnings("unchecked") // The state machine returns the declared reply or a refusal.
+  <R extends Reply> Supplier<CompletableFuture<R>> proposal(ClientCommand<R> command, Command sent) {
     Invariant.check(sent.unwrapped().getClass() == command.getClass(), "another command", sent);
-    return (CompletableFuture<R>) propose(sent);
+    Command audited = audited(sent);
+    return () -> (CompletableFuture<R>) send(audited);
   }
 
   /// Wraps a command so that it is applied only if its job satisfies `expected`.
@@ -101,11 +107,15 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader, boole
   /// Submits a command without waiting; a refusal fails the future. The command must be a client
   /// command, because followers forward only those to the leader.
   CompletableFuture<Reply> propose(Command command) {
+    return send(audited(command));
+  }
+
+  private CompletableFuture<Reply> send(Command command) {
     Invariant.check(command.isFromClient(), "not a client command", command);
     CompletableFuture<Reply> reply =
         fallsBack
-            ? UpgradeFallback.submit(replicator, audited(command))
-            : PinnedCommands.submit(replicator, audited(command));
+            ? UpgradeFallback.submit(replicator, command)
+            : PinnedCommands.submit(replicator, command);
     return reply.thenApply(CommandClient::accepted);
   }
 

@@ -16,48 +16,78 @@ import java.util.Map;
 public record JobCapacity(
     SchedulerOptions options, Capacity capacity, JobStore.Reader reader, Replicator replicator) {
 
-  /// Throws unless the cluster has room for `more` jobs.
-  void check(int more) {
+  /// Throws unless the cluster has room for `more` jobs, or purging may make it. Returns how many
+  /// jobs must be purged first. That is at most `more`, so that concurrent requests don't each purge
+  /// an earlier excess.
+  int check(int more) {
     String shortage = capacity.shortage();
     if (shortage != null) {
       throw new ProblemException(Problem.Kind.CAPACITY, shortage);
     }
-    checkJobLimit(more, Overdraft.NONE);
+    long excess = jobs() + more - options.jobLimit();
+    if (excess > 0 && excess > purgeableJobs()) {
+      throw refusal();
+    }
+    return Math.clamp(excess, 0, more);
   }
 
-  /// Like [#check], for children, which may use the headroom.
+  /// Throws unless the cluster has room for `more` children, which may use the headroom and exceed
+  /// the limit on jobs.
   void checkChildren(int more) {
     String shortage = capacity.shortage();
     if (shortage != null && more > 0 && capacity.headroom().isSpent()) {
       throw new ProblemException(Problem.Kind.CAPACITY, shortage);
     }
-    checkJobLimit(more, Overdraft.CHILDREN);
+    long jobs = jobs() + more;
+    boolean fits = jobs <= Overdraft.CHILDREN.jobs(options.jobLimit());
+    if (jobs > options.jobLimit() && purgeableJobs() > 0) {
+      requestRoom(fits ? 0 : more);
+    }
+    if (!fits) {
+      throw refusal();
+    }
   }
 
-  private void checkJobLimit(int more, Overdraft overdraft) {
+  /// Asks the leader to make room in the background.
+  void requestRoom(int more) {
+    // If this is lost, the next request sends it again.
+    var _ = replicator.submit(new HistoryCommand.RequestRoom(more));
+  }
+
+  EarlyPurge.Scope scope() {
+    return options.earlyPurge().scope(reader);
+  }
+
+  /// Returns the refusal at the limit on jobs.
+  ProblemException refusal() {
     Map<JobStatus, Long> counts = reader.counts();
+    long jobs = total(counts);
+    return new ProblemException(
+        Problem.Kind.CAPACITY,
+        "limit: %d jobs, current: %d; %s".formatted(options.jobLimit(), jobs, advice(counts, jobs)));
+  }
+
+  private long jobs() {
+    return total(reader.counts());
+  }
+
+  private static long total(Map<JobStatus, Long> counts) {
     long jobs = 0;
     for (long count : counts.values()) {
       jobs += count;
     }
-    if (jobs + more > overdraft.jobs(options.jobLimit())) {
-      requestRoom(more, counts);
-      throw new ProblemException(
-          Problem.Kind.CAPACITY,
-          "limit: %d jobs, current: %d; %s"
-              .formatted(options.jobLimit(), jobs, advice(counts, jobs)));
-    }
+    return jobs;
   }
 
-  /// Reports to the leader a request that needs more than the tenth that it keeps free anyway.
-  private void requestRoom(int more, Map<JobStatus, Long> counts) {
-    if (more > Math.ceilDiv(options.jobLimit(), 10)
-        && counts.getOrDefault(JobStatus.COMPLETED, 0L)
-                + counts.getOrDefault(JobStatus.CANCELLED, 0L)
-            > 0) {
-      // If this is lost, the client's retry sends it again.
-      var _ = replicator.submit(new HistoryCommand.RequestRoom(more));
-    }
+  /// Returns an upper bound.
+  private long purgeableJobs() {
+    Map<JobStatus, Long> counts = reader.counts();
+    long completed = counts.getOrDefault(JobStatus.COMPLETED, 0L);
+    return switch (scope()) {
+      case NOTHING -> 0;
+      case SUCCESSES -> completed;
+      case ALL -> completed + counts.getOrDefault(JobStatus.CANCELLED, 0L);
+    };
   }
 
   private String advice(Map<JobStatus, Long> counts, long jobs) {
@@ -65,7 +95,7 @@ public record JobCapacity(
     long cancelled = counts.getOrDefault(JobStatus.CANCELLED, 0L);
     long failed =
         counts.getOrDefault(JobStatus.FAILED, 0L) + counts.getOrDefault(JobStatus.TIMEOUT, 0L);
-    EarlyPurge.Scope scope = options.earlyPurge().scope(reader);
+    EarlyPurge.Scope scope = scope();
     String advice = "delete jobs or raise QUEUE_JOB_LIMIT";
     if (completed > 0 && scope == EarlyPurge.Scope.NOTHING) {
       advice = "set EARLY_HISTORY_PURGE=on or keep_completed, " + advice;

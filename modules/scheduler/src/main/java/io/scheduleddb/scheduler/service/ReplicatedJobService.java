@@ -73,6 +73,7 @@ public final class ReplicatedJobService implements JobService {
   private final CommandClient commandClient;
   private final JobStore.Reader reader;
   private final JobCapacity capacity;
+  private final JobCreator creator;
   private final DueTimes dueTimes;
   private final PauseSettler pauseSettler;
   private final InFlightCalls calls;
@@ -99,6 +100,7 @@ public final class ReplicatedJobService implements JobService {
     this.commandClient = commandClient;
     this.reader = commandClient.reader();
     this.capacity = capacity;
+    this.creator = new JobCreator(capacity, clock);
     this.dueTimes = dueTimes;
     this.pauseSettler = new PauseSettler(commandClient, dueTimes);
     this.calls = calls;
@@ -132,10 +134,10 @@ public final class ReplicatedJobService implements JobService {
     }
     long index = dueTimes.index();
     JobCommand.CreateJob create = command(draft);
-    checkCapacity(1);
-    return commandClient
-        .storing(List.of(draft))
-        .proposeAs(create, dueTimes.withCalendarCheck(index, create.spec(), create))
+    List<JobDraft> drafts = List.of(draft);
+    Command sent = dueTimes.withCalendarCheck(index, create.spec(), create);
+    return creator
+        .create(drafts, commandClient.storing(drafts).proposal(create, sent))
         .whenComplete((_, refusal) -> refusals.note(draft.namespace(), refusal));
   }
 
@@ -188,13 +190,13 @@ public final class ReplicatedJobService implements JobService {
   public List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
     long index = dueTimes.index();
     List<JobCommand.CreateJob> creates = commands(drafts);
-    checkCapacity(creates.size());
     JobCommand.CreateJobs all = new JobCommand.CreateJobs(creates, key);
     Command sent = all;
     for (JobCommand.CreateJob create : creates) {
       sent = dueTimes.withCalendarCheck(index, create.spec(), sent);
     }
-    return commandClient.storing(drafts).submitAs(all, sent).jobs();
+    var proposal = commandClient.storing(drafts).proposal(all, sent);
+    return CommandClient.await(creator.create(drafts, proposal)::join).jobs();
   }
 
   @Override
@@ -208,10 +210,6 @@ public final class ReplicatedJobService implements JobService {
     if (options.earlyPurge().scope(reader) == EarlyPurge.Scope.ALL) {
       commandClient.submit(new HistoryCommand.ConfirmCreates(keys));
     }
-  }
-
-  void checkCapacity(int more) {
-    capacity.check(more);
   }
 
   void checkCapacityForChildren(int more) {
@@ -311,9 +309,6 @@ public final class ReplicatedJobService implements JobService {
     Instant from = replacementTime(id, draft);
     for (int tries = 0; tries < MAX_TRIES; tries++) {
       Job stored = reader.job(id);
-      if (stored == null) {
-        checkCapacity(1);
-      }
       try {
         if (replace(draft, key, stored, from, expected) instanceof Reply.Stored reply) {
           return reply;
@@ -365,23 +360,26 @@ public final class ReplicatedJobService implements JobService {
     }
     JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
     try {
-      return submit(draft, (debounced == null ? replace : debounced).withKey(key), pinned, index);
+      return submit(draft, (debounced == null ? replace : debounced).withKey(key), pinned, index, stored == null);
     } catch (ProblemException refusal) {
       if ((debounced == null && key == null)
           || refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
         throw refusal;
       }
       // Older nodes accept this request too, but can't debounce it or record its key.
-      return submit(draft, replace, pinned, index);
+      return submit(draft, replace, pinned, index, stored == null);
     }
   }
 
   private Reply submit(
-      JobDraft draft, JobCommand.ReplaceJob replace, Precondition pinned, long index) {
+      JobDraft draft, JobCommand.ReplaceJob replace, Precondition pinned, long index, boolean isNew) {
     Command command = CommandClient.given(replace.id(), pinned, replace);
-    return commandClient
-        .storing(List.of(draft))
-        .submitAs(replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
+    List<JobDraft> drafts = List.of(draft);
+    var proposal =
+        commandClient
+            .storing(drafts)
+            .proposal(replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
+    return CommandClient.await((isNew ? creator.create(drafts, proposal) : proposal.get())::join);
   }
 
   @Override

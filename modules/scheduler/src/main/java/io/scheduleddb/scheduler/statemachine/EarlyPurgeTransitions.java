@@ -59,12 +59,7 @@ public final class EarlyPurgeTransitions {
     return switch (stage) {
       case EARLIER_OUTPUT -> OutputPurge.earlier(job.number(), due, context) > 0;
       case SUCCESSES, CANCELLATIONS -> {
-        boolean isPurgeable =
-            isUnchanged(stage, execution, context)
-                && (stage == PurgeStage.SUCCESSES
-                    ? hasPassed(job, due, context)
-                    : isUnneeded(job, due, context))
-                && isIdle(job, due, context);
+        boolean isPurgeable = isRemovable(stage, job, execution, context);
         if (isPurgeable) {
           remove(job, execution, stage, context);
         }
@@ -77,6 +72,17 @@ public final class EarlyPurgeTransitions {
           isUnchanged(stage, execution, context)
               && OutputPurge.last(ExecutionNote::stackTrace, job.number(), due, context) > 0;
     };
+  }
+
+  /// Returns whether a stage that removes executions would remove this one.
+  static boolean isRemovable(
+      PurgeStage stage, Job job, HistoryCommand.Recorded execution, ApplyContext context) {
+    Instant due = execution.due();
+    return isUnchanged(stage, execution, context)
+        && (stage == PurgeStage.SUCCESSES
+            ? hasPassed(job, due, context)
+            : isUnneeded(job, due, context))
+        && isIdle(job, due, context);
   }
 
   /// Returns false if an execution was redelivered after the leader selected it.

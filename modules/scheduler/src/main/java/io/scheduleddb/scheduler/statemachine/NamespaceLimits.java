@@ -46,12 +46,14 @@ public final class NamespaceLimits {
       return null;
     }
     Quota quota = namespace.quota();
-    long jobs = quota.maxJobs() == 0 ? 0 : context.writer().namespaces().jobs(name);
-    if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs()) {
-      jobs -= overflowJobs(name, context); // They are in addition to the quota.
+    long jobs = countedJobs(name, quota, more, context);
+    if (quota.maxJobs() > 0 && needsLeader(jobs + more, quota, overdraft, context)) {
+      boolean fits = jobs + more <= context.granted(overdraft).jobs(quota.maxJobs());
+      context
+          .effects()
+          .add(new Inbox.Message.RoomWanted(name, fits ? 0 : more, overdraft != Overdraft.NONE));
     }
     if (quota.maxJobs() > 0 && jobs + more > context.granted(overdraft).jobs(quota.maxJobs())) {
-      context.effects().add(new Inbox.Message.RoomWanted(name, more));
       return refused(
           Problem.limited(
               Problem.Code.MAX_JOBS_REACHED,
@@ -60,6 +62,32 @@ public final class NamespaceLimits {
               RETRY_AFTER));
     }
     return quota.createRate() == null ? null : pace(name, quota.createRate(), more, context);
+  }
+
+  /// Returns by how many jobs `more` new ones would exceed `max_jobs`, or 0.
+  static long excessJobs(NamespaceName name, int more, ApplyContext context) {
+    Quota quota = context.quota(name);
+    return quota.maxJobs() == 0
+        ? 0
+        : Math.max(0, countedJobs(name, quota, more, context) + more - quota.maxJobs());
+  }
+
+  /// Overflow jobs are in addition to the quota, but are looked up only if that matters.
+  private static long countedJobs(NamespaceName name, Quota quota, int more, ApplyContext context) {
+    if (quota.maxJobs() == 0) {
+      return 0;
+    }
+    long jobs = context.writer().namespaces().jobs(name);
+    return jobs + more > quota.maxJobs() ? jobs - overflowJobs(name, context) : jobs;
+  }
+
+  /// Returns whether the leader must make room for a request that leads to this many jobs. Children
+  /// use their overdraft meanwhile. Other creates make their own room, except during an upgrade.
+  private static boolean needsLeader(
+      long jobs, Quota quota, Overdraft overdraft, ApplyContext context) {
+    return context.has(LogFeature.ROOM_ON_DEMAND)
+        ? overdraft != Overdraft.NONE && jobs > quota.maxJobs()
+        : jobs > quota.maxJobs() - Math.ceilDiv(quota.maxJobs(), 10);
   }
 
   /// Enforces `create_rate`. A burst may use a full period's allowance. The whole batch is accepted

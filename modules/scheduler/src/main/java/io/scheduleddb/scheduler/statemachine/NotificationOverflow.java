@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -33,6 +34,10 @@ final class NotificationOverflow {
   /// passes.
   private static boolean fitsQuota(
       NotificationCommand.SendNotifications send, NamespaceName owner, ApplyContext context) {
+    // Once the namespace is full, the leader uses overflow jobs, which ask for no room.
+    if (NamespaceLimits.excessJobs(owner, send.jobs().size() + 1, context) > 0) {
+      context.effects().add(new Inbox.Message.RoomWanted(owner, 0, false));
+    }
     return StorageQuotas.newJobs(send.jobs(), context) == null
         && NamespaceLimits.rejectionReason(owner, send.jobs().size(), context) == null;
   }

@@ -353,8 +353,9 @@ public final class SchedulerStateMachine implements StateMachine {
       case IncidentCommand.ReconcileIncidents reconcile ->
           IncidentTransitions.reconcile(reconcile, context);
       case HistoryCommand.CheckContent _ -> new Reply.Done();
+      case HistoryCommand.MakeRoom request -> JobLimitPurge.makeRoom(request, context);
       case HistoryCommand.RequestRoom(int jobs) -> {
-        context.effects().add(new Inbox.Message.RoomWanted(null, jobs));
+        context.effects().add(new Inbox.Message.RoomWanted(null, jobs, true));
         yield new Reply.Done();
       }
       case CalendarCommand.NoteZoneData(String version) -> {

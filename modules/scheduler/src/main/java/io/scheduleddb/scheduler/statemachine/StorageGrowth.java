@@ -180,6 +180,7 @@ record StorageGrowth(
           HistoryCommand.CheckContent _,
           HistoryCommand.ConfirmCreates _,
           HistoryCommand.RequestRoom _,
+          HistoryCommand.MakeRoom _,
           LeaseCommand _ ->
           StorageDemand.NONE;
       case JobCommand.CancelJob cancel -> {

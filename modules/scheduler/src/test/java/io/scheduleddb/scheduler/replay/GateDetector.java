@@ -56,6 +56,7 @@ public final class GateDetector implements Predicate<String> {
           "HealthWatchTest#healthIsShownOnlyAfterARollingUpgrade",
           "Format21UpgradeTest#anyStepResetsTheBudgetAndNoMarksAreOfferedDuringARollingUpgrade",
           "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",
+          "JobLimitsTest#createsKeepATenthFreeDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.job.JobId;
@@ -87,6 +88,14 @@ public final class EarlyPurgeTable {
       GROUP BY job, due ORDER BY job, due\
       """;
 
+  private static final String OF_ONE_TIME_JOBS =
+      """
+      SELECT job.number, due, recorded_at
+      FROM job INDEXED BY job_by_state CROSS JOIN ledger ON ledger.job = job.number
+      WHERE job.status = ? AND recurring = 0 AND job.number BETWEEN ? AND ?
+      ORDER BY job.number, due LIMIT ?\
+      """;
+
   private static final String RETENTIONS =
       "SELECT name FROM queue WHERE keep_completed_ms IS NOT NULL ORDER BY name";
 
@@ -107,7 +116,7 @@ public final class EarlyPurgeTable {
   /// Selects the jobs with pending notifications, which early purging skips. The query returns at
   /// most 10,000 rows. If more notifications are pending, one of their jobs may be purged, and its
   /// notification then lacks the job's details.
-  private static final String NOTIFYING = "SELECT job FROM notice LIMIT 10000";
+  private static final String NOTIFYING = "SELECT job FROM notice ORDER BY url, alarm, idx, job, due LIMIT 10000";
 
   private static final Recorded START =
       new Recorded(0, Instant.EPOCH, Instant.ofEpochMilli(Long.MIN_VALUE));
@@ -168,6 +177,22 @@ public final class EarlyPurgeTable {
 
   public boolean hasLaterOutcome(long job, Instant due) {
     return session.sql(HAS_LATER).number(job).instant(due).first(Row::number) != null;
+  }
+
+  /// Implements [EarlyPurgeStore.Writer#ofOneTimeJobs].
+  public List<Recorded> ofOneTimeJobs(NamespaceName namespace, JobStatus status, int limit) {
+    JobNumbers numbers = JobNumbers.of(namespace, session);
+    return session
+        .sql(OF_ONE_TIME_JOBS)
+        .number(EnumCodes.STATUS.of(status))
+        .number(numbers.first())
+        .number(numbers.last())
+        .number(limit)
+        .all(row -> new Recorded(row.number(), row.instant(), row.instant()));
+  }
+
+  public Set<Long> notifyingJobs() {
+    return Set.copyOf(session.sql(NOTIFYING).all(Row::number));
   }
 
   private record Examined(Recorded execution, boolean wanted) {
@@ -256,7 +281,7 @@ public final class EarlyPurgeTable {
 
   private EarlyPurgeStore.Scan result(List<Examined> rows, boolean hasEnded) {
     Set<Long> notifying =
-        rows.isEmpty() ? Set.of() : new HashSet<>(session.sql(NOTIFYING).all(Row::number));
+        rows.isEmpty() ? Set.of() : notifyingJobs();
     return new EarlyPurgeStore.Scan(
         rows.stream()
             .filter(each -> each.wanted && !notifying.contains(each.execution.job()))

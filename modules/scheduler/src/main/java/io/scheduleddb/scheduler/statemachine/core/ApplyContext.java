@@ -91,11 +91,18 @@ public record ApplyContext(
     return namespace == null ? Quota.NONE : namespace.quota();
   }
 
-  /// Returns whether the `max_bytes` of a namespace allows `bytes` more.
+  /// Returns whether the `max_bytes` of a namespace allows `bytes` more. The leader learns of any
+  /// need for the overdraft, because purging then helps even a namespace that stays above its quota.
   public boolean hasRoom(NamespaceName name, long bytes, Overdraft overdraft) {
     long limit = quota(name).maxBytes();
-    return limit == 0
-        || writer.namespaces().usage(name).total() + bytes <= granted(overdraft).bytes(limit);
+    if (limit == 0) {
+      return true;
+    }
+    long needed = writer.namespaces().usage(name).total() + bytes;
+    if (needed > limit) {
+      effects.add(new Inbox.Message.BytesOverdrawn(name));
+    }
+    return needed <= granted(overdraft).bytes(limit);
   }
 
   /// Returns the overdraft that applies in this entry's format.

@@ -1,5 +1,8 @@
 package io.scheduleddb.testkit.store;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.ExecutionNote;
@@ -202,6 +205,28 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
             .toList();
     expired.forEach(mark -> writer.set(tables.retryMarks, mark.id, null));
     return old.size() + expired.size();
+  }
+
+  @Override
+  public List<Recorded> ofOneTimeJobs(NamespaceName namespace, JobStatus status, int limit) {
+    return Committed.ended(tables, Instant.MAX)
+        .filter(each -> {
+          Job job = tables.jobs.get(each.job());
+          return job != null
+              && job.status() == status
+              && !job.spec().schedule().recurring()
+              && job.id().namespace().equals(namespace);
+        })
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public Set<Long> notifyingJobs() {
+    return tables.notifications.keySet().stream()
+        .limit(10_000)
+        .map(place -> place.job())
+        .collect(Collectors.toSet());
   }
 
   @Override

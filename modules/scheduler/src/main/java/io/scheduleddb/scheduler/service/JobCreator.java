@@ -1,0 +1,132 @@
+package io.scheduleddb.scheduler.service;
+
+import java.time.InstantSource;
+import java.time.Duration;
+import java.time.Instant;
+import io.scheduleddb.api.log.HistoryCommand.MakeRoom;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.log.Reply;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletionException;
+import io.scheduleddb.api.ProblemException;
+import java.util.Objects;
+import io.scheduleddb.scheduler.config.EarlyPurge;
+import java.util.concurrent.CompletableFuture;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.log.HistoryCommand;
+import java.util.function.Predicate;
+import io.scheduleddb.api.log.Replicator;
+import java.util.List;
+import io.scheduleddb.api.NamespaceName;
+/// Proposes commands that create jobs. At a limit on jobs, it has finished ones purged first, so
+/// that no room has to be kept in advance. Thread-safe. What follows a reply runs on the apply
+/// thread, and so must not read the store.
+///
+/// Only the state machine knows whether a command exceeds `max_jobs`, so it is repeated after that
+/// refusal. Creates below the limits pay nothing for this.
+final class JobCreator {
+  /// Another create can take the room if the two commands end up in different log entries.
+  private static final int MAX_REPEATS = 5;
+
+  /// How long creates are refused without a log entry after the cluster had nothing to purge.
+  private static final Duration REST = Duration.ofMillis(200);
+
+  private final InstantSource clock;
+  private final CachedValue<EarlyPurge.Scope> cachedScope;
+  private final JobCapacity capacity;
+  private final Replicator replicator;
+
+  /// The number of commands that are being repeated.
+  private final AtomicInteger repeating = new AtomicInteger();
+
+  private volatile Instant failedAt = Instant.EPOCH;
+
+  JobCreator(JobCapacity capacity, InstantSource clock) {
+    this.clock = clock;
+    this.cachedScope = new CachedValue<>(Duration.ofSeconds(10), clock, capacity::scope);
+    this.capacity = capacity;
+    this.replicator = capacity.replicator();
+  }
+
+  /// @param drafts the jobs that `proposal` may add, which are in one namespace
+  /// @throws ProblemException if the cluster is full, and purging can't change that
+  <R> CompletableFuture<R> create(List<JobDraft> drafts, Supplier<CompletableFuture<R>> proposal) {
+    EarlyPurge.Scope scope = cachedScope.now();
+    boolean includesCancelled = scope == EarlyPurge.Scope.ALL;
+    int excess = capacity.check(drafts.size());
+    CompletableFuture<R> reply =
+        excess == 0
+            ? proposal.get()
+            : makeRoomInCluster(new MakeRoom(null, excess, includesCancelled), drafts.size()).thenCompose(_ -> proposal.get());
+    return reply.exceptionallyCompose(failure ->
+        (isAtMaxJobs(failure) || mayLackPredecessor(drafts, failure))
+                && scope != EarlyPurge.Scope.NOTHING
+            ? repeat(new MakeRoom(drafts.getFirst().namespace(), drafts.size(), includesCancelled), proposal, MAX_REPEATS)
+            : CompletableFuture.failedFuture(failure));
+  }
+
+  private CompletableFuture<Boolean> makeRoomInCluster(MakeRoom request, int jobs) {
+    ProblemException refusal = capacity.refusal();
+    if (Duration.between(failedAt, clock.instant()).abs().compareTo(REST) < 0) {
+      throw refusal;
+    }
+    return makeRoom(request)
+        .whenComplete((hasRoom, failure) -> {
+          if (failure == null && !hasRoom) {
+            capacity.requestRoom(jobs);
+            failedAt = clock.instant();
+            throw refusal;
+          }
+        });
+  }
+
+  private <R> CompletableFuture<R> repeat(
+      MakeRoom request, Supplier<CompletableFuture<R>> proposal, int repeatsLeft) {
+    AtomicReference<CompletableFuture<R>> reply = new AtomicReference<>();
+    repeating.incrementAndGet();
+    replicator.together(() -> {
+      CompletableFuture<Boolean> room = makeRoom(request);
+      reply.set(
+          proposal
+              .get()
+              .exceptionallyCompose(failure ->
+                  room.thenCompose(hadRoom ->
+                      hadRoom && repeatsLeft > 1 && isAtMaxJobs(failure)
+                          ? repeat(request, proposal, repeatsLeft - 1)
+                          : CompletableFuture.failedFuture(failure))));
+    });
+    return Objects.requireNonNull(reply.get()).whenComplete((_, _) -> repeating.decrementAndGet());
+  }
+
+  /// Completes with whether there is room now. There is none during a rolling upgrade.
+  private CompletableFuture<Boolean> makeRoom(MakeRoom request) {
+    return replicator
+        .submit(
+            request)
+        .thenApply(Reply.Done.class::isInstance)
+        .exceptionallyCompose(failure ->
+            matches(failure, problem -> problem.kind() == Problem.Kind.NOT_UPGRADED)
+                ? CompletableFuture.completedFuture(false)
+                : CompletableFuture.failedFuture(failure));
+  }
+
+  /// Returns whether a job may have overtaken a predecessor from its batch that is being repeated.
+  private boolean mayLackPredecessor(List<JobDraft> drafts, Throwable failure) {
+    return repeating.get() > 0
+        && drafts.stream().anyMatch(draft -> draft.get(JobSchema.AFTER) != null)
+        && matches(failure, problem -> problem.kind() == Problem.Kind.INVALID_REQUEST);
+  }
+
+  private static boolean isAtMaxJobs(Throwable failure) {
+    return matches(failure, problem -> problem.code() == Problem.Code.MAX_JOBS_REACHED);
+  }
+
+  private static boolean matches(Throwable failure, Predicate<Problem> condition) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof ProblemException refusal && condition.test(refusal.problem());
+  }
+}
