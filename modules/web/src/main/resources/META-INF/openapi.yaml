@@ -899,7 +899,8 @@ paths:
       operationId: sendJobEvent
       summary: Send an event to a one-time job
       description: |
-        Like sending an event to the job's execution. A recurring job gets 409.
+        Like sending an event to the job's execution, also while the job is delayed, paused or waits for predecessors. A
+        recurring job gets 409.
       requestBody:
         required: true
         content:
@@ -1170,8 +1171,8 @@ paths:
       summary: Send an event to an execution
       description: |
         Stores a value for a handler that waits for this name, now or later. The first value is kept, so the request is safe
-        to repeat. It gets 409 if the execution isn't due, has ended, or has stopped waiting after a timeout. It needs the
-        scope `trigger`.
+        to repeat. It gets 409 with a `reason` if the execution has ended, has stopped waiting after a timeout, or belongs
+        to a recurring job and isn't due. It needs the scope `trigger`.
       requestBody:
         required: true
         content:
@@ -5858,6 +5859,13 @@ components:
         status: {type: integer, format: int32}
         detail: {type: string, description: An explanation for people. Its wording can change in any release}
         instance: {type: string}
+        reason:
+          type: string
+          x-extensible-enum: [not_yet, too_late, wrong_recipient, cannot_wait]
+          description: |
+            Why an event got 409: `not_yet` if the same request may succeed later, `too_late` if the execution has
+            ended, `wrong_recipient` if the request doesn't identify one execution, or `cannot_wait` if the job can't
+            wait for this event
         outcome: {type: string, description: 'For `/problems/lease-ended`, the outcome of the execution if it has one'}
         errors:
           type: array

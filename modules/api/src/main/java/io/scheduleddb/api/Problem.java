@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param code null if programs need no more than the `kind` to handle the problem
 /// @param retryAfter how long to wait before retrying; null if unknown or if retrying won't help
+/// @param reason null unless an event conflicts with its recipient
 public record Problem(
     Kind kind,
     @Nullable Code code,
     String detail,
     List<FieldError> errors,
-    @Nullable Duration retryAfter) {
+    @Nullable Duration retryAfter,
+    @Nullable Reason reason) {
 
   /// An invalid field. `pointer` is a JSON Pointer (RFC 6901) into the request body, or `?name` for
   /// a query parameter.
@@ -94,23 +96,40 @@ public record Problem(
     }
   }
 
+  /// Tells the sender of a refused event what to do with it. The names are public API.
+  public enum Reason {
+    /// The same request may succeed later.
+    NOT_YET,
+    /// The execution has ended.
+    TOO_LATE,
+    /// The request doesn't identify one execution.
+    WRONG_RECIPIENT,
+    /// The job can't wait for an event, or for one with this name.
+    CANNOT_WAIT;
+
+    /// Returns the name in the API.
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
   public Problem {
     Invariant.check(code == null || code.kind == kind, "problem code of another kind", kind);
     errors = List.copyOf(errors);
   }
 
   public Problem(Kind kind, String detail, List<FieldError> errors) {
-    this(kind, null, detail, errors, null);
+    this(kind, null, detail, errors, null, null);
   }
 
   /// Creates a problem for an exceeded limit, which `detail` names.
   public static Problem limited(String detail, Duration retryAfter) {
-    return new Problem(Kind.LIMITED, null, detail, List.of(), retryAfter);
+    return new Problem(Kind.LIMITED, null, detail, List.of(), retryAfter, null);
   }
 
   /// Creates a problem for an exceeded quota of a namespace.
   public static Problem limited(Code quota, String detail, Duration retryAfter) {
-    return new Problem(Kind.LIMITED, quota, detail, List.of(), retryAfter);
+    return new Problem(Kind.LIMITED, quota, detail, List.of(), retryAfter, null);
   }
 
   /// Creates the problem for a job that doesn't exist. A job that the caller may not see must get
@@ -132,7 +151,7 @@ public record Problem(
 
   /// Creates a problem that has its own code.
   public static Problem of(Code code, String detail) {
-    return new Problem(code.kind, code, detail, List.of(), null);
+    return new Problem(code.kind, code, detail, List.of(), null, null);
   }
 
   /// Returns a copy for a request whose body is a list. Each pointer is prefixed with `/index`, the
@@ -155,7 +174,7 @@ public record Problem(
 
   /// Returns the same problem with another description.
   public Problem reworded(String newDetail, List<FieldError> newErrors) {
-    return new Problem(kind, code, newDetail, newErrors, retryAfter);
+    return new Problem(kind, code, newDetail, newErrors, retryAfter, reason);
   }
 
   /// Returns the `code` in the API, such as `job_not_found`. A problem without a [Code] is named

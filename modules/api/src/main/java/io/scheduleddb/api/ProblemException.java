@@ -1,5 +1,6 @@
 package io.scheduleddb.api;
 
+import java.util.List;
 /// Carries a [Problem] to the code that responds to the client. It normally means that the request
 /// changed nothing. However, if a submitted command fails with [Problem.Kind#UNAVAILABLE], the
 /// outcome is unknown. Retrying with the same ID or idempotency key is then safe.
@@ -21,7 +22,14 @@ public final class ProblemException extends RuntimeException {
     this(Problem.of(code, detail));
   }
 
+  /// Creates the conflict that refuses an event.
+  public ProblemException(Problem.Reason reason, String detail) {
+    this(new Problem(Problem.Kind.CONFLICT, null, detail, List.of(), null, reason));
+  }
+
   public Problem problem() {
     return problem;
   }
+
+
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.web;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static io.scheduleddb.web.HttpWorker.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -72,17 +73,130 @@ final class EarlyEventsTest {
   }
 
   @Test
-  void aPausedJobThatIsDueReceivesEvents() {
-    worker.send(201, "POST", "/jobs", "{'id':'p','delay':'10s','queue':'q','handler':'h'}");
+  void aPausedJobReceivesEventsBeforeAndAfterItIsDue() {
+    put(201, "'delay':'10s'");
     worker.send(200, "POST", "/jobs/p/pause", "");
-    worker.send(409, "POST", "/jobs/p/events", EVENT);
-    worker.advance(10);
-
     worker.send(200, "POST", "/jobs/p/events", EVENT);
-
+    worker.advance(10);
+    worker.send(200, "POST", "/jobs/p/events", "{'name':'other'}");
     assertTrue(worker.isIdle());
     worker.send(200, "POST", "/jobs/p/resume", "");
+
     assertEventArrivesAfter(1);
+  }
+
+  private void put(int status, String schedule) {
+    worker.send(status, "PUT", "/jobs/p", "{'queue':'q','handler':'h'," + schedule + "}");
+  }
+
+  private String refusal(String path) {
+    return at(worker.send(409, "POST", path + "/events", EVENT), "/code", "/reason");
+  }
+
+  /// Creates a job with an event, and returns the lease of the job `first`.
+  private JsonObject createAfterFirst(String schedule) {
+    worker.create("first", "");
+    put(201, schedule);
+    worker.send(200, "POST", "/jobs/p/events", EVENT);
+    return worker.take();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'delay':'5s' | 'delay':'8s'
+          'delay':'1h' | 'after':['first']
+          'after':['first'] | 'after':['first']
+          'after':['first'] | 'after':['first'],'delay':'5s'
+          'after':['first'] | 'delay':'5s'
+          """)
+  void aJobThatIsNotDueKeepsItsEventUnderANewSchedule(String before, String after) {
+    JsonObject first = createAfterFirst(before);
+    put(200, after);
+    assertEquals(
+        "false 7", at(worker.send(200, "POST", "/jobs/p/events", EVENT), "/applied", "/value"));
+    assertTrue(worker.isIdle());
+    worker.report(200, first, "complete", "{}");
+
+    assertEventArrivesAfter(9);
+  }
+
+  @Test
+  void aTriggerTakesTheEventOfAWaitingJobThatCannotBecomeRecurring() {
+    createAfterFirst("'after':['first']");
+    put(409, "'interval':'1h'");
+    worker.send(202, "POST", "/jobs/p/trigger", "");
+
+    assertEventArrivesAfter(1);
+  }
+
+  @Test
+  void aSkippedJobHasItsEventWhenItsPredecessorIsRepaired() {
+    JsonObject first = createAfterFirst("'after':['first']");
+    worker.report(200, first, "fail", "{'error':'broken','final':true}");
+    worker.advance(1);
+    assertEquals(
+        "'too_late'", at(worker.send(409, "POST", "/jobs/p/events", "{'name':'b'}"), "/reason"));
+    worker.send(202, "POST", HttpWorker.path(first) + "/redeliver", "");
+    worker.advance(1);
+    worker.report(200, worker.take(), "complete", "{}");
+
+    assertEventArrivesAfter(1);
+  }
+
+  @Test
+  void aCancellationTakesTheEventOfAWaitingJobWithIt() {
+    JsonObject first = createAfterFirst("'after':['first']");
+    worker.send(200, "POST", "/jobs/p/cancel", "");
+    put(200, "'after':['first'],'delay':'1s'");
+    worker.report(200, first, "complete", "{}");
+    worker.advance(2);
+
+    assertEquals("[]", at(worker.resume(), "/steps"));
+  }
+
+  @Test
+  void ofTwoExecutionsTheOneThatWaitsGetsTheEvent() {
+    worker.create("p", "");
+    JsonObject lease = worker.resume();
+    put(200, "'delay':'1h'");
+    assertEquals("'conflict' 'wrong_recipient'", refusal("/jobs/p"));
+    worker.report(200, lease, "suspend", "{'event':'approval','timeout':'1h'}");
+    worker.send(200, "POST", "/jobs/p/events", EVENT);
+
+    assertEquals("false", at(worker.send(200, "POST", "/jobs/p/events", EVENT), "/applied"));
+    assertEventArrivesAfter(1);
+  }
+
+  @Test
+  void anEventAfterATimeoutIsTooLateOnlyWhenTheExecutionHasEnded() {
+    worker.create("p", "");
+    worker.report(200, worker.resume(), "suspend", "{'event':'approval','timeout':'5s'}");
+    worker.advance(6);
+    assertEquals("'conflict' 'not_yet'", refusal("/jobs/p"));
+
+    worker.report(200, worker.resume(), "complete", "{}");
+    assertEquals("'conflict' 'too_late'", refusal("/jobs/p"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          'interval':'1h' | /jobs/p | wrong_recipient
+          'cron_expression':'0 0 * * *' | /jobs/p/executions/2026-01-03T00:00:00Z | not_yet
+          'delay':'1h' | /jobs/p/executions/2026-01-03T00:00:00Z | wrong_recipient
+          'delay':'1h','delivery':'at_most_once' | /jobs/p | cannot_wait
+          """)
+  void aRefusalHasAReason(String fields, String path, String reason) {
+    put(201, fields);
+
+    assertEquals("'conflict' '" + reason + "'", refusal(path));
   }
 
   @Test
@@ -109,7 +223,7 @@ final class EarlyEventsTest {
   @ParameterizedTest
   @ValueSource(strings = {"'interval':'1h'", "'after':['other']"})
   void aScheduleThatWouldDiscardAnEventIsRefused(String schedule) {
-    worker.send(201, "POST", "/jobs", "{'id':'other','delay':'1h','queue':'q','handler':'h'}");
+    worker.send(201, "POST", "/jobs", "{'id':'other','interval':'1h','queue':'q','handler':'h'}");
     createWithEvent();
     change("'delay':'10s'");
 

@@ -165,48 +165,8 @@ public record ReplicatedStepService(
           "the value of the event has %d bytes, and the limit is %d; store large data elsewhere, and send its location"
               .formatted(bytes, StepLimits.MAX_VALUE_BYTES));
     }
-    Instant execution = due == null ? onlyExecution(id) : due;
-    Reply.EventSent sent =
-        commandClient.submit(
-            id, expected, new ManualRunCommand.SendEvent(id, execution, name, value));
-    if (sent.applied()) {
-      return new Event(true, value);
-    }
-    StepRecords records = records(sent.job(), execution);
-    String stored =
-        records == null || records.state().isCompleted
-            ? null
-            : records.value(records.currentEvent(name));
-    return new Event(false, stored == null ? null : LeaseTokenMask.mask(stored));
-  }
-
-  /// Returns the scheduled time of a one-time job's open execution, or else of its last one.
-  private Instant onlyExecution(JobId id) {
-    commandClient.catchUp(Consistency.LINEARIZABLE);
-    Job job = commandClient.job(id);
-    List<Instant> open =
-        job.spec().schedule().recurring()
-            ? List.of()
-            : commandClient.reader().entries(job.number()).stream().map(SlotEntry::due).toList();
-    if (job.spec().schedule().recurring() || open.size() > 1) {
-      throw new ProblemException(
-          Problem.Kind.CONFLICT,
-          "job \"%s\" %s; send the event to one execution, by its scheduled_at or execution_id"
-              .formatted(
-                  id, open.isEmpty() ? "is recurring" : "has " + open.size() + " open executions"));
-    }
-    return open.stream()
-        .findFirst()
-        .or(() -> Optional.ofNullable(job.status() == JobStatus.PAUSED ? job.nextDue() : null))
-        .or(() ->
-            commandClient.reader().executions(job.number(), null, 1).stream()
-                .map(Execution::due)
-                .findFirst())
-        .orElseThrow(() ->
-            new ProblemException(
-                Problem.Kind.CONFLICT,
-                "job \"%s\" has no execution that is due, so it can't receive an event"
-                    .formatted(id)));
+    EventSender sender = new EventSender(commandClient, id, name, value, expected);
+    return due == null ? sender.sendToJob() : sender.sendTo(due);
   }
 
   @Override

@@ -101,6 +101,7 @@ final class DependencyTransitions {
     if (!job.spec().schedule().recurring()) {
       context.dependencies().remove(run);
       due = context.freeDue(job, context.now());
+      EarlyEvents.waitEnds(job, due, context);
     }
     context.executions().pass(job.number(), due, Outcome.CANCELLED, reason);
   }

@@ -194,11 +194,9 @@ final class DependentRunTransitions {
   }
 
   private DependentRun reopen(DependentRun run, long graph) {
-    var _ =
-        context
-            .writer()
-            .redeliveries()
-            .reopen(job.number(), Objects.requireNonNull(run.skippedAt()));
+    Instant skipped = Objects.requireNonNull(run.skippedAt());
+    var _ = context.writer().redeliveries().reopen(job.number(), skipped);
+    EarlyEvents.waitResumes(job, skipped, context);
     if (!after.recurring() && job.status().isFinal()) {
       update(job.moved(JobStatus.PENDING, null, context.now()).because(null));
     }
@@ -243,6 +241,7 @@ final class DependentRunTransitions {
     Instant start =
         (run.due().isAfter(context.now()) ? run.due() : context.now()).plus(after.delay());
     Instant due = execution(run, start);
+    EarlyEvents.waitEnds(job, due, context);
     boolean uncertain = !origin.isRedeliveryOrBackfill() && mayHaveRunBeforeRestore(due);
     if (after.recurring()) {
       store.put(run.unblocked());
@@ -283,6 +282,7 @@ final class DependentRunTransitions {
 
   private void skip(DependentRun run, String reason, boolean abandoned) {
     Instant due = execution(run, context.now());
+    EarlyEvents.waitEnds(job, due, context);
     store.put(run.skipped(due));
     context.executions().pass(job.number(), due, Outcome.SKIPPED, reason);
     if (!after.recurring()) {

@@ -1,5 +1,9 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
+import java.time.Instant;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.Problem.Reason;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.Utf8Text;
@@ -58,16 +62,19 @@ final class EventTransitions {
   private static boolean store(Job job, SendEvent event, ApplyContext context) {
     StepRecords records = context.stepsOrEmpty(job.number(), event.due());
     StoredStep step = records.step(records.currentEvent(event.name()));
-    LeasedSteps.checkKind(step, StoredStep.Kind.EVENT);
+    if (step != null && step.kind() != StoredStep.Kind.EVENT) {
+      throw new ProblemException(
+          Reason.CANNOT_WAIT, LeasedSteps.otherKind(step, StoredStep.Kind.EVENT));
+    }
     if (step != null && step.isExpiredEvent()) {
-      throw LeasedSteps.conflict(
+      boolean isOpen = context.entry(job, event.due()) != null;
+      throw new ProblemException(
+          isOpen ? Reason.NOT_YET : Reason.TOO_LATE,
           "the wait for the event \"%s\" timed out at %s%s"
               .formatted(
                   event.name(),
                   step.until(),
-                  context.checksReplay() && context.entry(job, event.due()) != null
-                      ? "; the event can be sent again if the handler repeats the wait"
-                      : ""));
+                  isOpen ? "; the event can be sent again if the handler repeats the wait" : ""));
     }
     if (step != null && step.isDone()) {
       return false;
@@ -96,7 +103,7 @@ final class EventTransitions {
     records.putValue(context.notes(), step.name(), event.value());
     if (records.isOpenWait(step)) {
       Waits.end(step, records, context);
-      Suspensions.update(records, true, context);
+      Suspensions.waitEnded(records, context);
     } else {
       var _ = records.finish(context.notes(), step, context.now());
       if (state.handler.isEmpty()) {
@@ -110,33 +117,58 @@ final class EventTransitions {
   /// Returns the attempt of the execution, or throws if that can't receive an event.
   private static int recipientAttempt(Job job, SendEvent event, ApplyContext context) {
     if (JobSchema.HANDLER.of(job.spec()) == null) {
-      throw LeasedSteps.conflict(
+      throw new ProblemException(
+          Reason.CANNOT_WAIT,
           "job \"%s\" has no handler, and only a handler can wait for an event"
               .formatted(job.id()));
     }
     if (job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE) {
-      throw LeasedSteps.conflict(
+      throw new ProblemException(
+          Reason.CANNOT_WAIT,
           "job \"%s\" has delivery at_most_once, so it can't wait for an event"
               .formatted(job.id()));
     }
     SlotEntry entry = context.entry(job, event.due());
     Outcome outcome = entry == null ? context.writer().outcome(job.number(), event.due()) : null;
     if (outcome != null) {
-      throw LeasedSteps.conflict(
+      throw new ProblemException(
+          Reason.TOO_LATE,
           "the execution has ended with the outcome %s, so it can't receive the event \"%s\""
               .formatted(outcome.text(), event.name()));
     }
+    boolean exists = entry != null || isUpcoming(job, event.due(), context);
     if (event.due().isAfter(context.now().plus(CLOCK_TOLERANCE))) {
-      throw LeasedSteps.conflict(
-          "the execution isn't due until %s, and can receive events only from then on"
-              .formatted(event.due()));
+      checkEarly(job, event.due(), exists, context);
     }
-    // The next execution of a paused job gets its entry when the job is resumed.
-    if (entry == null && !(job.status() == JobStatus.PAUSED && event.due().equals(job.nextDue()))) {
+    if (!exists) {
       throw new ProblemException(
           Problem.Kind.NOT_FOUND,
           "job \"%s\" has no execution scheduled at %s".formatted(job.id(), event.due()));
     }
     return entry == null ? 1 : entry.attempt();
+  }
+
+  /// Returns whether an execution gets its entry when its job is resumed or unblocked.
+  private static boolean isUpcoming(Job job, Instant due, ApplyContext context) {
+    return (job.status() == JobStatus.PAUSED && due.equals(job.nextDue()))
+        || (due.equals(DependentRun.ONCE)
+            && DependentRuns.isWaiting(job, context)
+            && context.keepsEarlyEvents());
+  }
+
+  /// Throws unless an execution can receive events before it is due.
+  private static void checkEarly(Job job, Instant due, boolean exists, ApplyContext context) {
+    if (job.spec().schedule().recurring() || !context.keepsEarlyEvents()) {
+      throw new ProblemException(
+          Reason.NOT_YET,
+          "the execution isn't due until %s, and can receive events only from then on"
+              .formatted(due));
+    }
+    if (!exists) {
+      throw new ProblemException(
+          Reason.WRONG_RECIPIENT,
+          "job \"%s\" has no execution scheduled at %s; send the event to the job instead"
+              .formatted(job.id(), due));
+    }
   }
 }

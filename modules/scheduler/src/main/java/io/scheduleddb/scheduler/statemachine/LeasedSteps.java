@@ -103,10 +103,13 @@ record LeasedSteps(
 
   static void checkKind(@Nullable StoredStep stored, StoredStep.Kind kind) {
     if (stored != null && stored.kind() != kind) {
-      throw conflict(
-          "the name %s is stored with the kind %s, and can't be used for the kind %s"
-              .formatted(StepNames.quoted(stored.name()), stored.kind().text(), kind.text()));
+      throw conflict(otherKind(stored, kind));
     }
+  }
+
+  static String otherKind(StoredStep stored, StoredStep.Kind wanted) {
+    return "the name %s is stored with the kind %s, and can't be used for the kind %s"
+        .formatted(StepNames.quoted(stored.name()), stored.kind().text(), wanted.text());
   }
 
   /// Returns the stored step with this name, or a new one for [#save].

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
+import io.scheduleddb.api.dependency.DependentRun;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
@@ -122,7 +124,7 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
   }
 
   /// Returns the executions with [EarlyEvents] that a new schedule withdraws. The next execution of
-  /// a paused job can be one of them, although it has no entry.
+  /// a paused or waiting job can be one of them, although it has no entry.
   List<Instant> withdrawnWithEvents() {
     Instant next = job.nextDue();
     boolean withdrawsPaused =
@@ -130,8 +132,8 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
             && next != null
             && context.entry(job, next) == null
             && (next.isAfter(replace.from()) || postpones(next));
-    return Stream.concat(
-            Stream.ofNullable(withdrawsPaused ? next : null), unkept().stream().map(SlotEntry::due))
+    boolean waits = DependentRuns.isWaiting(job, context) && context.keepsEarlyEvents();
+    return Stream.concat(Stream.ofNullable(waits ? DependentRun.ONCE : withdrawsPaused ? next : null), unkept().stream().map(SlotEntry::due))
         .filter(due -> EarlyEvents.exist(job, due, context))
         .toList();
   }

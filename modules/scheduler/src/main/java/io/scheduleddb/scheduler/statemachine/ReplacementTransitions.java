@@ -168,12 +168,15 @@ final class ReplacementTransitions {
     Instant first = replace.job().firstDue();
     ReplacedExecutions executions = new ReplacedExecutions(job, replace, context);
     List<Instant> recipients = executions.withdrawnWithEvents();
-    Problem conflict = EarlyEvents.conflict(job, recipients, replace.job().spec(), first, context);
+    Instant destination = EarlyEvents.destination(replace.job());
+    Problem conflict = EarlyEvents.conflict(job, recipients, replace.job().spec(), destination, context);
     if (conflict != null) {
       return new Reply.Refused(conflict);
     }
     if (!replace.job().spec().schedule().hasInstants()) {
-      return new Reply.Stored(switchSchedule(job, replace, null, context), false);
+      Job waiting = switchSchedule(job, replace, null, context);
+      recipients.forEach(due -> EarlyEvents.move(job, due, destination, context));
+      return new Reply.Stored(waiting, false);
     }
     boolean over =
         context.writer().outcome(job.number(), first) != null

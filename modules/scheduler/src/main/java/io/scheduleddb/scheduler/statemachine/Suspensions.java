@@ -147,7 +147,7 @@ final class Suspensions {
             .toList();
     if (!complete.isEmpty()) {
       complete.forEach(group -> Waits.end(group, records, context));
-      update(records, true, context);
+      waitEnded(records, context);
     }
   }
 
@@ -168,10 +168,7 @@ final class Suspensions {
         moveDeadline(entry, until, context);
         return;
       }
-      state.endSuspension();
-      state.resumedAt = context.now();
-      records.save(context.notes());
-      wake(Objects.requireNonNull(context.writer().job(entry.job())), entry, context);
+      resume(records, entry, context);
     } else {
       records.save(context.notes());
     }
@@ -179,6 +176,34 @@ final class Suspensions {
     if (next != null) {
       context.events().expiresAt(next);
     }
+  }
+
+  /// Like [#update] after a wait has ended early, but without reading the other waits. The
+  /// execution keeps its deadline, which may now be too early; [WaitExpiry] then sets the next.
+  static void waitEnded(StepRecords records, ApplyContext context) {
+    if (!records.hasListedWaits() || !context.keepsEarlyEvents()) {
+      update(records, true, context);
+      return;
+    }
+    SlotEntry entry = context.writer().entry(records.job(), records.due());
+    if (entry == null || !isWaiting(entry, context)) {
+      records.save(context.notes());
+      return;
+    }
+    Instant deadline = Objects.requireNonNull(context.ticket(entry)).deadline();
+    resume(records, entry, context);
+    // If a pause has kept the execution from waking, the deadline has left the ticket before.
+    if (deadline != null) {
+      context.writer().leases().waitDeadline(records.job(), records.due(), deadline);
+      context.events().expiresAt(deadline);
+    }
+  }
+
+  private static void resume(StepRecords records, SlotEntry entry, ApplyContext context) {
+    records.state().endSuspension();
+    records.state().resumedAt = context.now();
+    records.save(context.notes());
+    wake(Objects.requireNonNull(context.writer().job(entry.job())), entry, context);
   }
 
   private static void moveDeadline(SlotEntry entry, Instant until, ApplyContext context) {

@@ -94,6 +94,9 @@ final class TriggerTransitions {
       }
     }
     UniqueJobs.take(job, context);
+    if (DependentRuns.isWaiting(job, context)) {
+      EarlyEvents.waitEnds(job, due, context);
+    }
     DependentRuns.triggered(job, context);
     keepTrace(job, due, trigger, context);
     if (trigger.payload() != null) {

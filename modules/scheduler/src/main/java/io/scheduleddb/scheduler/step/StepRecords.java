@@ -135,6 +135,11 @@ public record StepRecords(NoteStore.Reader notes, long job, Instant due, StepSta
     return range(openWaitKind(), "", FEW_WAITS + 1).size() > FEW_WAITS;
   }
 
+  /// Returns whether it has [#openWaits] other than that of [LegacyWaits].
+  public boolean hasListedWaits() {
+    return !range(openWaitKind(), "", 1).isEmpty();
+  }
+
   private String openWaitKind() {
     return state.waitRound == 0 ? OPEN_WAIT : OPEN_WAIT + state.waitRound;
   }

@@ -57,6 +57,7 @@ public final class GateDetector implements Predicate<String> {
           "Format21UpgradeTest#anyStepResetsTheBudgetAndNoMarksAreOfferedDuringARollingUpgrade",
           "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",
           "JobLimitsTest#createsKeepATenthFreeDuringARollingUpgrade",
+          "EventRulesTest#anEarlyEventIsKeptOnlyAfterARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

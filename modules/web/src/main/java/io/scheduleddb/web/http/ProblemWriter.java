@@ -87,6 +87,9 @@ public final class ProblemWriter {
       int status, Problem problem, JsonBuffer out, String path, Consumer<JsonBuffer> extension) {
     out.open('{').name("type").text(problem.kind().type());
     out.name("code").text(problem.codeText());
+    if (problem.reason() != null) {
+      out.name("reason").text(problem.reason().text());
+    }
     out.name("title").text(problem.kind().title());
     out.name("status").number(status);
     out.name("detail").text(problem.detail());

@@ -67,6 +67,10 @@ public record ApplyContext(
     return has(LogFeature.CHECKED_REPLAY);
   }
 
+  public boolean keepsEarlyEvents() {
+    return has(LogFeature.EARLY_EVENTS);
+  }
+
   /// Returns the IDs that the overflow jobs of a namespace can have.
   public List<JobId> overflowJobs(NamespaceName namespace) {
     return tracksHealth()

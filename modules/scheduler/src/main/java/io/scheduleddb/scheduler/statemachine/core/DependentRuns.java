@@ -22,7 +22,7 @@ public final class DependentRuns {
   }
 
   /// Returns whether a one-time job is waiting for its predecessors.
-  static boolean isWaiting(Job job, ApplyContext context) {
+  public static boolean isWaiting(Job job, ApplyContext context) {
     DependentRun run = onlyRun(job, context);
     return run != null && run.state() == DependentRun.State.WAITING;
   }

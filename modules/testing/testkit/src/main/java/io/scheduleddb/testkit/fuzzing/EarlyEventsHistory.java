@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import org.jspecify.annotations.Nullable;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
@@ -17,13 +18,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/// A random history of one-time jobs that receive events, and are postponed, triggered and paused
-/// before any worker runs. [EventsFollowTheirJob] must hold.
+/// A random history of one-time jobs that receive events, and are postponed, triggered, paused
+/// and given a predecessor before any worker runs. [EventsFollowTheirJob] must hold.
 final class EarlyEventsHistory {
   private static final String QUEUE = "work";
   private static final Precondition ANY = Precondition.none();
   private static final int STEPS = 40;
   private static final int JOBS = 3;
+  private static final JobId PREDECESSOR = new JobId("first");
 
   private final HistorySetup setup;
   private final Random random;
@@ -45,6 +47,7 @@ final class EarlyEventsHistory {
 
   void play() {
     NodeFaults faults = new NodeFaults(cluster);
+    put(PREDECESSOR, null);
     for (int i = 0; i < STEPS; i++) {
       act(new JobId("job-" + random.nextInt(JOBS)), "event-" + i);
       if (!calm && random.nextInt(4) == 0) {
@@ -73,7 +76,7 @@ final class EarlyEventsHistory {
   private void act(JobId id, String event) {
     Instant until = cluster.now().plus(millis(8_000)).plusSeconds(1);
     switch (jobs.add(id) ? 0 : random.nextInt(8)) {
-      case 0, 1 -> put(id);
+      case 0, 1 -> put(id, random.nextInt(3) == 0 ? List.of(PREDECESSOR.value()) : null);
       case 2 -> client.ask(services -> services.jobs().trigger(id, null, null, null, ANY));
       case 3 -> client.ask(services -> services.pauses().pause(id, until, null, null, ANY));
       default -> client.ask(services -> services.steps().sendEvent(id, null, event, "1", ANY));
@@ -81,12 +84,13 @@ final class EarlyEventsHistory {
   }
 
   /// Creates or postpones a job.
-  private void put(JobId id) {
+  private void put(JobId id, @Nullable List<String> predecessors) {
     JobDraft draft =
         ResumableClient.draft(
             new JobValues()
                 .set(JobSchema.ID, id.value())
                 .set(JobSchema.DELAY, millis(5_000))
+                .set(JobSchema.AFTER, predecessors)
                 .set(JobSchema.QUEUE, QUEUE)
                 .set(JobSchema.HANDLER, "run")
                 .set(JobSchema.WORK_TIMEOUT, Duration.ofSeconds(5)));

@@ -15,8 +15,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/// A one-time job that is due accepts events, also while it is paused. Each event reaches exactly
-/// one of its executions, however often the job is postponed or triggered before it starts.
+/// An unfinished one-time job accepts events, also while it is delayed, paused or waits for a
+/// predecessor. Each event reaches exactly one of its executions, however often the job is replaced
+/// or triggered before it starts.
 public final class EventsFollowTheirJob extends Promise {
   private record Event(JobId job, String name) {}
 
@@ -59,8 +60,9 @@ public final class EventsFollowTheirJob extends Promise {
   private boolean isWronglyRefused(ManualRunCommand.SendEvent send, Reply reply) {
     Job job = replica.reader().job(send.id());
     return reply instanceof Reply.Refused(Problem problem)
-        && problem.kind() == Problem.Kind.NOT_FOUND
+        && (problem.kind() == Problem.Kind.NOT_FOUND || problem.kind() == Problem.Kind.CONFLICT)
         && job != null
-        && send.due().equals(job.nextDue());
+        && (send.due().equals(job.nextDue())
+            || replica.reader().dependencies().run(job.number(), send.due()) != null);
   }
 }

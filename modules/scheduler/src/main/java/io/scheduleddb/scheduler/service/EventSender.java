@@ -1,0 +1,128 @@
+package io.scheduleddb.scheduler.service;
+
+import java.time.Instant;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.log.ManualRunCommand;
+import java.util.List;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.LeaseTokenMask;
+import io.scheduleddb.api.ProblemException;
+import org.jspecify.annotations.Nullable;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.step.StepRecords;
+import io.scheduleddb.api.Problem.Reason;
+import io.scheduleddb.api.service.StepService.Event;
+
+/// Sends one event, and finds its execution if the request names only a job.
+record EventSender(
+    CommandClient commandClient, JobId id, String name, String value, Precondition expected) {
+  /// The most open executions of a job among which the recipient is searched.
+  private static final int MAX_CANDIDATES = 100;
+
+  Event sendTo(Instant execution) {
+    Reply.EventSent sent =
+        commandClient.submit(
+            id, expected, new ManualRunCommand.SendEvent(id, execution, name, value));
+    if (sent.applied()) {
+      return new Event(true, value);
+    }
+    StepRecords records = records(sent.job(), execution);
+    String stored =
+        records == null || records.state().isCompleted
+            ? null
+            : records.value(records.currentEvent(name));
+    return new Event(false, stored == null ? null : LeaseTokenMask.mask(stored));
+  }
+
+  /// Follows the execution if it is postponed, triggered or unblocked during the request.
+  Event sendToJob() {
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    Instant execution = recipient();
+    for (int tries = 0; tries < ReplicatedJobService.MAX_TRIES; tries++) {
+      try {
+        return sendTo(execution);
+      } catch (ProblemException refusal) {
+        Problem problem = refusal.problem();
+        boolean isMissing = problem.kind() == Problem.Kind.NOT_FOUND && problem.code() == null;
+        if (!isMissing && problem.reason() == null) {
+          throw refusal;
+        }
+        Instant current = recipient();
+        if (current.equals(execution)) {
+          // During a rolling upgrade, a job that waits for predecessors keeps no events.
+          throw isMissing ? withoutExecution(Reason.NOT_YET) : refusal;
+        }
+        execution = current;
+      }
+    }
+    throw new ProblemException(
+        Problem.Kind.UNAVAILABLE,
+        "job \"%s\" kept changing concurrently and got no event; retry the request".formatted(id));
+  }
+
+  /// Returns the scheduled time of a one-time job's open execution, or else of its next or last one.
+  private Instant recipient() {
+    Job job = commandClient.job(id);
+    if (job.spec().schedule().recurring()) {
+      throw ambiguous("is recurring");
+    }
+    JobStore.Reader reader = commandClient.reader();
+    List<Instant> open = reader.entries(job.number()).stream().map(SlotEntry::due).toList();
+    if (!open.isEmpty()) {
+      return open.size() == 1 ? open.getFirst() : onlyWithName(job, open);
+    }
+    if (!job.status().isFinal() && job.nextDue() != null) {
+      return job.nextDue();
+    }
+    if (!job.status().isFinal() && job.spec().schedule() instanceof Schedule.After) {
+      return DependentRun.ONCE;
+    }
+    return reader.executions(job.number(), null, 1).stream()
+        .map(Execution::due)
+        .findFirst()
+        .orElseThrow(
+            () -> withoutExecution(job.status().isFinal() ? Reason.TOO_LATE : Reason.NOT_YET));
+  }
+
+  /// Returns the only execution that has waited for the event or received it. A repeated request
+  /// thus reaches the same one.
+  private Instant onlyWithName(Job job, List<Instant> open) {
+    List<Instant> candidates =
+        open.size() > MAX_CANDIDATES
+            ? open
+            : open.stream()
+                .filter(due -> {
+                  StepRecords records = records(job.number(), due);
+                  return records != null && records.step(name) != null;
+                })
+                .toList();
+    if (candidates.size() != 1) {
+      throw ambiguous("has " + open.size() + " open executions");
+    }
+    return candidates.getFirst();
+  }
+
+  private ProblemException ambiguous(String why) {
+    return new ProblemException(
+        Reason.WRONG_RECIPIENT,
+        "job \"%s\" %s; send the event to one execution, by its scheduled_at or execution_id"
+            .formatted(id, why));
+  }
+
+  private ProblemException withoutExecution(Reason reason) {
+    return new ProblemException(
+        reason, "job \"%s\" has no execution that can receive an event".formatted(id));
+  }
+
+  private @Nullable StepRecords records(long job, Instant due) {
+    return StepRecords.of(commandClient.reader().notes(), job, due);
+  }
+}
