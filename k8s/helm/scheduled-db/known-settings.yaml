@@ -2,7 +2,7 @@
 
 # YAML reads an unquoted on or off as a boolean, which the chart converts back for these settings.
 switches:
-  AUDIT_SUMMARIES: auto, on, all, off
+  AUDIT_SUMMARIES: auto, on, all, extended, off
   AUTH: off, optional, required
   EARLY_HISTORY_PURGE: auto, on, all, off
   METRICS_AUTH: off, required

@@ -1,5 +1,15 @@
 package io.scheduleddb.scheduler;
 
+import io.scheduleddb.scheduler.config.EarlyPurge;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.scheduler.config.AuditSummaries;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobValues;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.scheduleddb.api.service.Services;
+import java.util.function.Function;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -205,6 +215,71 @@ class RequestRecordsTest {
             "named 1",
             "h0.test (3), h1.test (2), h2.test (1), h3.test (1), h4.test (1), other hosts (2) 12"),
         audit());
+  }
+
+  private void audited(String action, Function<Services, Object> request) {
+    ScopedValue.where(AuditedRequest.CURRENT, new AuditedRequest("shop", "k", "10.0.0.1", action))
+        .run(() -> simulation.askServices(request));
+  }
+
+  private void put(String action, String id) {
+    JobValues job = ParentFixture.job(null).set(JobSchema.ID, id);
+    JobDraft draft = new JobDraft(job, null, null, NamespaceName.DEFAULT);
+    audited(action, it -> it.jobs().replace(draft, Precondition.none()));
+  }
+
+  private void sendEvent(String id) {
+    audited(
+        "POST /jobs/{id}/events",
+        it -> it.steps().sendEvent(new JobId(id), null, "paid", "1", Precondition.none()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ALL_SUMMARIES, a 1; a 1; a 1; a 1; a 1",
+    "EXTENDED_SUMMARIES_NEAR_QUOTA, a 1; a 1; a 1; a 1; a 1",
+    "EXTENDED_SUMMARIES, a 1; a 1; a (1) 1; a (2) 2"
+  })
+  void onlyTheExtendedModeSummarizesEventsAndReplacements(AuditMode mode, String records) {
+    simulation.advance(Duration.ofSeconds(10));
+    simulation.apply(new HistoryCommand.SetAuditMode(mode));
+    put("PUT /jobs/{id}", "a");
+    sendEvent("a");
+    sendEvent("a");
+    put("PUT /jobs/{id}", "a");
+    put("PATCH /jobs/{id}", "a");
+    put("POST /jobs/bulk", "a");
+    passMinutes(2);
+
+    assertEquals(records, String.join("; ", audit()));
+  }
+
+  @Test
+  void aSummaryOfEventsNamesFiveJobs() {
+    simulation.advance(Duration.ofSeconds(10));
+    simulation.apply(new HistoryCommand.SetAuditMode(AuditMode.EXTENDED_SUMMARIES));
+    for (String id : List.of("~", "a", "b", "c", "d", "e", "f")) {
+      put("PUT /jobs/{id}", id);
+      sendEvent(id);
+    }
+    passMinutes(2);
+
+    assertEquals("a (1), b (1), c (1), d (1), ~ (1), other jobs (2) 7", audit().getLast());
+  }
+
+  @Test
+  void theExtendedModeCoversOnlyCreatesDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_2;
+    enqueue("old", IdOrigin.SERVER);
+    simulation.format = LogFormat.VERSION_1_3;
+    simulation.restart(1_000, EarlyPurge.AUTO, AuditSummaries.EXTENDED);
+    passMinutes(2);
+    AuditStore.Reader audit = simulation.store().reader().audit();
+    assertEquals(AuditMode.ALL_SUMMARIES_NEAR_QUOTA, audit.settings().mode());
+
+    simulation.format = LogFormat.NEWEST;
+    passMinutes(2);
+    assertEquals(AuditMode.EXTENDED_SUMMARIES_NEAR_QUOTA, audit.settings().mode());
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.scheduleddb.api.audit;
 
-/// Which creates with generated IDs the audit log records as summaries.
+/// Which creates with generated IDs, and which other requests, the audit log records as summaries.
 public enum AuditMode {
   /// None, because summaries are disabled.
   DETAILED,
@@ -12,7 +12,11 @@ public enum AuditMode {
   /// Like [#SUMMARIES_NEAR_QUOTA], for all jobs, including children and those of the outbox.
   ALL_SUMMARIES_NEAR_QUOTA,
   /// Like [#SUMMARIES], for all jobs.
-  ALL_SUMMARIES;
+  ALL_SUMMARIES,
+  /// Like [#ALL_SUMMARIES_NEAR_QUOTA], and also events and the replacements of jobs.
+  EXTENDED_SUMMARIES_NEAR_QUOTA,
+  /// Like [#ALL_SUMMARIES], and also events and the replacements of jobs.
+  EXTENDED_SUMMARIES;
 
   /// Returns the mode of a cluster in which summaries are enabled.
   public static AuditMode of(boolean coversAllJobs, boolean isLogLarge) {
@@ -23,6 +27,10 @@ public enum AuditMode {
   }
 
   public boolean coversAllJobs() {
-    return this == ALL_SUMMARIES_NEAR_QUOTA || this == ALL_SUMMARIES;
+    return this == ALL_SUMMARIES_NEAR_QUOTA || this == ALL_SUMMARIES || isExtended();
+  }
+
+  public boolean isExtended() {
+    return this == EXTENDED_SUMMARIES_NEAR_QUOTA || this == EXTENDED_SUMMARIES;
   }
 }

@@ -164,7 +164,7 @@ public sealed interface HistoryCommand extends Command {
                     new SetAuditMode(
                         in.has(1) ? in.constant(1, ProtoEnums.AUDIT_MODE) : AuditMode.DETAILED))
                 .since(
-                    it -> it.mode().coversAllJobs() ? LogFormat.VERSION_1_3 : LogFormat.VERSION_1_2)
+                    it -> it.mode().isExtended() ? LogFormat.VERSION_1_4 : it.mode().coversAllJobs() ? LogFormat.VERSION_1_3 : LogFormat.VERSION_1_2)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),

@@ -41,7 +41,7 @@ public interface AuditStore {
         new Settings(FirstRelease.SINCE_1_3, AuditMode.ALL_SUMMARIES_NEAR_QUOTA);
   }
 
-  /// A number of creates that isn't in the audit log yet.
+  /// A number of requests that isn't in the audit log yet.
   record Pending(Instant minute, AuditedRequest request, int count) {}
 
   /// @param next the `before` value with which to continue; 0 at the end
@@ -60,8 +60,8 @@ public interface AuditStore {
 
     void put(Settings settings);
 
-    /// Counts a create toward the pending count of a minute, and returns whether it is the first.
-    boolean countCreate(Instant minute, AuditedRequest request);
+    /// Counts a request toward the pending count of a minute, and returns whether it is the first.
+    boolean countRequest(Instant minute, AuditedRequest request);
 
     /// Returns the actions that have a pending count for the caller of `request` in a minute.
     List<String> pendingActions(Instant minute, AuditedRequest request);

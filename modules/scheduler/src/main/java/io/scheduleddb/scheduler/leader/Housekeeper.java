@@ -69,6 +69,11 @@ public final class Housekeeper implements LeaderTask {
     boolean isLarge = bytes > capacity.limitBytes() * AUDIT_SHARE;
     AuditMode mode = context.options().auditSummaries().mode(settings.firstRelease(), isLarge);
     if (mode != settings.mode()) {
+      // A rolling upgrade may not allow the extended mode yet, which must not hold up the rest.
+      AuditMode ofCreates = AuditMode.of(true, isLarge);
+      if (mode.isExtended() && !settings.mode().isExtended() && ofCreates != settings.mode()) {
+        context.commandSender().sendOnce(new HistoryCommand.SetAuditMode(ofCreates));
+      }
       context.commandSender().sendOnce(new HistoryCommand.SetAuditMode(mode));
       if (isLarge && mode != AuditMode.DETAILED) {
         Event.of("audit-summarized")

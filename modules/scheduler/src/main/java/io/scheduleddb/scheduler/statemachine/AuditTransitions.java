@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.log.Command;
@@ -38,18 +39,28 @@ final class AuditTransitions {
           when !stored.created() && command instanceof JobCommand.CreateJob -> {}
       case Reply.Stored _
           when command instanceof JobCommand.CreateJob create
-              && SummarizedCreates.covers(create, context) ->
-          SummarizedCreates.count(request, create.spec(), context);
+              && SummarizedRequests.covers(create, context) ->
+          SummarizedRequests.countCreate(request, create.spec(), context);
       case Reply.ChildrenCreated children
           when command instanceof JobCommand.CreateChildren create
-              && SummarizedCreates.covers(create, context) ->
+              && SummarizedRequests.covers(create, context) ->
           children
               .created()
               .forEach(index ->
-                  SummarizedCreates.count(request, create.jobs().get(index).spec(), context));
+                  SummarizedRequests.countCreate(request, create.jobs().get(index).spec(), context));
       case Reply.ChildrenCreated children ->
           note(request, command, new Reply.ExecutionsAdded(children.created().size()), context);
       case Reply.EventSent sent when !sent.applied() -> {}
+      case Reply.EventSent _
+          when command instanceof ManualRunCommand.SendEvent event
+              && SummarizedRequests.coversChanges(event.id(), context) ->
+          SummarizedRequests.countEvent(request, event.id(), context);
+      case Reply.Stored stored
+          when !stored.created()
+              && command instanceof JobCommand.ReplaceJob replace
+              && !isBulkAction(request)
+              && SummarizedRequests.coversChanges(replace.id(), context) ->
+          SummarizedRequests.countReplacement(request, replace.id(), context);
       case Reply.Rescheduled rescheduled when !rescheduled.moved() -> {}
       case Reply.ExecutionsAdded(int count) when count == 0 -> {}
       case Reply.ExecutionsAdded(int count) -> add(request, command, count, context);
@@ -59,6 +70,11 @@ final class AuditTransitions {
         }
       }
     }
+  }
+
+  /// Only `PUT` and `PATCH` replace a single job.
+  private static boolean isBulkAction(AuditedRequest replacement) {
+    return replacement.action().startsWith("POST ");
   }
 
   private static void add(

@@ -422,7 +422,7 @@ public final class SchedulerStateMachine implements StateMachine {
             .earlyPurge()
             .expireMarks(command.before(), context.now(), command.limit() - rows);
     rows += RequestRecords.expire(command, command.limit() - rows, context);
-    rows += SummarizedCreates.write(command.limit() - rows, context);
+    rows += SummarizedRequests.write(command.limit() - rows, context);
     rows += NamespaceTransitions.purge(command.limit() - rows, context);
     rows += QuotaPurge.run(command.limit() - rows, context);
     rows += context.writer().statistics().compact(context.now(), command.limit() - rows);

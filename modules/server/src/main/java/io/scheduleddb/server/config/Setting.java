@@ -136,7 +136,8 @@ public enum Setting {
           + " which is all for a new cluster, and keeps the behavior of an upgraded one"),
   AUDIT_RETENTION("how long the audit log is kept; default 720h"),
   AUDIT_SUMMARIES(
-      "summarize creates with generated IDs once the audit log is large: all, on, off or auto; default auto,"
+      "summarize creates with generated IDs once the audit log is large: all, on, off or auto, or"
+          + " extended to include events and changes of existing jobs; default auto,"
           + " which is all for a new cluster, and keeps the behavior of an upgraded one"),
   MAX_EXECUTION_ATTEMPTS(
       "attempts for jobs without retry settings, 1 to 100, with a backoff that starts at one second; default: 14"

@@ -35,7 +35,7 @@ final class SpaceAdvice {
                 new Part(
                     "audit records",
                     contents.audit(),
-                    "shorten AUDIT_RETENTION, and set AUDIT_SUMMARIES=all if it isn't"),
+                    "shorten AUDIT_RETENTION, and set AUDIT_SUMMARIES=extended if it isn't"),
                 new Part(
                     "idempotency keys",
                     contents.idempotencyKeys(),

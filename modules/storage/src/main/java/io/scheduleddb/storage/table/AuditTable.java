@@ -44,7 +44,7 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
   private static final String PUT_SETTINGS = "REPLACE INTO audit_settings VALUES (1, ?, ?)";
   private static final String OF_SUMMARY =
       " WHERE minute = ? AND actor = ? AND key = ? AND address = ? AND action = ?";
-  private static final String COUNT_CREATE =
+  private static final String COUNT_REQUEST =
       "UPDATE audit_summary SET count = count + 1" + OF_SUMMARY;
   private static final String ADD_SUMMARY = "INSERT INTO audit_summary VALUES (?, ?, ?, ?, ?, 1)";
   private static final String REMOVE_SUMMARY = "DELETE FROM audit_summary" + OF_SUMMARY;
@@ -195,8 +195,8 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
   }
 
   @Override
-  public boolean countCreate(Instant minute, AuditedRequest request) {
-    return !changeSummary(COUNT_CREATE, minute, request)
+  public boolean countRequest(Instant minute, AuditedRequest request) {
+    return !changeSummary(COUNT_REQUEST, minute, request)
         && changeSummary(ADD_SUMMARY, minute, request);
   }
 

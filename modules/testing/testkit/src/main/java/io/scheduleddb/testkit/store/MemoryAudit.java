@@ -76,7 +76,7 @@ record MemoryAudit(Tables tables, MemoryWriter writer) implements AuditStore.Wri
   }
 
   @Override
-  public boolean countCreate(Instant minute, AuditedRequest request) {
+  public boolean countRequest(Instant minute, AuditedRequest request) {
     String key = caller(minute, request) + request.action();
     AuditStore.Pending before = tables.auditSummaries.get(key);
     writer.set(
