@@ -57,6 +57,9 @@ public interface JobService {
   /// Notes that the creates with these outbox keys won't be repeated. Ignores unknown keys.
   void confirm(List<String> keys);
 
+  /// Returns those of the idempotency keys that belong to a job that meets `condition`.
+  List<String> keysOfJobs(List<String> keys, Predicate<Job> condition);
+
   /// Returns the job that [#create] would store, with its first scheduled times.
   Preview preview(JobDraft draft, int count);
 

@@ -212,6 +212,18 @@ public final class ReplicatedJobService implements JobService {
     }
   }
 
+  @Override
+  public List<String> keysOfJobs(List<String> keys, Predicate<Job> condition) {
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    return keys.stream()
+        .filter(key -> {
+          JobStore.KeyUse use = reader.idempotencyKey(key);
+          Job job = use == null ? null : reader.job(use.job());
+          return job != null && condition.test(job);
+        })
+        .toList();
+  }
+
   void checkCapacityForChildren(int more) {
     capacity.checkChildren(more);
   }

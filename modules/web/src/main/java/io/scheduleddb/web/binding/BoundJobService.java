@@ -108,8 +108,12 @@ record BoundJobService(BoundJobs jobs) implements JobService {
 
   @Override
   public void confirm(List<String> keys) {
-    // Only the caller that created a job knows its random key.
-    jobs.all().confirm(keys);
+    jobs.all().confirm(jobs.binding().isBound() ? keysOfJobs(keys, _ -> true) : keys);
+  }
+
+  @Override
+  public List<String> keysOfJobs(List<String> keys, Predicate<Job> condition) {
+    return jobs.all().keysOfJobs(keys, condition.and(job -> jobs.binding().covers(job.spec())));
   }
 
   @Override
