@@ -28,7 +28,7 @@ public record LongColumn(String name, int position, boolean isText, int maxInlin
 
   private static String value(String column, String type) {
     String parts =
-        "SELECT substr(CAST(group_concat(part, '') AS BLOB), 1, %s & %d) FROM long_value WHERE %s"
+        "SELECT substr(CAST(group_concat(part, '' ORDER BY address) AS BLOB), 1, %s & %d) FROM long_value WHERE %s"
             .formatted(column, MAX_BYTES, isPartOf(column));
     return "CAST(" + either(column, "(" + parts + ")", column) + " AS " + type + ")";
   }
