@@ -1,17 +1,17 @@
 package io.scheduleddb.storage;
 
-import java.util.List;
-import java.util.Set;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.storage.table.EarlyPurgeTable;
 import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.MetaTable;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The writing side of early purging. Usable only by the thread that has entered the writer's

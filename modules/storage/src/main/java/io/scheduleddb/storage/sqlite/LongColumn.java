@@ -26,9 +26,12 @@ public record LongColumn(String name, int position, boolean isText, int maxInlin
     return value(column, "BLOB");
   }
 
+  /// SQLite keeps the order of a subquery for `group_concat`. An `ORDER BY` inside the call would
+  /// copy the parts to a temporary index, which takes at least four times as long.
   private static String value(String column, String type) {
     String parts =
-        "SELECT substr(CAST(group_concat(part, '' ORDER BY address) AS BLOB), 1, %s & %d) FROM long_value WHERE %s"
+        ("SELECT substr(CAST(group_concat(part, '') AS BLOB), 1, %s & %d)"
+                + " FROM (SELECT part FROM long_value WHERE %s ORDER BY address) ordered_parts")
             .formatted(column, MAX_BYTES, isPartOf(column));
     return "CAST(" + either(column, "(" + parts + ")", column) + " AS " + type + ")";
   }

@@ -1,9 +1,9 @@
 package io.scheduleddb.storage.table;
 
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.store.EarlyPurgeStore;
@@ -12,7 +12,6 @@ import io.scheduleddb.storage.sqlite.Session;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -116,7 +115,8 @@ public final class EarlyPurgeTable {
   /// Selects the jobs with pending notifications, which early purging skips. The query returns at
   /// most 10,000 rows. If more notifications are pending, one of their jobs may be purged, and its
   /// notification then lacks the job's details.
-  private static final String NOTIFYING = "SELECT job FROM notice ORDER BY url, alarm, idx, job, due LIMIT 10000";
+  private static final String NOTIFYING =
+      "SELECT job FROM notice ORDER BY url, alarm, idx, job, due LIMIT 10000";
 
   private static final Recorded START =
       new Recorded(0, Instant.EPOCH, Instant.ofEpochMilli(Long.MIN_VALUE));
@@ -280,8 +280,7 @@ public final class EarlyPurgeTable {
   }
 
   private EarlyPurgeStore.Scan result(List<Examined> rows, boolean hasEnded) {
-    Set<Long> notifying =
-        rows.isEmpty() ? Set.of() : notifyingJobs();
+    Set<Long> notifying = rows.isEmpty() ? Set.of() : notifyingJobs();
     return new EarlyPurgeStore.Scan(
         rows.stream()
             .filter(each -> each.wanted && !notifying.contains(each.execution.job()))

@@ -141,6 +141,7 @@ class SchemaTest {
         steps.addAll(session.sql("EXPLAIN QUERY PLAN " + text).all(row -> row.skip(3).text()));
       }
       steps.removeIf(step -> step.contains("json_each")); // A list of parameters.
+      steps.removeIf("SCAN ordered_parts"::equals); // The parts of one value.
       String plan = String.join("\n", steps);
       assertTrue(plan.contains(range), plan);
       assertFalse(plan.contains("TEMP B-TREE") || plan.contains("SCAN"), plan);
