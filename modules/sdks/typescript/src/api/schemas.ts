@@ -578,6 +578,12 @@ export interface Problem {
   /** An explanation for people. Its wording can change in any release */
   detail: string;
   instance?: string;
+  /**
+   * Why an event got 409: `not_yet` if the same request may succeed later, `too_late` if the execution has ended,
+   * `wrong_recipient` if the request doesn't identify one execution, or `cannot_wait` if the job can't wait for this
+   * event
+   */
+  reason?: 'not_yet' | 'too_late' | 'wrong_recipient' | 'cannot_wait' | (string & {});
   /** For `/problems/lease-ended`, the outcome of the execution if it has one */
   outcome?: string;
   errors?: ProblemError[];

@@ -1,6 +1,7 @@
 package io.scheduleddb.api;
 
 import java.util.List;
+
 /// Carries a [Problem] to the code that responds to the client. It normally means that the request
 /// changed nothing. However, if a submitted command fails with [Problem.Kind#UNAVAILABLE], the
 /// outcome is unknown. Retrying with the same ID or idempotency key is then safe.
@@ -30,6 +31,4 @@ public final class ProblemException extends RuntimeException {
   public Problem problem() {
     return problem;
   }
-
-
 }

@@ -643,7 +643,8 @@ public final class LogSamples {
     all.put(
         "confirm-creates",
         new HistoryCommand.ConfirmCreates(List.of("sdb-outbox.1", "sdb-outbox.2")));
-    all.put("set-audit-mode-extended", new HistoryCommand.SetAuditMode(AuditMode.EXTENDED_SUMMARIES));
+    all.put(
+        "set-audit-mode-extended", new HistoryCommand.SetAuditMode(AuditMode.EXTENDED_SUMMARIES));
     all.put("make-room", new HistoryCommand.MakeRoom(new NamespaceName("billing"), 500, true));
     all.put("request-room", new HistoryCommand.RequestRoom(500));
     all.put("purge-successes", new HistoryCommand.PurgeSuccesses(List.of(recorded, recorded)));

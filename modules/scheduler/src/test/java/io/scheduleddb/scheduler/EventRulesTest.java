@@ -1,29 +1,31 @@
 package io.scheduleddb.scheduler;
 
-import java.nio.file.Path;
-import io.scheduleddb.api.lease.GrantedLease;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.scheduleddb.api.Problem;
-import java.time.Duration;
-import java.util.Objects;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import io.scheduleddb.api.lease.LeaseReport;
-import java.util.Map;
-import io.scheduleddb.api.log.LogFormat;
-import io.scheduleddb.api.step.StoredStep;
-import org.junit.jupiter.api.BeforeEach;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.step.WaitDeadline;
-import org.junit.jupiter.api.io.TempDir;
-import io.scheduleddb.api.job.JobId;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
-import io.scheduleddb.api.ProblemException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /// Tests the rules for events that depend on the log: its format, its order, and deadlines.
 class EventRulesTest {
   private static final JobId ID = new JobId("a");
@@ -73,7 +75,8 @@ class EventRulesTest {
   @Test
   void anEventFollowsAnExecutionThatMovesDuringTheRequest() {
     createDelayed();
-    simulation.post(new ManualRunCommand.TriggerJob(ID, simulation.now(), null, null, null, List.of()));
+    simulation.post(
+        new ManualRunCommand.TriggerJob(ID, simulation.now(), null, null, null, List.of(), null));
 
     assertTrue(send(ID));
     assertEquals(Map.of("paid", "1"), Objects.requireNonNull(parents.take().steps()).values());

@@ -1,12 +1,5 @@
 package io.scheduleddb.scheduler;
 
-import io.scheduleddb.api.schema.JobValues;
-import io.scheduleddb.api.schema.JobSchema;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.ArrayList;
-import io.scheduleddb.api.log.Precondition;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,17 +9,20 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.AuditSummaries;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +30,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Finished jobs make room at `QUEUE_JOB_LIMIT` and `max_jobs`.
 @Tag("extended")

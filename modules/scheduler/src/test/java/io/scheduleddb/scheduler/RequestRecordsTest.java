@@ -1,15 +1,5 @@
 package io.scheduleddb.scheduler;
 
-import io.scheduleddb.scheduler.config.EarlyPurge;
-import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.scheduler.config.AuditSummaries;
-import io.scheduleddb.api.log.Precondition;
-import io.scheduleddb.api.schema.JobDraft;
-import io.scheduleddb.api.schema.JobValues;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.scheduleddb.api.service.Services;
-import java.util.function.Function;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -38,17 +28,25 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.log.StorageDemand;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.config.AuditSummaries;
+import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +54,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The lifetime and the quota of idempotency keys, purge marks and audit records, on SQLite.
 @Tag("extended")

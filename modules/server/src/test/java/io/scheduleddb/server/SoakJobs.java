@@ -130,6 +130,11 @@ final class SoakJobs implements AutoCloseable {
     work("split", parents, _ -> Map.of("action", "complete", "result", OUTPUT));
   }
 
+  /// Puts this many jobs to sleep.
+  void sleep(int count) {
+    work("send", count, _ -> Map.of("action", "suspend", "name", "trial", "delay", "3d"));
+  }
+
   /// Completes this many jobs, with the result unless it is empty.
   void complete(int count, String result) {
     AtomicLong left = new AtomicLong(count);

@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -184,8 +186,9 @@ class SteadyStateSoak {
         "size of an audit record: %d bytes%n", tableBytes("audit") / node.rows("audit"));
     assertTrue(ROOM_ON_1GI / failed >= 50_000);
 
-    // A quota that is exceeded makes early purging remove all that it can.
-    node.client.send(ApiRequest.put("/namespaces/default").field("max_bytes", 1));
+    // A quota that the failed jobs and their attempts fill makes early purging remove all that it
+    // can.
+    node.client.send(ApiRequest.put("/namespaces/default").field("max_bytes", 1_000 * failures));
     node.skip(Duration.ofSeconds(90));
     Await.LONG.until("the successes are gone", () -> node.rows("job") <= SAMPLE + failures);
     node.skip(Duration.ofSeconds(90));
@@ -198,6 +201,46 @@ class SteadyStateSoak {
     System.out.printf(
         "size of a failed job without output: %d bytes%n",
         (jobBytes() - marks - tableBytes("retry_mark") - empty) / failures);
+  }
+
+  /// Prints what stays of requests other than creates.
+  @Test
+  void sizesOfChanges() {
+    jobs.create(SAMPLE, SoakJobs::job);
+    jobs.sleep(SAMPLE);
+    List<String> ids =
+        node.client.jobs().list(new JobFilter()).toList().stream().map(job -> job.id()).toList();
+    measureAudit("a cancellation", ids, id -> node.client.jobs().cancel(id));
+    long sleepers = jobBytes();
+    ids.forEach(id -> node.client.jobs().delete(id));
+    node.skip(Duration.ofMinutes(2));
+    Await.LONG.untilEquals(
+        "the steps", 0L, () -> node.rows("execution_input") + node.rows("ledger"));
+    System.out.printf(
+        "size of a job that was cancelled in a sleep: %d bytes%n",
+        (sleepers - jobBytes()) / SAMPLE);
+
+    ids.forEach(this::put);
+    measureAudit("an event", ids, id -> node.client.jobs().sendEvent(id, "approval", true));
+    measureAudit("a replacement of one job", ids, _ -> put("reindex"));
+  }
+
+  private void put(String id) {
+    node.client.send(
+        ApiRequest.put("/jobs/" + id)
+            .field("delay", "1h")
+            .field("queue", SoakJobs.QUEUE)
+            .field("handler", "send"));
+  }
+
+  private void measureAudit(String kind, List<String> ids, Consumer<String> request) {
+    long bytes = tableBytes("audit");
+    long records = node.rows("audit");
+    ids.forEach(request);
+    assertEquals(records + ids.size(), node.rows("audit"));
+    System.out.printf(
+        "size of the audit record of %s: %d bytes%n",
+        kind, (tableBytes("audit") - bytes) / ids.size());
   }
 
   private void run(Supplier<NewJob> job, String result) {

@@ -1,15 +1,18 @@
 package io.scheduleddb.web;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static io.scheduleddb.web.HttpWorker.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests what changes to a job do to the events that its execution has received before it started.
@@ -169,6 +172,22 @@ final class EarlyEventsTest {
 
     assertEquals("false", at(worker.send(200, "POST", "/jobs/p/events", EVENT), "/applied"));
     assertEventArrivesAfter(1);
+  }
+
+  @Test
+  void anEventDoesNotReadTheOtherWaits() {
+    worker.create("p", "");
+    String waits =
+        IntStream.range(0, 900)
+            .mapToObj("{'event':'e%d','timeout':'1h'}"::formatted)
+            .collect(Collectors.joining(","));
+    worker.report(200, worker.resume(), "suspend", "{'waits':[" + waits + "]}");
+    RowCounter counter = worker.client().server().scheduler.rows;
+
+    for (String event : List.of("{'name':'e0'}", "{'name':'e1'}")) {
+      long rows = counter.during(() -> worker.send(200, "POST", "/jobs/p/events", event));
+      assertTrue(rows < 100, rows + " rows were read");
+    }
   }
 
   @Test

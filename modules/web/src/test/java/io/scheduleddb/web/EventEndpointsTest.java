@@ -138,7 +138,6 @@ final class EventEndpointsTest {
     worker.send(404, "POST", "/jobs/p/executions/2020-01-01T00:00:00Z/events", "{'name':'e'}");
     List<String> jobs =
         List.of(
-            "'delay':'1h','queue':'q','handler':'h'",
             "'interval':'1s','queue':'q','handler':'h'",
             "'delay':'0s','queue':'q','handler':'h','delivery':'at_most_once'",
             "'delay':'0s','webhook_url':'http://127.0.0.1:9/'");

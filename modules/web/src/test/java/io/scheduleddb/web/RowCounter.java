@@ -1,11 +1,13 @@
 package io.scheduleddb.web;
 
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.NoteStore;
 import java.io.Closeable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -52,8 +54,11 @@ final class RowCounter {
       Object result = method.invoke(target, arguments);
       if (result instanceof List<?> list) {
         rows.addAndGet(list.size());
+      } else if (target instanceof NoteStore.Reader && result instanceof Map<?, ?> notes) {
+        rows.addAndGet(notes.size());
       }
-      boolean isView = List.of("reader", "dependencies", "queues").contains(method.getName());
+      boolean isView =
+          List.of("reader", "dependencies", "queues", "notes").contains(method.getName());
       return isView ? wrap(method.getReturnType(), result) : result;
     } catch (InvocationTargetException e) {
       throw e.getCause();

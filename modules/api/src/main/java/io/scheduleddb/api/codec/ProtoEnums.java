@@ -62,8 +62,8 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
               AuditMode.SUMMARIES,
               AuditMode.ALL_SUMMARIES_NEAR_QUOTA,
               AuditMode.ALL_SUMMARIES,
-AuditMode.EXTENDED_SUMMARIES_NEAR_QUOTA,
-AuditMode.EXTENDED_SUMMARIES));
+              AuditMode.EXTENDED_SUMMARIES_NEAR_QUOTA,
+              AuditMode.EXTENDED_SUMMARIES));
   public static final ProtoEnums<PurgeStage> PURGE_STAGE =
       new ProtoEnums<>(
           List.of(

@@ -1,10 +1,10 @@
 package io.scheduleddb.api.log;
 
-import io.scheduleddb.api.NamespaceName;
 import static io.scheduleddb.api.log.LogFormat.FIRST;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditMode;
 import io.scheduleddb.api.audit.AuditedRequest;
@@ -163,8 +163,10 @@ public sealed interface HistoryCommand extends Command {
                 .read(in ->
                     new SetAuditMode(
                         in.has(1) ? in.constant(1, ProtoEnums.AUDIT_MODE) : AuditMode.DETAILED))
-                .since(
-                    it -> it.mode().isExtended() ? LogFormat.VERSION_1_4 : it.mode().coversAllJobs() ? LogFormat.VERSION_1_3 : LogFormat.VERSION_1_2)
+                .since(it ->
+                    it.mode().isExtended()
+                        ? LogFormat.VERSION_1_4
+                        : it.mode().coversAllJobs() ? LogFormat.VERSION_1_3 : LogFormat.VERSION_1_2)
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob(),

@@ -1,14 +1,14 @@
 package io.scheduleddb.api.store;
 
-import java.util.Set;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The part of a [JobStore] that purges history before its retention period has ended.

@@ -23,7 +23,8 @@ public enum AuditSummaries {
           cluster == FirstRelease.BEFORE_1_2 ? AuditMode.DETAILED : ON.mode(cluster, isLogLarge);
       case ON -> AuditMode.of(cluster == FirstRelease.SINCE_1_3, isLogLarge);
       case ALL -> AuditMode.of(true, isLogLarge);
-      case EXTENDED -> isLogLarge ? AuditMode.EXTENDED_SUMMARIES : AuditMode.EXTENDED_SUMMARIES_NEAR_QUOTA;
+      case EXTENDED ->
+          isLogLarge ? AuditMode.EXTENDED_SUMMARIES : AuditMode.EXTENDED_SUMMARIES_NEAR_QUOTA;
     };
   }
 }

@@ -30,8 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/// Purges history while a voter's disk is under pressure, or for the [SpaceShortages] of the cluster
-/// and its namespaces.
+/// Purges history while a voter's disk is under pressure, or for the [SpaceShortages] of the
+/// cluster and its namespaces.
 ///
 /// A *round* goes through the [PurgeStage]s in order, and within each through the namespaces that
 /// need room, largest first. Its cutoff is fixed, so that it ends even while jobs keep completing.

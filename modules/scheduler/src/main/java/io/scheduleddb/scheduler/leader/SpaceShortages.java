@@ -1,23 +1,23 @@
 package io.scheduleddb.scheduler.leader;
 
-import java.time.Instant;
-import java.util.Optional;
-import io.scheduleddb.api.store.StoredSize;
-import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.namespace.Usage;
-import java.util.Set;
-import io.scheduleddb.api.job.JobFilter;
-import java.time.Duration;
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.Overdraft;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Decides for which limits [EarlyPurger] should make room, up to a tenth of each. It does so only

@@ -91,7 +91,8 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader, boole
 
   /// Returns a [#proposeAs] that any thread can run, also repeatedly, for the current request.
   @SuppressWarnings("unchecked") // The state machine returns the declared reply or a refusal.
-  <R extends Reply> Supplier<CompletableFuture<R>> proposal(ClientCommand<R> command, Command sent) {
+  <R extends Reply> Supplier<CompletableFuture<R>> proposal(
+      ClientCommand<R> command, Command sent) {
     Invariant.check(sent.unwrapped().getClass() == command.getClass(), "another command", sent);
     Command audited = audited(sent);
     return () -> (CompletableFuture<R>) send(audited);

@@ -1,25 +1,25 @@
 package io.scheduleddb.scheduler.service;
 
-import java.time.Instant;
+import io.scheduleddb.api.LeaseTokenMask;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.Problem.Reason;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.log.ManualRunCommand;
-import java.util.List;
-import io.scheduleddb.api.log.Precondition;
-import io.scheduleddb.api.log.Replicator.Consistency;
-import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.dependency.DependentRun;
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.LeaseTokenMask;
-import io.scheduleddb.api.ProblemException;
-import org.jspecify.annotations.Nullable;
-import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.scheduler.step.StepRecords;
-import io.scheduleddb.api.Problem.Reason;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.StepService.Event;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Sends one event, and finds its execution if the request names only a job.
 record EventSender(
@@ -68,7 +68,8 @@ record EventSender(
         "job \"%s\" kept changing concurrently and got no event; retry the request".formatted(id));
   }
 
-  /// Returns the scheduled time of a one-time job's open execution, or else of its next or last one.
+  /// Returns the scheduled time of a one-time job's open execution, or else of its next or last
+  /// one.
   private Instant recipient() {
     Job job = commandClient.job(id);
     if (job.spec().schedule().recurring()) {

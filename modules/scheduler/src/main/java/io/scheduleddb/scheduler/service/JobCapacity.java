@@ -17,8 +17,8 @@ public record JobCapacity(
     SchedulerOptions options, Capacity capacity, JobStore.Reader reader, Replicator replicator) {
 
   /// Throws unless the cluster has room for `more` jobs, or purging may make it. Returns how many
-  /// jobs must be purged first. That is at most `more`, so that concurrent requests don't each purge
-  /// an earlier excess.
+  /// jobs must be purged first. That is at most `more`, so that concurrent requests don't each
+  /// purge an earlier excess.
   int check(int more) {
     String shortage = capacity.shortage();
     if (shortage != null) {
@@ -64,7 +64,8 @@ public record JobCapacity(
     long jobs = total(counts);
     return new ProblemException(
         Problem.Kind.CAPACITY,
-        "limit: %d jobs, current: %d; %s".formatted(options.jobLimit(), jobs, advice(counts, jobs)));
+        "limit: %d jobs, current: %d; %s"
+            .formatted(options.jobLimit(), jobs, advice(counts, jobs)));
   }
 
   private long jobs() {

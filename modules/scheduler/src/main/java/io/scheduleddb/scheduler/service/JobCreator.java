@@ -1,27 +1,25 @@
 package io.scheduleddb.scheduler.service;
 
-import java.time.InstantSource;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.log.HistoryCommand.MakeRoom;
+import io.scheduleddb.api.log.Replicator;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.scheduler.config.EarlyPurge;
 import java.time.Duration;
 import java.time.Instant;
-import io.scheduleddb.api.log.HistoryCommand.MakeRoom;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
-import io.scheduleddb.api.schema.JobDraft;
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.log.Reply;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.CompletionException;
-import io.scheduleddb.api.ProblemException;
-import java.util.Objects;
-import io.scheduleddb.scheduler.config.EarlyPurge;
-import java.util.concurrent.CompletableFuture;
-import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.api.log.HistoryCommand;
-import java.util.function.Predicate;
-import io.scheduleddb.api.log.Replicator;
+import java.time.InstantSource;
 import java.util.List;
-import io.scheduleddb.api.NamespaceName;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
 /// Proposes commands that create jobs. At a limit on jobs, it has finished ones purged first, so
 /// that no room has to be kept in advance. Thread-safe. What follows a reply runs on the apply
 /// thread, and so must not read the store.
@@ -61,11 +59,15 @@ final class JobCreator {
     CompletableFuture<R> reply =
         excess == 0
             ? proposal.get()
-            : makeRoomInCluster(new MakeRoom(null, excess, includesCancelled), drafts.size()).thenCompose(_ -> proposal.get());
+            : makeRoomInCluster(new MakeRoom(null, excess, includesCancelled), drafts.size())
+                .thenCompose(_ -> proposal.get());
     return reply.exceptionallyCompose(failure ->
         (isAtMaxJobs(failure) || mayLackPredecessor(drafts, failure))
                 && scope != EarlyPurge.Scope.NOTHING
-            ? repeat(new MakeRoom(drafts.getFirst().namespace(), drafts.size(), includesCancelled), proposal, MAX_REPEATS)
+            ? repeat(
+                new MakeRoom(drafts.getFirst().namespace(), drafts.size(), includesCancelled),
+                proposal,
+                MAX_REPEATS)
             : CompletableFuture.failedFuture(failure));
   }
 
@@ -105,8 +107,7 @@ final class JobCreator {
   /// Completes with whether there is room now. There is none during a rolling upgrade.
   private CompletableFuture<Boolean> makeRoom(MakeRoom request) {
     return replicator
-        .submit(
-            request)
+        .submit(request)
         .thenApply(Reply.Done.class::isInstance)
         .exceptionallyCompose(failure ->
             matches(failure, problem -> problem.kind() == Problem.Kind.NOT_UPGRADED)

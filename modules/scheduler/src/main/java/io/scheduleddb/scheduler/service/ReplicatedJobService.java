@@ -372,7 +372,12 @@ public final class ReplicatedJobService implements JobService {
     }
     JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
     try {
-      return submit(draft, (debounced == null ? replace : debounced).withKey(key), pinned, index, stored == null);
+      return submit(
+          draft,
+          (debounced == null ? replace : debounced).withKey(key),
+          pinned,
+          index,
+          stored == null);
     } catch (ProblemException refusal) {
       if ((debounced == null && key == null)
           || refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
@@ -384,7 +389,11 @@ public final class ReplicatedJobService implements JobService {
   }
 
   private Reply submit(
-      JobDraft draft, JobCommand.ReplaceJob replace, Precondition pinned, long index, boolean isNew) {
+      JobDraft draft,
+      JobCommand.ReplaceJob replace,
+      Precondition pinned,
+      long index,
+      boolean isNew) {
     Command command = CommandClient.given(replace.id(), pinned, replace);
     List<JobDraft> drafts = List.of(draft);
     var proposal =

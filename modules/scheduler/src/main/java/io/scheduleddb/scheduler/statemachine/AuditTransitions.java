@@ -1,11 +1,11 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.store.AuditStore;
@@ -47,7 +47,8 @@ final class AuditTransitions {
           children
               .created()
               .forEach(index ->
-                  SummarizedRequests.countCreate(request, create.jobs().get(index).spec(), context));
+                  SummarizedRequests.countCreate(
+                      request, create.jobs().get(index).spec(), context));
       case Reply.ChildrenCreated children ->
           note(request, command, new Reply.ExecutionsAdded(children.created().size()), context);
       case Reply.EventSent sent when !sent.applied() -> {}

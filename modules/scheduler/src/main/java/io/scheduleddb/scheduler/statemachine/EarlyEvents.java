@@ -1,11 +1,11 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.log.JobCommand;
-import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;

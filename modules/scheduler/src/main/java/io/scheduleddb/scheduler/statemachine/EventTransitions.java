@@ -1,13 +1,11 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
-import java.time.Instant;
-import io.scheduleddb.api.dependency.DependentRun;
-import io.scheduleddb.api.Problem.Reason;
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.Problem.Reason;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.Utf8Text;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -19,10 +17,12 @@ import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 
 /// Stores events. An event is a step whose value comes from another caller, so one that precedes

@@ -1,30 +1,31 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.scheduler.statemachine.core.Refusals;
-import io.scheduleddb.api.store.EarlyPurgeStore;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.log.Reply;
-import java.util.TreeMap;
-import java.time.Duration;
-import java.util.Objects;
-import io.scheduleddb.api.job.PurgeStage;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import io.scheduleddb.scheduler.coordination.Inbox;
-import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.HistoryCommand.MakeRoom;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.Refusals;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Purges finished one-time jobs for a create that has reached a limit on jobs.
 ///
-/// The jobs are selected here and not by the proposer, so that concurrent creates each get their own
-/// room. The search is bounded. `EarlyPurger` finds what it misses, and makes room for later creates.
+/// The jobs are selected here and not by the proposer, so that concurrent creates each get their
+/// own room. The search is bounded. `EarlyPurger` finds what it misses, and makes room for later
+/// creates.
 final class JobLimitPurge {
   /// A client can read the result of its job for at least this long.
   private static final Duration MIN_AGE = Duration.ofMinutes(1);

@@ -1,12 +1,12 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.NotificationCommand;
+import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 
 /// Keeps notifications within quotas without losing any.

@@ -1,12 +1,11 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
-import io.scheduleddb.api.dependency.DependentRun;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
+import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
@@ -18,6 +17,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Calling;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.InBackoff;
@@ -133,7 +133,9 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
             && context.entry(job, next) == null
             && (next.isAfter(replace.from()) || postpones(next));
     boolean waits = DependentRuns.isWaiting(job, context) && context.keepsEarlyEvents();
-    return Stream.concat(Stream.ofNullable(waits ? DependentRun.ONCE : withdrawsPaused ? next : null), unkept().stream().map(SlotEntry::due))
+    return Stream.concat(
+            Stream.ofNullable(waits ? DependentRun.ONCE : withdrawsPaused ? next : null),
+            unkept().stream().map(SlotEntry::due))
         .filter(due -> EarlyEvents.exist(job, due, context))
         .toList();
   }

@@ -169,7 +169,8 @@ final class ReplacementTransitions {
     ReplacedExecutions executions = new ReplacedExecutions(job, replace, context);
     List<Instant> recipients = executions.withdrawnWithEvents();
     Instant destination = EarlyEvents.destination(replace.job());
-    Problem conflict = EarlyEvents.conflict(job, recipients, replace.job().spec(), destination, context);
+    Problem conflict =
+        EarlyEvents.conflict(job, recipients, replace.job().spec(), destination, context);
     if (conflict != null) {
       return new Reply.Refused(conflict);
     }

@@ -1,13 +1,12 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.job.JobId;
-import java.util.stream.Stream;
 import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditMode;
 import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.IdOrigin;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.IdempotencyKey;
@@ -22,12 +21,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Records the requests of one kind, caller and minute in a single audit record.
 ///
 /// Records are never rewritten. A summary is therefore counted outside the audit log, in the
 /// transaction of each request, and appended by the first purge after its minute. Until then, each
-/// subject, which is a webhook host or a job, has its own count, whose action ends with the subject.
+/// subject, which is a webhook host or a job, has its own count, whose action ends with the
+/// subject.
 final class SummarizedRequests {
   private static final int MAX_SUBJECTS = 5;
 
@@ -147,7 +148,8 @@ final class SummarizedRequests {
     for (AuditStore.Pending each : ended) {
       summaries
           .computeIfAbsent(
-              new Summary(each.minute(), with(each.request(), Kind.of(each).action)), _ -> new ArrayList<>())
+              new Summary(each.minute(), with(each.request(), Kind.of(each).action)),
+              _ -> new ArrayList<>())
           .add(each);
     }
     summaries.forEach((summary, counts) -> audit.add(context.now(), entry(summary, counts)));

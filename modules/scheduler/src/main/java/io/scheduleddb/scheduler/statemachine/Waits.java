@@ -20,8 +20,7 @@ import java.util.Objects;
 ///
 /// An execution can have many open waits. Each ends by itself, whether the execution is suspended,
 /// leased, queued or in backoff, and gets its place in the order of finishing at that moment. A
-/// transition that has ended waits finishes with [Suspensions#update] or
-/// [Suspensions#waitEnded].
+/// transition that has ended waits finishes with [Suspensions#update] or [Suspensions#waitEnded].
 final class Waits {
   /// How often the holder of a lease asks whether a child or an event has ended a wait.
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);

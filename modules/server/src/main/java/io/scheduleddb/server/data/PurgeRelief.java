@@ -1,8 +1,9 @@
 package io.scheduleddb.server.data;
 
 import io.scheduleddb.api.log.Headroom;
-import io.scheduleddb.storage.StoreContents;
 import io.scheduleddb.server.config.StorageLimit;
+import io.scheduleddb.storage.StoreContents;
+
 /// Decides whether early purging can relieve a nearly full disk.
 ///
 /// The size of the history is estimated from above, as the store without what is known to stay, so

@@ -73,12 +73,43 @@ class ReleasedDataIT {
   @ParameterizedTest
   @MethodSource("releases")
   void opensTheDataOfANodeThatWasKilled(String release) throws Exception {
-    String archive = RELEASED.resolve(release).resolve("data.tar.gz").toString();
-    Process tar = new ProcessBuilder("tar", "-xzf", archive, "-C", folder.toString()).start();
-    assertEquals(0, tar.waitFor());
+    unpack(release);
     try (ServerProcess node = node()) {
       assertSaysTheSame(release, node.start());
     }
+  }
+
+  private void unpack(String release) throws Exception {
+    String archive = RELEASED.resolve(release).resolve("data.tar.gz").toString();
+    Process tar = new ProcessBuilder("tar", "-xzf", archive, "-C", folder.toString()).start();
+    assertEquals(0, tar.waitFor());
+  }
+
+  @Test
+  void aStoreAtItsLimitsLosesAJobOnlyToACreate() throws Exception {
+    unpack("1.2");
+    try (ServerProcess node = node()) {
+      ApiClient api = readyApi(node.start());
+      long jobs = jobs(api);
+      String quota = "{\"max_jobs\":" + jobs + "}";
+      var limited = api.send("PUT", "/namespaces/default", quota, Map.of());
+      assertTrue(limited.isOk(), limited.body());
+      node.terminate(NodeUnderTest.WAIT_TIMEOUT);
+
+      api = readyApi(node.set("QUEUE_JOB_LIMIT", Long.toString(jobs + jobs / 10)).start());
+      // An empty poll lasts longer than the interval at which the leader looks for a shortage.
+      assertTrue(api.post("/queues/idle/leases", "{\"handlers\":[\"h\"],\"wait\":\"6s\"}").isOk());
+      assertEquals(jobs, jobs(api));
+
+      var created = api.post("/jobs", "{\"delay\":\"1h\",\"queue\":\"q\",\"handler\":\"h\"}");
+      assertEquals(201, created.status(), created.body());
+      assertTrue(jobs(api) <= jobs);
+    }
+  }
+
+  private static long jobs(ApiClient api) throws Exception {
+    return ((Number) Objects.requireNonNull(api.get("/namespaces/default").json().get("jobs")))
+        .longValue();
   }
 
   @ParameterizedTest
@@ -96,9 +127,14 @@ class ReleasedDataIT {
     }
   }
 
-  private static void assertSaysTheSame(String release, ServerProcess node) throws Exception {
+  private static ApiClient readyApi(ServerProcess node) throws Exception {
     ApiClient api = node.awaitHealthy(NodeUnderTest.WAIT_TIMEOUT).api();
     Await.LONG.untilValue("the node is ready", () -> api.get("/health/ready"), it -> it.isOk());
+    return api;
+  }
+
+  private static void assertSaysTheSame(String release, ServerProcess node) throws Exception {
+    ApiClient api = readyApi(node);
     List<String> differences = new ArrayList<>();
     List<String> responses = Files.readAllLines(RELEASED.resolve(release).resolve("answers.txt"));
     for (String line : responses) {

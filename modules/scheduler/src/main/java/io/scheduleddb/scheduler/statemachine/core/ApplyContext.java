@@ -96,7 +96,8 @@ public record ApplyContext(
   }
 
   /// Returns whether the `max_bytes` of a namespace allows `bytes` more. The leader learns of any
-  /// need for the overdraft, because purging then helps even a namespace that stays above its quota.
+  /// need for the overdraft, because purging then helps even a namespace that stays above its
+  /// quota.
   public boolean hasRoom(NamespaceName name, long bytes, Overdraft overdraft) {
     long limit = quota(name).maxBytes();
     if (limit == 0) {

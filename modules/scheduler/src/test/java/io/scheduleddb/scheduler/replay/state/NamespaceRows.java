@@ -64,6 +64,8 @@ final class NamespaceRows {
       case SUMMARIES -> fields.add("summaries", "all");
       case ALL_SUMMARIES_NEAR_QUOTA -> fields.add("summaries", "every_kind_near_quota");
       case ALL_SUMMARIES -> fields.add("summaries", "every_kind");
+      case EXTENDED_SUMMARIES_NEAR_QUOTA -> fields.add("summaries", "extended_near_quota");
+      case EXTENDED_SUMMARIES -> fields.add("summaries", "extended");
     };
   }
 

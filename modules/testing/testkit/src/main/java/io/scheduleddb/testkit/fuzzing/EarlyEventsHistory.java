@@ -1,6 +1,5 @@
 package io.scheduleddb.testkit.fuzzing;
 
-import org.jspecify.annotations.Nullable;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
@@ -17,9 +16,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/// A random history of one-time jobs that receive events, and are postponed, triggered, paused
-/// and given a predecessor before any worker runs. [EventsFollowTheirJob] must hold.
+/// A random history of one-time jobs that receive events, and are postponed, triggered, paused and
+/// given a predecessor before any worker runs. [EventsFollowTheirJob] must hold.
 final class EarlyEventsHistory {
   private static final String QUEUE = "work";
   private static final Precondition ANY = Precondition.none();
@@ -47,7 +47,8 @@ final class EarlyEventsHistory {
 
   void play() {
     NodeFaults faults = new NodeFaults(cluster);
-    put(PREDECESSOR, null);
+    JobDraft first = draft(PREDECESSOR, null);
+    client.insist(services -> services.jobs().replace(first, ANY), _ -> {});
     for (int i = 0; i < STEPS; i++) {
       act(new JobId("job-" + random.nextInt(JOBS)), "event-" + i);
       if (!calm && random.nextInt(4) == 0) {
@@ -85,16 +86,19 @@ final class EarlyEventsHistory {
 
   /// Creates or postpones a job.
   private void put(JobId id, @Nullable List<String> predecessors) {
-    JobDraft draft =
-        ResumableClient.draft(
-            new JobValues()
-                .set(JobSchema.ID, id.value())
-                .set(JobSchema.DELAY, millis(5_000))
-                .set(JobSchema.AFTER, predecessors)
-                .set(JobSchema.QUEUE, QUEUE)
-                .set(JobSchema.HANDLER, "run")
-                .set(JobSchema.WORK_TIMEOUT, Duration.ofSeconds(5)));
+    JobDraft draft = draft(id, predecessors);
     client.ask(services -> services.jobs().replace(draft, ANY));
+  }
+
+  private JobDraft draft(JobId id, @Nullable List<String> predecessors) {
+    return ResumableClient.draft(
+        new JobValues()
+            .set(JobSchema.ID, id.value())
+            .set(JobSchema.DELAY, millis(5_000))
+            .set(JobSchema.AFTER, predecessors)
+            .set(JobSchema.QUEUE, QUEUE)
+            .set(JobSchema.HANDLER, "run")
+            .set(JobSchema.WORK_TIMEOUT, Duration.ofSeconds(5)));
   }
 
   private Duration millis(int below) {

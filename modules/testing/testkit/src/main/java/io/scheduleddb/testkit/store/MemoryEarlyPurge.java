@@ -1,13 +1,11 @@
 package io.scheduleddb.testkit.store;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Uniqueness;
@@ -19,7 +17,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
