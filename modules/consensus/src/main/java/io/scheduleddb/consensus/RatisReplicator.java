@@ -45,6 +45,7 @@ import io.scheduleddb.consensus.quorum.MemberStanding;
 import io.scheduleddb.consensus.quorum.PeerRequestHandler;
 import io.scheduleddb.consensus.quorum.PollQuestion;
 import io.scheduleddb.consensus.quorum.PollResponder;
+import io.scheduleddb.consensus.quorum.PolledState;
 import io.scheduleddb.consensus.quorum.QuorumCheck;
 import io.scheduleddb.consensus.quorum.ReadIndex;
 import io.scheduleddb.consensus.quorum.VoterCapacity;
@@ -190,7 +191,7 @@ public final class RatisReplicator implements Replicator {
     }
 
     handover = new LeadershipTransfer(fenceWindow);
-    MemberRoutes routes = new MemberRoutes(raft.division(), leaderChanges);
+    MemberRoutes routes = new MemberRoutes(raft.division(), leaderChanges, deadlines);
     LeaderContact contact =
         new LeaderContact(
             new LeaderProbe(options.cluster(), raft.division(), routes, link),
@@ -219,17 +220,8 @@ public final class RatisReplicator implements Replicator {
                 ::best,
             (peer, change) -> formats.admit(peer.id(), newestFormat(link, peer), change));
     MemberResponses responses = new MemberResponses(raft.division(), formats);
-    PollQuestion question =
-        new PollQuestion(
-            options,
-            raft.division(),
-            gate,
-            clock,
-            committed,
-            replicaCheck,
-            formats,
-            deadlines,
-            capacity);
+    PolledState polled = new PolledState(clock, committed, replicaCheck, formats, deadlines);
+    PollQuestion question = new PollQuestion(options, raft.division(), polled, gate, capacity);
     VoterClocks clocks = new VoterClocks(options.clock(), gate, responses);
     QuorumCheck quorum = new QuorumCheck(raft.division(), routes, link, question, responses);
     MemberPoll poll =
@@ -254,7 +246,7 @@ public final class RatisReplicator implements Replicator {
     reads = new ConsistentReads(options, readIndex, applier, leadership, routes, link);
     forwarder =
         new CommandForwarder(
-            options, requests, leadership, proposer, routes, formats, deadlines, link, fatalErrors);
+            options, requests, leadership, proposer, routes, formats, link, fatalErrors);
     forwarder.piggybackFrom(stateMachine);
     waits = new WaitAnnouncer(options.cluster().toString(), proposer, routes, link);
     forwarder.rejectWhile(reads::isFarBehind);
@@ -269,21 +261,11 @@ public final class RatisReplicator implements Replicator {
             proposer,
             readIndex,
             new PollResponder(
-                options,
-                raft.division(),
-                clock,
-                committed,
-                replicaCheck,
-                builder.capacity,
-                formats,
-                deadlines,
-                standing,
-                contact),
+                options, raft.division(), polled, builder.capacity, standing, contact),
             routes,
             announcer,
             new ReachabilityProbe(raft),
-            commits,
-            deadlines);
+            commits);
     MemberHealthWatch health =
         new MemberHealthWatch(
             raft.division(), leadership, raft::matchIndexes, responses, capacity, standing);

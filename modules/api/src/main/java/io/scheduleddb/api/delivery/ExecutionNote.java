@@ -1,7 +1,6 @@
 package io.scheduleddb.api.delivery;
 
 import io.scheduleddb.api.TraceContext;
-import io.scheduleddb.api.step.Passes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,10 +90,6 @@ public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) 
   /// The further polls that have been given its lease.
   public static final ExecutionNote<NoteType.RepeatedPolls> REPEATED_POLLS =
       declare("!polls", NoteType.REPEATED_POLLS, Lifetime.DELIVERY);
-
-  /// The leases that have ended in a suspension.
-  public static final ExecutionNote<Passes> PASSES =
-      declare("!passes", NoteType.PASSES, Lifetime.EXECUTION);
 
   /// The trace context of its trigger, or of the replacement that gave a one-time job this time.
   public static final ExecutionNote<TraceContext> REQUEST_TRACE =

@@ -2,7 +2,6 @@ package io.scheduleddb.api.delivery;
 
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.TraceContext;
-import io.scheduleddb.api.step.Passes;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Function;
@@ -13,7 +12,6 @@ public record NoteType<T>(Function<T, String> encoder, Function<String, T> decod
   static final NoteType<Integer> INTEGER = new NoteType<>(String::valueOf, Integer::valueOf);
   static final NoteType<Long> LONG = new NoteType<>(String::valueOf, Long::valueOf);
   static final NoteType<Instant> INSTANT = new NoteType<>(Instant::toString, Instant::parse);
-  static final NoteType<Passes> PASSES = new NoteType<>(Passes::encode, Passes::decode);
 
   /// True or absent.
   static final NoteType<Boolean> FLAG =

@@ -3,6 +3,8 @@ package io.scheduleddb.api.step;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.NoteType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,6 +18,11 @@ import java.util.List;
 public record Passes(List<Pass> kept, long omitted) {
   public static final int MAX_KEPT = 20;
   public static final Passes NONE = new Passes(List.of(), 0);
+  public static final ExecutionNote<Passes> NOTE =
+      new ExecutionNote<>(
+          "!passes",
+          new NoteType<>(Passes::encode, Passes::decode),
+          ExecutionNote.Lifetime.EXECUTION);
 
   /// @param fence that of its lease
   public record Pass(int attempt, long fence, Instant startedAt, Duration duration) {

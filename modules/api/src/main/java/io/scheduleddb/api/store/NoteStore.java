@@ -22,7 +22,7 @@ public interface NoteStore {
     }
 
     default Passes passes(long job, Instant due) {
-      return Objects.requireNonNullElse(note(job, due, ExecutionNote.PASSES), Passes.NONE);
+      return Objects.requireNonNullElse(note(job, due, Passes.NOTE), Passes.NONE);
     }
 
     /// Returns the first `limit` notes whose keys are strictly between two others, by key.

@@ -11,17 +11,23 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/// The members' addresses and the current leader, as known to this node. Thread-safe.
+/// The members' addresses and the current leader with its clock, as known to this node.
+/// Thread-safe.
 public final class MemberRoutes {
   /// Enough time for an election when all nodes start together.
   private static final Duration FIRST_ELECTION = Duration.ofSeconds(1);
 
   private final RaftServer.Division division;
   private final LeaderChangeListener leaderChanges;
+  private final CommandDeadlines deadlines;
   private final long startNanos = System.nanoTime();
   private final Map<RaftPeerId, String> learned = new ConcurrentHashMap<>();
 
-  public MemberRoutes(RaftServer.Division division, LeaderChangeListener leaderChanges) {
+  public MemberRoutes(
+      RaftServer.Division division,
+      LeaderChangeListener leaderChanges,
+      CommandDeadlines deadlines) {
+    this.deadlines = deadlines;
     this.leaderChanges = leaderChanges;
     this.division = division;
   }
@@ -30,6 +36,10 @@ public final class MemberRoutes {
   ///
   /// @param node its node name
   public record Leader(long term, String node, String address) {}
+
+  public CommandDeadlines deadlines() {
+    return deadlines;
+  }
 
   /// Returns this node's peer ID.
   public String self() {

@@ -8,7 +8,6 @@ import io.scheduleddb.consensus.address.PeerAddresses;
 import io.scheduleddb.consensus.address.PeerAddresses.Place;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
-import io.scheduleddb.consensus.leadership.CommandDeadlines;
 import io.scheduleddb.consensus.leadership.CommitNotifier;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import io.scheduleddb.consensus.ratis.AddressAnnouncer;
@@ -31,7 +30,6 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   private final AddressAnnouncer announcer;
   private final ReachabilityProbe reach;
   private final CommitNotifier commits;
-  private final CommandDeadlines deadlines;
   private volatile Function<byte[], CompletableFuture<byte[]>> calls = _ -> starting();
   private volatile Supplier<CompletableFuture<Void>> scan = PeerRequestHandler::starting;
 
@@ -45,8 +43,7 @@ public final class PeerRequestHandler implements PeerLink.Handler {
       MemberRoutes routes,
       AddressAnnouncer announcer,
       ReachabilityProbe reach,
-      CommitNotifier commits,
-      CommandDeadlines deadlines) {
+      CommitNotifier commits) {
     this.cluster = options.cluster().toString();
     this.proposer = proposer;
     this.readIndex = readIndex;
@@ -55,7 +52,6 @@ public final class PeerRequestHandler implements PeerLink.Handler {
     this.announcer = announcer;
     this.reach = reach;
     this.commits = commits;
-    this.deadlines = deadlines;
   }
 
   /// Sets the handler for messages from members that make calls for the leader.
@@ -112,7 +108,7 @@ public final class PeerRequestHandler implements PeerLink.Handler {
         propose.isDeferred()
             ? () -> {}
             : () -> commits.notifyFollower(propose.sender(), Duration.ZERO);
-    return ForwardedBatch.propose(propose, proposer, deadlines, committed);
+    return ForwardedBatch.propose(propose, proposer, routes.deadlines(), committed);
   }
 
   private CompletableFuture<byte[]> read(PeerMessages.Read read) {

@@ -4,11 +4,6 @@ import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.ClockGate;
-import io.scheduleddb.consensus.leadership.CommandDeadlines;
-import io.scheduleddb.consensus.leadership.EntryClock;
-import io.scheduleddb.consensus.leadership.FormatNegotiation;
-import io.scheduleddb.consensus.leadership.KnownCommitIndex;
-import io.scheduleddb.consensus.replication.ReplicaCheck;
 import java.time.Instant;
 import org.apache.ratis.server.RaftServer;
 
@@ -17,32 +12,20 @@ import org.apache.ratis.server.RaftServer;
 public final class PollQuestion {
   private final ConsensusOptions options;
   private final RaftServer.Division division;
+  private final PolledState state;
   private final ClockGate gate;
-  private final EntryClock stamps;
-  private final KnownCommitIndex committed;
-  private final ReplicaCheck replicaCheck;
-  private final FormatNegotiation formats;
-  private final CommandDeadlines deadlines;
   private final VoterCapacity capacity;
 
   public PollQuestion(
       ConsensusOptions options,
       RaftServer.Division division,
+      PolledState state,
       ClockGate gate,
-      EntryClock stamps,
-      KnownCommitIndex committed,
-      ReplicaCheck replicaCheck,
-      FormatNegotiation formats,
-      CommandDeadlines deadlines,
       VoterCapacity capacity) {
     this.options = options;
     this.division = division;
+    this.state = state;
     this.gate = gate;
-    this.stamps = stamps;
-    this.committed = committed;
-    this.replicaCheck = replicaCheck;
-    this.formats = formats;
-    this.deadlines = deadlines;
     this.capacity = capacity;
   }
 
@@ -50,19 +33,19 @@ public final class PollQuestion {
   /// node's own [KnownCommitIndex].
   byte[] write(long term) {
     long index = division.getRaftLog().getLastCommittedIndex();
-    committed.observe(index);
+    state.committed().observe(index);
     return PeerMessages.write(
         new PeerMessages.Pulse(
             options.cluster().toString(),
             term,
             options.self().id(),
             options.self().httpAddress(),
-            replicaCheck.majority(),
-            stamps.newest(),
+            state.replicaCheck().majority(),
+            state.stamps().newest(),
             Instant.ofEpochMilli(gate.agrees(term) ? options.clock().millis() : 0),
             index,
-            new PeerMessages.Formats(LogFormat.NEWEST, formats.used()),
-            deadlines.now(),
+            new PeerMessages.Formats(LogFormat.NEWEST, state.formats().used()),
+            state.deadlines().now(),
             capacity.room()));
   }
 }

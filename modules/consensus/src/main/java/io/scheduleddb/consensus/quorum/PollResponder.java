@@ -6,12 +6,7 @@ import io.scheduleddb.consensus.codec.PeerMessages.Pulse;
 import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
-import io.scheduleddb.consensus.leadership.CommandDeadlines;
-import io.scheduleddb.consensus.leadership.EntryClock;
-import io.scheduleddb.consensus.leadership.FormatNegotiation;
-import io.scheduleddb.consensus.leadership.KnownCommitIndex;
 import io.scheduleddb.consensus.leadership.LeaderContact;
-import io.scheduleddb.consensus.replication.ReplicaCheck;
 import java.time.Instant;
 import org.apache.ratis.server.RaftServer;
 
@@ -20,34 +15,22 @@ import org.apache.ratis.server.RaftServer;
 public final class PollResponder {
   private final ConsensusOptions options;
   private final RaftServer.Division division;
-  private final EntryClock stamps;
-  private final KnownCommitIndex committed;
-  private final ReplicaCheck replicaCheck;
+  private final PolledState state;
   private final Capacity capacity;
-  private final FormatNegotiation formats;
-  private final CommandDeadlines deadlines;
   private final MemberStanding standing;
   private final LeaderContact contact;
 
   public PollResponder(
       ConsensusOptions options,
       RaftServer.Division division,
-      EntryClock stamps,
-      KnownCommitIndex committed,
-      ReplicaCheck replicaCheck,
+      PolledState state,
       Capacity capacity,
-      FormatNegotiation formats,
-      CommandDeadlines deadlines,
       MemberStanding standing,
       LeaderContact contact) {
     this.options = options;
     this.division = division;
-    this.stamps = stamps;
-    this.committed = committed;
-    this.replicaCheck = replicaCheck;
+    this.state = state;
     this.capacity = capacity;
-    this.formats = formats;
-    this.deadlines = deadlines;
     this.standing = standing;
     this.contact = contact;
   }
@@ -64,7 +47,7 @@ public final class PollResponder {
         term,
         Instant.ofEpochMilli(clock.wall().toEpochMilli()),
         capacity.shortage(),
-        replicaCheck.latest(),
+        state.replicaCheck().latest(),
         LogFormat.NEWEST,
         capacity.isUnderPressure(),
         capacity.headroom(),
@@ -73,15 +56,15 @@ public final class PollResponder {
   }
 
   private void learn(Pulse question) {
-    deadlines.observe(question.term(), question.nanos());
+    state.deadlines().observe(question.term(), question.nanos());
     standing.observe(question.room());
-    replicaCheck.agreed(question.agreed());
+    state.replicaCheck().agreed(question.agreed());
     // A node that has installed a snapshot hasn't seen the newest entry's timestamp, so take it
     // from the poll.
-    stamps.observe(question.stamp());
-    committed.observe(question.committed());
-    formats.leads(question.term(), question.formats().reads());
-    formats.observe(question.formats().used());
+    state.stamps().observe(question.stamp());
+    state.committed().observe(question.committed());
+    state.formats().leads(question.term(), question.formats().reads());
+    state.formats().observe(question.formats().used());
     if (!question.time().equals(Instant.EPOCH)) {
       options.clock().adoptLeaderTime(question.time());
     }

@@ -57,7 +57,7 @@ public final class Checkpoints {
     entries += moreEntries;
     bytes += moreBytes;
     boolean isShort = capacity.shortage() != null;
-    boolean pressure = capacity.isUnderPressure() || isShort;
+    boolean pressure = capacity.isNearlyFull() || isShort;
     boolean early =
         pressure && (!hadPressure || bytes >= (isShort ? SHORTAGE_BYTES : segmentBytes));
     hadPressure = pressure;

@@ -10,7 +10,6 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
-import io.scheduleddb.consensus.leadership.CommandDeadlines;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
@@ -60,7 +59,6 @@ public final class CommandForwarder implements AutoCloseable {
   private final Proposer proposer;
   private final MemberRoutes routes;
   private final FormatNegotiation formats;
-  private final CommandDeadlines deadlines;
   private final PeerLink link;
   private final Duration timeout;
   private final FatalErrors failure;
@@ -90,7 +88,6 @@ public final class CommandForwarder implements AutoCloseable {
       Proposer proposer,
       MemberRoutes routes,
       FormatNegotiation formats,
-      CommandDeadlines deadlines,
       PeerLink link,
       FatalErrors failure) {
     this.limits = options.limits();
@@ -101,7 +98,6 @@ public final class CommandForwarder implements AutoCloseable {
     this.proposer = proposer;
     this.routes = routes;
     this.formats = formats;
-    this.deadlines = deadlines;
     this.link = link;
     this.failure = failure;
     this.thread = Thread.ofPlatform().name("forwarder").daemon().start(this::run);
@@ -293,7 +289,10 @@ public final class CommandForwarder implements AutoCloseable {
     int before = out.size();
     try {
       PeerMessages.append(
-          out, request.number(), request.command(), deadlines.forLeader(term, request.deadline()));
+          out,
+          request.number(),
+          request.command(),
+          routes.deadlines().forLeader(term, request.deadline()));
       if (!request.sent(term)) {
         out.truncate(before);
       }

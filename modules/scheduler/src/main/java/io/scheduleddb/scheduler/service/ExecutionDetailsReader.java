@@ -77,7 +77,7 @@ record ExecutionDetailsReader(
         open == null ? null : note(ExecutionNote.log(open.attempt())),
         job == null ? null : StepRecords.parentOf(reader.notes(), job),
         job != null && hasCompleted(job),
-        Objects.requireNonNullElse(note(ExecutionNote.PASSES), Passes.NONE),
+        Objects.requireNonNullElse(note(Passes.NOTE), Passes.NONE),
         lease != null && lease.phase().isOpen() ? lease : null,
         job != null && lease != null && (lease.phase().isOpen() || lease.isSuspended())
             ? traces.id(job, lease.due(), lease.attempt())

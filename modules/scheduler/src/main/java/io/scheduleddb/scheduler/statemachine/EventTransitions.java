@@ -13,7 +13,6 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.ManualRunCommand.SendEvent;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -43,18 +42,6 @@ final class EventTransitions {
       return new Reply.EventSent(job.number(), store(job, event, context));
     } catch (ProblemException refusal) {
       return new Reply.Refused(refusal.problem());
-    }
-  }
-
-  /// Throws unless a wait is the first for its event, or follows one that has timed out.
-  static void checkRepetition(String wait, StepRecords records) {
-    int use = StepNames.use(wait);
-    StoredStep previous =
-        use == 1 ? null : records.step(StepNames.of(StepNames.plain(wait), use - 1));
-    if (use > 1 && (previous == null || !previous.isExpiredEvent())) {
-      throw LeasedSteps.conflict(
-          "the wait for the event %s can begin only after use %d has timed out; an event has one value, so use a new name for another"
-              .formatted(StepNames.quoted(wait), use - 1));
     }
   }
 

@@ -110,7 +110,7 @@ final class LeaseTransitions {
                       lease.fence(),
                       pass.result().startedAt(),
                       pass.result().responseTime()));
-      context.putNote(lease.job(), lease.due(), ExecutionNote.PASSES, passes);
+      context.putNote(lease.job(), lease.due(), Passes.NOTE, passes);
     }
   }
 

@@ -78,7 +78,7 @@ record LeasedSteps(
     charge(RECORD_BYTES + (long) bytes, Overdraft.STEPS);
     records.putValue(context.notes(), name, value);
     int order = records.finish(context.notes(), step, context.now()).order();
-    StepProgress.stepStored(this, report, isLegacy);
+    StepProgress.stepStored(records, lease.attempt(), report, isLegacy, context);
     FailedSteps.stored(lease.id(), name, context);
     actedOn(step, true);
     save();

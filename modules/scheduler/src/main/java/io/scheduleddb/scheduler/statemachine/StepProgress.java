@@ -22,26 +22,31 @@ final class StepProgress {
   /// Called for a new step or caught failure, before the state is saved.
   ///
   /// @param isLegacy see [LeaseReport#isLegacy]
-  static void stepStored(LeasedSteps steps, LeaseReport.SaveStep step, boolean isLegacy) {
-    int attempt = steps.lease().attempt();
+  static void stepStored(
+      StepRecords records,
+      int attempt,
+      LeaseReport.SaveStep step,
+      boolean isLegacy,
+      ApplyContext context) {
     if (attempt == 1) {
       return;
     }
-    boolean isChecked = steps.context().checksReplay();
+    boolean isChecked = context.checksReplay();
     if (step.isFailure()) {
-      steps.records().state().caughtInAttempt = isChecked ? attempt : 0;
-    } else if (!isChecked || isProgress(steps, step.name(), isLegacy)) {
-      resetBudget(steps.records(), attempt, steps.context());
+      records.state().caughtInAttempt = isChecked ? attempt : 0;
+    } else if (!isChecked || isProgress(records, attempt, step.name(), isLegacy, context)) {
+      resetBudget(records, attempt, context);
     }
   }
 
-  private static boolean isProgress(LeasedSteps steps, String name, boolean isLegacy) {
-    Attempt previous = previousAttempt(steps.records(), steps.context());
+  private static boolean isProgress(
+      StepRecords records, int attempt, String name, boolean isLegacy, ApplyContext context) {
+    Attempt previous = previousAttempt(records, context);
     if (previous == null) {
       return false;
     }
     boolean wasInterrupted = previous.result().errorType() != ErrorType.WORK_FAILED;
-    boolean handlesError = steps.records().state().caughtInAttempt == steps.lease().attempt();
+    boolean handlesError = records.state().caughtInAttempt == attempt;
     return FailedSteps.isNamed(name, previous.diagnostics().failedStep())
         || (wasInterrupted && !isLegacy && !handlesError);
   }

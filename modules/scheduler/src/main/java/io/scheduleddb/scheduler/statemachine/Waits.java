@@ -5,6 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.step.StepLimits;
+import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -80,7 +81,7 @@ final class Waits {
       return step;
     }
     if (wait instanceof LeaseReport.AwaitEvent) {
-      EventTransitions.checkRepetition(wait.name(), steps.records());
+      checkRepetition(wait.name(), steps.records());
     }
     Instant until = step.until();
     if (until != null && !LegacyWaits.getsNewDefault(steps.records(), step, wait)) {
@@ -92,6 +93,18 @@ final class Waits {
     return wait instanceof LeaseReport.AwaitChildren group
         ? GroupTimeouts.begin(awaited, group.timeout() == null, steps.records(), steps.context())
         : awaited;
+  }
+
+  /// Throws unless a wait is the first for its event, or follows one that has timed out.
+  private static void checkRepetition(String wait, StepRecords records) {
+    int use = StepNames.use(wait);
+    StoredStep previous =
+        use == 1 ? null : records.step(StepNames.of(StepNames.plain(wait), use - 1));
+    if (use > 1 && (previous == null || !previous.isExpiredEvent())) {
+      throw LeasedSteps.conflict(
+          "the wait for the event %s can begin only after use %d has timed out; an event has one value, so use a new name for another"
+              .formatted(StepNames.quoted(wait), use - 1));
+    }
   }
 
   private static Instant deadline(LeaseReport.Wait wait, StoredStep step, Instant now) {

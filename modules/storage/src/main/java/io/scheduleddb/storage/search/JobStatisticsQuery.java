@@ -1,6 +1,5 @@
 package io.scheduleddb.storage.search;
 
-import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.step.Passes;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.ExecutionTotals;
@@ -57,7 +56,7 @@ public final class JobStatisticsQuery {
             .sql(PASSES)
             .number(job)
             .number(StatisticsStore.MAX_ROWS_PER_JOB)
-            .text(ExecutionNote.PASSES.key())
+            .text(Passes.NOTE.key())
             .all(row -> series.add(Passes.decode(row.text())))
             .contains(false);
     return allOutcomes && allAttempts && allPasses;
