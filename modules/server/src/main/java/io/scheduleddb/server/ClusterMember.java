@@ -1,6 +1,7 @@
 package io.scheduleddb.server;
 
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.service.ZoneImpact;
@@ -68,6 +69,10 @@ final class ClusterMember implements AutoCloseable {
   /// Returns the number of stored jobs.
   long jobs() {
     return scheduler.services().jobs().counts().values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  boolean hasCompletedJobs() {
+    return scheduler.services().jobs().counts().getOrDefault(JobStatus.COMPLETED, 0L) > 0;
   }
 
   /// Returns the next page of the jobs that this node's time zone data schedules differently.

@@ -213,7 +213,13 @@ final class Node implements AutoCloseable {
       return room;
     }
     long maxJobs = options.configuration().limits().jobs();
-    return working.jobs() < maxJobs ? null : "QUEUE_JOB_LIMIT: " + maxJobs;
+    // A create makes its own room among the completed jobs, unless early purging is off.
+    boolean hasRoom =
+        working.jobs() < maxJobs
+            || (working.hasCompletedJobs()
+                && options.configuration().limits().earlyPurge().scope(store.reader())
+                    != EarlyPurge.Scope.NOTHING);
+    return hasRoom ? null : "QUEUE_JOB_LIMIT: " + maxJobs;
   }
 
   private void form() {
