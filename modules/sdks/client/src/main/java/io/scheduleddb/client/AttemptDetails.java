@@ -1,15 +1,14 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.text.ErrorText;
 import java.util.List;
-import java.util.Map;
-import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of an attempt's log, its failed steps, and the stack at which its handler was stopped.
- * Guarded by its {@link LeaseState}.
+ * The end of an attempt's log, and the stack at which its handler was stopped. Guarded by its
+ * {@link LeaseState}.
  */
 final class AttemptDetails {
   /**
@@ -21,7 +20,7 @@ final class AttemptDetails {
   private static final int MAX_BRIEF_CHARACTERS = 4096;
 
   private final StringBuilder log = new StringBuilder();
-  private final Map<Throwable, String> failedSteps = new WeakHashMap<>();
+
   private boolean hasNewLines;
   private @Nullable Throwable stoppedAt;
 
@@ -32,10 +31,6 @@ final class AttemptDetails {
       log.delete(0, log.length() - 2 * MAX_BYTES);
     }
     hasNewLines = true;
-  }
-
-  void stepFailed(String name, Throwable error) {
-    failedSteps.put(error, name);
   }
 
   void stoppedAt(Throwable stack) {
@@ -54,20 +49,14 @@ final class AttemptDetails {
   }
 
   /**
-   * Adds the log, the failed step and the stack traces to the report of a failure.
+   * Adds the log and the stack traces to the report of a failure.
    *
    * @param failure null if the handler is still running
    */
   LeaseReport addTo(LeaseReport report, @Nullable Throwable failure) {
     String lines = tail(MAX_BYTES);
     report.with("log", lines);
-    if (failure != null) {
-      ErrorText.chain(failure).stream()
-          .filter(failedSteps::containsKey)
-          .findFirst()
-          .ifPresent(cause -> report.with("step", failedSteps.get(cause)));
-    }
-    if (failure != null && ErrorText.isOnlyMessage(failure)) {
+    if (failure instanceof JobFailedException e && e.isOnlyMessage()) {
       return report;
     }
     int room = Math.max(MAX_BYTES / 2, MAX_BYTES - (lines == null ? 0 : ErrorText.bytes(lines)));

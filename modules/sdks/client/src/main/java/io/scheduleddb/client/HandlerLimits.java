@@ -29,9 +29,9 @@ final class HandlerLimits {
     limits
         .maxAttempts()
         .ifPresent(max -> {
-          if (job.isLastAttempt() && state.attemptInBudget() < max) {
+          if (state.isLastAttempt() && state.attemptInBudget() < max) {
             warnOnce(job, "maxAttempts", max);
-          } else if (!job.isLastAttempt()
+          } else if (!state.isLastAttempt()
               && state.attemptInBudget() >= max
               && !isEnforcedByServer(job, max)) {
             state.forbidRetry();

@@ -183,7 +183,7 @@ final class HandlerPool {
       boolean isExpected =
           state.stopReason() != null
               || (failure instanceof JobFailedException e
-                  && (!e.isPermanent() || ErrorText.isOnlyMessage(e)));
+                  && (!e.isPermanent() || e.isOnlyMessage()));
       BackgroundLog.log(
           isExpected ? Level.DEBUG : Level.WARNING, "The handler failed in " + job, failure);
     }

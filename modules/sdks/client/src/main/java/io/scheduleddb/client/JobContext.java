@@ -34,8 +34,9 @@ public interface JobContext extends Resumable {
   /**
    * Returns whether the retry policy allows no further attempt, also after a redelivery. Retries
    * can end without this notice because of {@code retry.max_age} or a recurring job's next
-   * execution. It turns false once a new step is stored, which resets the count of failures. It is
-   * false for callbacks, and with a server of release 1.1.
+   * execution. It turns false once the step that failed has succeeded or a wait has ended. If it is
+   * true when the handler catches a step's exception, rethrowing that is final. It is false for
+   * callbacks, and with a server of release 1.1.
    */
   default boolean isLastAttempt() {
     return false;

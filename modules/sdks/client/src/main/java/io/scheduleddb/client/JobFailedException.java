@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.text.ErrorText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -89,6 +90,11 @@ public final class JobFailedException extends RuntimeException {
         .findFirst()
         .filter(JobFailedException.class::isInstance)
         .orElse(thrown);
+  }
+
+  /** Returns whether this is only a message, such as the exit code of a command. */
+  boolean isOnlyMessage() {
+    return getCause() == null && getStackTrace().length == 0;
   }
 
   boolean holdsWholeQueue() {

@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.replay.StepId;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

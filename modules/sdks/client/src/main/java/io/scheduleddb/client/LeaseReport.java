@@ -1,6 +1,7 @@
 package io.scheduleddb.client;
 
 import io.scheduleddb.client.json.JsonWriter;
+import io.scheduleddb.client.text.ErrorText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -44,16 +45,11 @@ final class LeaseReport {
     return new LeaseReport(token, "release");
   }
 
-  static LeaseReport step(String token) {
-    return new LeaseReport(token, "step");
-  }
-
-  static LeaseReport waitFor(String token) {
-    return new LeaseReport(token, "wait");
-  }
-
-  static LeaseReport suspend(String token) {
-    return new LeaseReport(token, "suspend");
+  /** Returns a report of steps or waits, whose fields include the action. */
+  static LeaseReport of(String token, Map<String, Object> fields) {
+    LeaseReport report = new LeaseReport(token, String.valueOf(fields.get("action")));
+    report.fields.putAll(fields);
+    return report;
   }
 
   static LeaseReport fail(String token, Throwable error) {

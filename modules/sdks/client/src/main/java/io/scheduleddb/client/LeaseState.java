@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.text.ErrorText;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ final class LeaseState {
 
   private final long stopTimeoutNanos;
   private final boolean hasShutdownReturns;
+  private final boolean isLeasedAsLast;
 
   /** The number of this attempt since the execution last made progress. */
   private final long attemptInBudget;
@@ -37,7 +39,9 @@ final class LeaseState {
   private long workTimeoutNanos;
   private boolean isTimeoutShortened;
   private boolean isRetryForbidden;
-  private boolean hasProgress;
+  private boolean isBudgetReset;
+  private boolean isFailureFinal;
+  private @Nullable String failedStep;
   private boolean isWorkerStopping;
   private long stoppedAt;
   private boolean isHangReported;
@@ -66,6 +70,7 @@ final class LeaseState {
         lease.duration("work_timeout").map(Duration::toNanos).orElse(Long.MAX_VALUE);
     this.stopTimeoutNanos = TimeUnit.NANOSECONDS.convert(stopTimeout);
     this.hasShutdownReturns = lease.integer("shutdown_returns").orElse(0L) > 0;
+    this.isLeasedAsLast = lease.bool("last_attempt").orElse(false);
     this.attemptInBudget =
         lease
             .integer("failures")
@@ -112,15 +117,18 @@ final class LeaseState {
         failure != null
             ? failure
             : new InterruptedException("the handler returned with its interrupt flag set");
-    LeaseReport report = failureReport(cause).with("result", result).with("checkpoint", checkpoint);
+    LeaseReport report =
+        failureReport(cause)
+            .with("step", failedStep)
+            .with("result", result)
+            .with("checkpoint", checkpoint);
     return details == null ? report : details.addTo(report, cause);
   }
 
-  /** Lets a failure name its step. A 1.2 server would reject that report. */
-  synchronized void stepFailed(String name, Throwable error) {
-    if (details != null) {
-      details.stepFailed(name, error);
-    }
+  /** Names the step that has caused the attempt's failure, and can rule out a retry. */
+  synchronized void describeFailure(@Nullable String step, boolean isFinal) {
+    failedStep = step;
+    isFailureFinal |= isFinal;
   }
 
   private LeaseReport completion() {
@@ -156,9 +164,7 @@ final class LeaseState {
     if (!completesIfStopped || isCompletedEarly || thread == null) {
       return null;
     }
-    long margin = Math.min(REPORT_MARGIN_NANOS, workTimeoutNanos / 4);
-    isCompletedEarly =
-        isAbandoned || isLost || System.nanoTime() - startedAt >= workTimeoutNanos - margin;
+    isCompletedEarly = isAbandoned || isLost || isAboutToTimeOut();
     return isCompletedEarly ? completion() : null;
   }
 
@@ -180,36 +186,31 @@ final class LeaseState {
     isRetryForbidden = true;
   }
 
-  synchronized boolean isRetryForbidden() {
-    return isRetryForbidden && !hasNewBudget();
-  }
-
   long attemptInBudget() {
     return attemptInBudget;
   }
 
-  /** Records that a step was stored or a wait has ended. */
-  synchronized void markProgress() {
-    hasProgress = true;
+  synchronized void budgetWasReset() {
+    isBudgetReset = true;
   }
 
-  /**
-   * Returns whether progress has reset a count of failures, so that this attempt isn't the last.
-   */
-  synchronized boolean hasNewBudget() {
-    return hasProgress && attemptInBudget > 1;
+  /** Returns whether a failure would end the execution. A reset doesn't help a first attempt. */
+  synchronized boolean isLastAttempt() {
+    return (isLeasedAsLast || isRetryForbidden) && !(isBudgetReset && attemptInBudget > 1);
   }
 
   synchronized void workerIsStopping() {
     isWorkerStopping = true;
   }
 
-  /** Returns whether the execution should return to its queue instead of starting a step. */
-  synchronized boolean wantsHandBack() {
-    return isWorkerStopping
-        && hasShutdownReturns
-        && !completesIfStopped
-        && (stopReason == null || stopReason == StopReason.SHUTDOWN);
+  synchronized boolean isWorkerStopping() {
+    return isWorkerStopping;
+  }
+
+  /** Returns whether there is just enough time left for a report. */
+  synchronized boolean isAboutToTimeOut() {
+    return System.nanoTime() - startedAt
+        >= workTimeoutNanos - Math.min(REPORT_MARGIN_NANOS, workTimeoutNanos / 4);
   }
 
   private LeaseReport failureReport(Throwable failure) {
@@ -217,13 +218,20 @@ final class LeaseState {
         failure instanceof JobFailedException e && (e.isPermanent() || e.retryDelay().isPresent());
     if (stopReason != StopReason.SHUTDOWN || controlsRetry) {
       boolean isRateLimited = failure instanceof JobFailedException e && e.isRateLimited();
-      LeaseReport report = LeaseReport.fail(token, failure);
+      LeaseReport report =
+          LeaseReport.fail(
+              token,
+              isFailureFinal && controlsRetry
+                  ? JobFailedException.permanent(String.valueOf(failure.getMessage()))
+                  : failure);
       if (isTimeoutShortened && isTimedOut()) {
         report.with(
             "error",
             "the handler exceeded its workTimeout of " + Duration.ofNanos(workTimeoutNanos));
       }
-      return report.with("final", isRetryForbidden() && !isRateLimited ? true : null);
+      return report.with(
+          "final",
+          isFailureFinal || (isRetryForbidden && isLastAttempt() && !isRateLimited) ? true : null);
     }
     Throwable reported =
         failure instanceof JobFailedException

@@ -1,9 +1,9 @@
 package io.scheduleddb.client;
 
-import io.scheduleddb.client.PendingWaits.Snooze;
-import io.scheduleddb.client.PendingWaits.Stored;
-import io.scheduleddb.client.PendingWaits.Suspension;
-import io.scheduleddb.client.PendingWaits.Wait;
+import io.scheduleddb.client.replay.HandlerPass;
+import io.scheduleddb.client.replay.HandlerThreads;
+import io.scheduleddb.client.replay.PendingWait;
+import io.scheduleddb.client.replay.StepId;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaseWaits {
   private static final int MAX_CHILDREN = 100_000;
   private static final long MIN_SNOOZE_MS = 30_000;
-  private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
 
   /** Longer than the server allows, but short enough not to overflow. */
   private static final Duration LONGEST_SENT = Duration.ofDays(36_500);
@@ -30,25 +30,22 @@ final class LeaseWaits {
   private static final long SNOOZE_MS_PER_CHILD = 10;
 
   private final JsonObject lease;
-  private final LeaseState state;
   private final StepOrigin origin;
+  private final LeaseHost host;
   private final HandlerPass pass;
-  private final PassGate gate;
-  private final StepRequests requests;
+  private final HandlerThreads threads;
 
   LeaseWaits(
       JsonObject lease,
-      LeaseState state,
       StepOrigin origin,
+      LeaseHost host,
       HandlerPass pass,
-      PassGate gate,
-      StepRequests requests) {
+      HandlerThreads threads) {
     this.lease = lease;
-    this.state = state;
     this.origin = origin;
+    this.host = host;
     this.pass = pass;
-    this.gate = gate;
-    this.requests = requests;
+    this.threads = threads;
   }
 
   void sleep(String name, Duration duration) {
@@ -60,35 +57,27 @@ final class LeaseWaits {
   }
 
   private void sleep(String name, String field, Object end) {
-    await(
-        "sleep", name, Step.Kind.SLEEP, call -> stored("name", call.id, field, end), step -> step);
+    await("sleep", name, "sleep", id -> stored("name", id, field, end), step -> step);
   }
 
   void snooze(Duration delay) {
-    requireOutsideStep("snooze()");
-    Wait snooze = new Snooze(rounded(delay, Suspension.SHORTEST_SNOOZE));
-    StepCall call = pass.enterSnooze();
-    try {
-      gate.awaitEnd(call, snooze, this::check);
-    } finally {
-      pass.leave(call);
-    }
+    PendingWait snooze = new PendingWait.Snooze(rounded(delay, SHORTEST_WAIT));
+    await("snooze", "", "snooze", id -> snooze, step -> step);
   }
 
   <T> EventResult<T> event(String name, Type type, Duration timeout) {
-    Duration limit = rounded(timeout, SHORTEST_TIMEOUT);
+    Duration limit = rounded(timeout, SHORTEST_WAIT);
     return await(
         "waitForEvent",
         name,
-        Step.Kind.EVENT,
-        call -> stored("event", call.id, "timeout", limit),
+        "event",
+        id -> stored("event", id, "timeout", limit),
         step -> EventResult.of(step, type, origin.namespaced().codec()));
   }
 
   ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
-    Duration limit = timeout == null ? null : rounded(timeout, SHORTEST_TIMEOUT);
-    return await(
-        "children", name, Step.Kind.CHILDREN, call -> create(call, jobs, limit), this::group);
+    Duration limit = timeout == null ? null : rounded(timeout, SHORTEST_WAIT);
+    return await("children", name, "children", id -> create(id, jobs, limit), this::group);
   }
 
   <P extends @Nullable Object, R extends @Nullable Object> R call(
@@ -97,124 +86,77 @@ final class LeaseWaits {
     return await(
         "call",
         name,
-        Step.Kind.CHILDREN,
-        call -> create(call, jobs, null),
+        "children",
+        id -> create(id, jobs, null),
         step -> {
           ChildGroup.Child child = group(step).results().findFirst().orElseThrow();
           if (child.outcome().orElse(null) == Outcome.COMPLETED) {
             return child.resultOf(task);
           }
-          JobOutcomeException failure = new JobOutcomeException(StepId.of(step), child);
-          pass.markPermanent(failure);
+          JobOutcomeException failure =
+              new JobOutcomeException(new StepId(step.name(), step.use()), child);
+          pass.outcome().markPermanent(failure);
           throw failure;
         });
   }
 
   private ChildGroup group(Step step) {
-    StepId id = StepId.of(step);
+    StepId id = new StepId(step.name(), step.use());
     return new ChildGroup(
         step,
-        () -> Page.stream(cursor -> HandlerThreads.unwatched(() -> requests.children(id, cursor))));
+        () ->
+            Page.stream(
+                cursor -> HandlerThreads.unwatched(() -> host.requests().children(id, cursor))));
   }
 
-  /**
-   * Returns the result of a wait once it is over.
-   *
-   * @param begin prepares a wait that isn't over
-   * @param read runs before the call's turn, so that the time it takes can't decide a race
-   */
   private <R extends @Nullable Object> R await(
       String method,
       String name,
-      Step.Kind kind,
-      Function<StepCall, Wait> begin,
+      String kind,
+      HandlerPass.Work<PendingWait, InterruptedException> begin,
       Function<Step, R> read) {
-    requireOutsideStep(method + "(\"" + name + "\")");
-    StepCall call = pass.enter(name, kind);
     try {
-      Step step = pass.claim(call);
-      if (step == null) {
-        gate.requireNotCancelled(call);
-        if (lease.bool("hold_key_unset").orElse(false)) {
-          origin.notes().waitsWithKey(lease.string("handler").orElse(""));
-        }
-        step = gate.awaitEnd(call, begin.apply(call), this::check);
-      }
-      try {
-        return read.apply(step);
-      } finally {
-        gate.awaitTurn(call);
-        gate.requireNotCancelled(call);
-        pass.finished(call);
-      }
-    } finally {
-      pass.leave(call);
+      return pass.await(
+          method, name, kind, begin, entry -> read.apply(new Step(JsonObject.of(entry))));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      RuntimeException error = NoAnswerException.interrupted(e);
+      // Without a stop, the interrupt has cancelled a branch that lost a race.
+      throw threads.isBranch() && !host.isStopped() ? error : pass.fail(error);
     }
   }
 
-  private void requireOutsideStep(String call) {
-    if (pass.isWorking()) {
-      throw pass.fail(HandlerPass.insideStep(call));
+  private PendingWait stored(String nameField, StepId id, String field, @Nullable Object value) {
+    if (lease.bool("hold_key_unset").orElse(false)) {
+      host.warn(
+          "key",
+          "waits while its job has a concurrency key, so other jobs with that key can run in between; set holdKey to true to keep the key, or to false to accept this");
     }
-  }
-
-  private static Wait stored(String nameField, StepId id, String field, @Nullable Object value) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put(nameField, id.name());
-    if (id.use() > 1) {
-      fields.put("use", id.use());
-    }
+    Map<String, Object> fields = id.fields(nameField);
     if (value != null) {
       fields.put(field, value.toString());
     }
-    return new Stored(fields);
+    return new PendingWait.Stored(fields);
   }
 
-  /** Begins waits without ending the lease, and records those that are over. */
-  private JsonObject check(List<Map<String, Object>> begun) {
+  private PendingWait create(StepId id, Map<String, NewJob> jobs, @Nullable Duration timeout)
+      throws InterruptedException {
     try {
-      JsonObject response =
-          requests.store(
-              begun.isEmpty() ? "the check of the waits" : LeaseReport.describeWaits(begun),
-              LeaseReport.waitFor(state.token()).with("waits", begun).with("after", pass.cursor()));
-      pass.learn(response.objects("steps").stream().map(Step::new).toList());
-      return response;
-    } catch (RuntimeException e) {
-      throw pass.fail(e);
-    } catch (InterruptedException e) {
-      throw interrupted(e);
-    }
-  }
-
-  private Wait create(StepCall call, Map<String, NewJob> jobs, @Nullable Duration timeout) {
-    try {
-      if (call.stored == null || !call.stored.json().bool("sealed").orElse(false)) {
-        gate.awaitStart(call);
-        if (!requests.addChildren(call.id, definitions(call.id, jobs))) {
-          // The children that exist may need this worker's slot.
-          return new Snooze(
-              Duration.ofMillis(Math.max(MIN_SNOOZE_MS, jobs.size() * SNOOZE_MS_PER_CHILD)));
-        }
+      if (!pass.isSealed(id) && !host.requests().addChildren(id, definitions(id, jobs))) {
+        // The children that exist may need this worker's slot.
+        return new PendingWait.Snooze(
+            Duration.ofMillis(Math.max(MIN_SNOOZE_MS, jobs.size() * SNOOZE_MS_PER_CHILD)));
       }
-      return stored("children", call.id, "timeout", timeout);
+      return stored("children", id, "timeout", timeout);
     } catch (JobFailedException e) {
       throw pass.fail(e);
-    } catch (InterruptedException e) {
-      throw interrupted(e);
     }
-  }
-
-  private RuntimeException interrupted(InterruptedException cause) {
-    Thread.currentThread().interrupt();
-    RuntimeException error = NoAnswerException.interrupted(cause);
-    // Without a stop, the interrupt has cancelled a branch that lost a race.
-    return state.stopReason() == null && pass.hasBranches() ? error : pass.fail(error);
   }
 
   /** Converts all children before the first is created. */
   private List<Map<String, @Nullable Object>> definitions(StepId group, Map<String, NewJob> jobs) {
     if (jobs.size() > MAX_CHILDREN) {
-      throw pass.reject(
+      throw JobFailedException.permanent(
           "the group %s has %d children; the limit is %d"
               .formatted(group, jobs.size(), MAX_CHILDREN));
     }
@@ -223,7 +165,7 @@ final class LeaseWaits {
     boolean isOrdered = jobs.keySet().spliterator().hasCharacteristics(Spliterator.ORDERED);
     Map<String, NewJob> ordered = isOrdered ? jobs : new TreeMap<>(jobs);
     ordered.forEach((key, job) -> {
-      StepNames.checkLength("the child key", key);
+      pass.checkLength("the child key", key);
       Map<String, @Nullable Object> fields =
           new LinkedHashMap<>(job.fields(origin.namespaced().codec()));
       fields.put("key", key);

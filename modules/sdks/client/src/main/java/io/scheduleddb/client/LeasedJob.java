@@ -2,13 +2,11 @@ package io.scheduleddb.client;
 
 import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;
+import io.scheduleddb.client.replay.HandlerThreads;
+import io.scheduleddb.client.replay.StepId;
 import java.lang.reflect.Type;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +21,7 @@ final class LeasedJob implements JobContext {
   private final @Nullable StepOrigin origin;
   private volatile @Nullable LeaseSteps steps;
   private volatile boolean hasEnded;
+  private volatile boolean hasReadLastAttempt;
   private final HandlerThreads threads = new HandlerThreads();
 
   /** Creates the context. The origin is null for a callback. */
@@ -60,8 +59,9 @@ final class LeasedJob implements JobContext {
 
   @Override
   public boolean isLastAttempt() {
-    return (lease.bool("last_attempt").orElse(false) && !state.hasNewBudget())
-        || state.isRetryForbidden();
+    LeaseSteps used = steps;
+    hasReadLastAttempt = true;
+    return used == null ? state.isLastAttempt() : used.pass().outcome().isLastAttempt();
   }
 
   @Override
@@ -201,18 +201,9 @@ final class LeasedJob implements JobContext {
   @Override
   public String idempotencyKey(String step) {
     LeaseSteps used = steps;
-    String use = used == null ? step : used.pass().forKey(step).keyText();
+    String use = used == null ? step : used.pass().keyText(step);
     String identity = webhookId() + "\n" + lease.integer("restarts").orElse(0L) + "\n" + use;
-    try {
-      return HexFormat.of()
-          .formatHex(
-              MessageDigest.getInstance("SHA-256")
-                  .digest(identity.getBytes(StandardCharsets.UTF_8)),
-              0,
-              16);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    return StepId.digest(identity, 16);
   }
 
   @Override
@@ -249,28 +240,31 @@ final class LeasedJob implements JobContext {
   @Override
   public boolean isSuspended() {
     LeaseSteps used = steps;
-    return used != null && used.pass().suspension() != null;
+    return used != null && used.pass().outcome().isSuspended();
   }
 
-  private LeaseSteps steps() {
-    LeaseSteps used = openSteps();
-    used.onCall();
-    return used;
-  }
-
-  private synchronized LeaseSteps openSteps() {
-    if (steps == null && !hasEnded) {
-      steps = new LeaseSteps(lease, state, origin, threads);
-    }
+  private synchronized LeaseSteps steps() {
     LeaseSteps used = steps;
-    if (used != null && used.pass().arrive() && origin != null) {
-      origin.notes().missedBranch(handler());
-      used.wakeForBranch();
-    }
-    if (used == null || hasEnded) {
-      throw new IllegalStateException("the handler has already ended in " + this);
+    if (used == null) {
+      if (hasEnded) {
+        throw new IllegalStateException("the handler has already ended in " + this);
+      }
+      used = new LeaseSteps(lease, state, origin, threads);
+      steps = used;
+      if (hasReadLastAttempt) {
+        // The pass must know what the handler was told before its first step.
+        var unused = isLastAttempt();
+      }
     }
     return used;
+  }
+
+  private synchronized void end() {
+    hasEnded = true;
+    LeaseSteps used = steps;
+    if (used != null) {
+      used.pass().end("the handler has already ended in " + this);
+    }
   }
 
   /**
@@ -287,16 +281,26 @@ final class LeasedJob implements JobContext {
       call(interceptors, handler, this);
     } catch (Exception | Error e) {
       LeaseSteps used = steps;
-      LeaseReport again = used == null ? null : used.anotherPass();
+      Map<String, Object> again = used == null ? null : used.pass().outcome().anotherPass();
       if (again == null) {
         throw e;
       }
-      return again;
+      return LeaseReport.of(state.token(), again);
     } finally {
-      hasEnded = true;
+      end();
     }
     LeaseSteps used = steps;
-    return used == null ? null : used.finish();
+    LeaseReport suspension = used == null ? null : used.finish();
+    Object failedStep = lease.value("failed_step");
+    if (suspension == null
+        && failedStep != null
+        && (used == null || !used.pass().outcome().hasReachedFailedStep())) {
+      BackgroundLog.log(
+          System.Logger.Level.WARNING,
+          "The handler completed %s without reaching the step \"%s\", whose failure caused the retry. If a loop repeats that name over a list that has changed, items were skipped; put each item's ID in the name"
+              .formatted(this, failedStep));
+    }
+    return suspension;
   }
 
   private void call(List<HandlerInterceptor> interceptors, WorkHandler handler, JobContext job)
@@ -318,7 +322,8 @@ final class LeasedJob implements JobContext {
       unbind.run();
     }
     LeaseSteps used = steps;
-    Throwable failure = used == null ? thrown : used.settle(thrown, interceptors.isEmpty());
+    Throwable failure =
+        used == null ? thrown : used.pass().outcome().settle(thrown, interceptors.isEmpty());
     if (failure instanceof Error error) {
       throw error;
     } else if (failure instanceof Exception exception) {

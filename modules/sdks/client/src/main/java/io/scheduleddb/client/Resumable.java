@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Several threads can call steps and waits. A wait then blocks until it is over or no thread can
  * continue, and the calls return in the order in which they first finished. {@code invokeAll} and
- * {@code invokeAny} therefore work, provided that everything else that blocks is inside a step.
+ * {@code invokeAny} therefore work, provided that each branch has a thread, and that work outside
+ * steps takes less than a minute.
  *
- * <p>If the handler catches a step's exception and then waits or finishes another step, that step
+ * <p>If the handler catches a step's exception and then waits or starts another step, that step
  * throws an exception of the same class in later passes, without running.
  */
 public interface Resumable {
@@ -140,7 +141,7 @@ public interface Resumable {
 
   /**
    * Suspends the execution until an event of this name is {@linkplain JobHandle#sendEvent sent} to
-   * it, or returns an event that was sent earlier.
+   * it, or returns an event that was sent earlier. A wait that has timed out can be repeated.
    *
    * @param timeout at most 366 days. One below a second is a second
    * @throws IllegalArgumentException if the client's {@link PayloadCodec} cannot convert the value

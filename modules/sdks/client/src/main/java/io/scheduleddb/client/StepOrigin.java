@@ -8,11 +8,10 @@ package io.scheduleddb.client;
  * @param namespaced creates children
  * @param queue the default queue of children
  * @param limits the options of the handlers, which also give children their defaults
- * @param notes what the worker has learned about its handlers
  */
 record StepOrigin(
     Requests clusterWide,
     Requests namespaced,
     String queue,
     HandlerLimits limits,
-    HandlerNotes notes) {}
+    HandlerWarnings warnings) {}

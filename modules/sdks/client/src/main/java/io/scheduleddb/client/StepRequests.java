@@ -1,6 +1,8 @@
 package io.scheduleddb.client;
 
 import io.scheduleddb.client.json.JsonWriter;
+import io.scheduleddb.client.replay.StepId;
+import io.scheduleddb.client.text.ErrorText;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +64,8 @@ final class StepRequests {
         requests
             .send(LeaseReport.request(List.of(report)), ReportSender::onlyResult)
             .whenComplete((result, failure) -> {
-              if (failure != null) {
+              // The lease has ended if the execution has resumed in the meantime.
+              if (failure != null && !(failure instanceof ApiException e && e.status() == 409)) {
                 BackgroundLog.log(
                     Level.WARNING,
                     "A suspended execution was not woken, and will continue when its wait ends: "

@@ -57,7 +57,7 @@ public final class Worker implements AutoCloseable {
                 builder.requests.independent(),
                 builder.queue,
                 new HandlerLimits(builder.options, builder.requests.independent()),
-                new HandlerNotes()),
+                new HandlerWarnings()),
             concurrency,
             builder.threads,
             builder.interceptors,

@@ -56,7 +56,7 @@ class ClientArchitectureTest {
     }
   }
 
-  /** Subpackages do not depend on the root package or on each other, except on the JSON package. */
+  /** Subpackages depend neither on the root package nor on each other, except on json and text. */
   @Test
   void subpackagesDoNotDependOnTheRoot() throws IOException {
     List<String> upwards = new ArrayList<>();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.client.text.ErrorText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;

@@ -121,7 +121,7 @@ class ConcurrentStepsIT {
   }
 
   @Test
-  void aCallThatLosesItsPlaceInTheOrderIsLogged() {
+  void sequentialStepsOnOtherThreadsCanBeReordered() {
     start(job -> {
       // The second pass asks for the results in the other order.
       for (String name : events.isEmpty() ? List.of("a", "b") : List.of("b", "a")) {
@@ -131,7 +131,7 @@ class ConcurrentStepsIT {
     });
     NODE.advance(DAY);
     assertCompletedWith("a", "b");
-    assertTrue(execution().toString().contains("came too late"), execution()::toString);
+    assertEquals(1, execution().attempts().size());
   }
 
   @Test
@@ -279,14 +279,8 @@ class ConcurrentStepsIT {
                     }
                     return "asked";
                   });
-      try {
-        for (Future<String> each :
-            List.of(threads.submit(sleep(job, "rest", DAY)), threads.submit(ask))) {
-          each.get();
-        }
-      } finally {
-        note(job, "cleanup");
-      }
+      CompletableFuture.allOf(async(sleep(job, "rest", DAY)), async(ask)).join();
+      note(job, "cleanup");
     });
     NODE.advance(HOUR);
     assertEquals(List.of("ask 1", "ask 2"), events);
@@ -306,6 +300,18 @@ class ConcurrentStepsIT {
               }
               return "asked";
             });
+  }
+
+  @Test
+  void aFailedFutureIsRetriedOnceTheHandlerGetsToIt() {
+    start(job -> {
+      for (Future<String> each :
+          List.of(threads.submit(sleep(job, "rest", HOUR)), threads.submit(failOnce(job)))) {
+        each.get();
+      }
+    });
+    NODE.advance(DAY);
+    assertCompletedWith("ask 1", "ask 2");
   }
 
   @Test

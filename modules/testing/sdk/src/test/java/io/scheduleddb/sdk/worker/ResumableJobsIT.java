@@ -37,8 +37,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
@@ -87,15 +89,20 @@ class ResumableJobsIT {
                   throw new IOException("down");
                 });
           } catch (IOException e) {
+            if (job.jobId().equals("unrelated")) {
+              job.step("fallback", () -> {});
+            }
             throw new IllegalStateException("failed", job.jobId().equals("caused") ? e : null);
           }
         }));
     create("caused");
+    create("replaced");
     create("unrelated");
     NODE.advance(Duration.ofMillis(1));
     Function<String, Optional<String>> step =
         id -> execution(id).json().objects("attempts").getFirst().string("failed_step");
     assertEquals(Optional.of("charge"), step.apply("caused"));
+    assertEquals(Optional.of("charge"), step.apply("replaced"));
     assertEquals(Optional.empty(), step.apply("unrelated"));
   }
 
@@ -198,12 +205,12 @@ class ResumableJobsIT {
     first.close();
     NODE.startWorker(worker(handler));
     NODE.advance(Duration.ofMinutes(1));
-    assertEquals(List.of("first", "second in 1"), events);
+    assertEquals(List.of("first", "second in 2"), events);
   }
 
   @Test
-  void aStoppingWorkerHandsBackOnlyWhereNoAttemptIsLostOrFailureForgotten() throws Exception {
-    CountDownLatch started = new CountDownLatch(3);
+  void aStoppingWorkerKeepsRunningStepsOnAnyThread() throws Exception {
+    CountDownLatch started = new CountDownLatch(4);
     CountDownLatch closing = new CountDownLatch(1);
     WorkHandler handler =
         job -> {
@@ -218,11 +225,26 @@ class ResumableJobsIT {
                   }
                 });
           } finally {
-            job.step("second", () -> events.add(job.jobId() + " " + job.attempt()));
+            FutureTask<Boolean> second =
+                new FutureTask<>(() ->
+                    job.step(
+                        "second",
+                        Boolean.class,
+                        () -> events.add(job.jobId() + " " + job.attempt())));
+            try {
+              CompletableFuture.runAsync(
+                      second,
+                      job.jobId().equals("joined") ? Thread::startVirtualThread : Runnable::run)
+                  .join();
+              second.get();
+            } catch (ExecutionException e) {
+              events.add("refund");
+            }
           }
         };
     Worker first = worker(handler).start();
     create("free");
+    create("joined");
     create("failing");
     NODE.client()
         .jobs()
@@ -237,11 +259,7 @@ class ResumableJobsIT {
     Await.LONG.until("the worker drains", () -> closer.getState() == Thread.State.TIMED_WAITING);
     closing.countDown();
     closer.join();
-    assertEquals(Set.of("once 1", "failing 1"), Set.copyOf(events));
-
-    NODE.startWorker(worker(handler));
-    NODE.advance(Duration.ofSeconds(1));
-    assertEquals("free 1", events.get(2));
+    assertEquals(Set.of("free 1", "joined 1", "once 1", "failing 1"), Set.copyOf(events));
   }
 
   @Test
@@ -398,6 +416,7 @@ class ResumableJobsIT {
             job -> job.step("a", () -> job.sleep("b", DAY)),
             "reply-2",
             job -> {
+              NODE.client().jobs().sendEvent(job.jobId(), "a", "first");
               job.waitForEvent("a", String.class, Duration.ZERO);
               job.waitForEvent("a", String.class, Duration.ZERO);
             },

@@ -1,8 +1,11 @@
-package io.scheduleddb.client;
+package io.scheduleddb.client.replay;
 
+import io.scheduleddb.client.text.ErrorText;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredFailures {
   private static final int MAX_MESSAGE_BYTES = 512;
-  private static final int MAX_CAUSE_MESSAGE_BYTES = 128;
+
   private static final int MAX_CAUSES = 2;
 
   private StoredFailures() {}
@@ -25,9 +28,7 @@ final class StoredFailures {
     value.put("name", error.getClass().getName());
     String message = error.getMessage();
     if (message != null) {
-      value.put(
-          "message",
-          ErrorText.cut(message, depth == 0 ? MAX_MESSAGE_BYTES : MAX_CAUSE_MESSAGE_BYTES));
+      value.put("message", ErrorText.cut(message, MAX_MESSAGE_BYTES));
     }
     Map<String, String> fields = ExceptionFields.read(error);
     if (!fields.isEmpty()) {
@@ -37,6 +38,32 @@ final class StoredFailures {
       value.put("cause", describe(error.getCause(), depth + 1));
     }
     return value;
+  }
+
+  /** Returns the parts in which the copy of a later pass would differ. */
+  static List<String> differences(Throwable error) {
+    List<String> parts = new ArrayList<>();
+    Throwable copy = recreate(describe(error));
+    for (Throwable each : ErrorText.chain(error)) {
+      if (copy == null || copy.getClass() != each.getClass()) {
+        parts.add(each.getClass().getName());
+        break;
+      }
+      if (!hasMessage(copy, each.getMessage())) {
+        parts.add("message");
+      }
+      parts.addAll(ExceptionFields.differences(each, copy));
+      copy = copy.getCause();
+    }
+    return parts;
+  }
+
+  private static boolean hasMessage(Throwable copy, @Nullable String message) {
+    try {
+      return Objects.equals(copy.getMessage(), message);
+    } catch (RuntimeException needsLostField) {
+      return false;
+    }
   }
 
   /** Returns whether one stored failure can stand for both. */

@@ -1,4 +1,4 @@
-package io.scheduleddb.client;
+package io.scheduleddb.client.replay;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +10,8 @@ import io.scheduleddb.client.json.JsonWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -76,8 +78,8 @@ class StoredFailuresTest {
       final int[] lines = {1};
     }
     assertNull(((Rejected) copy(new Rejected())).lines);
-    assertEquals(List.of("lines"), ExceptionFields.lost(new Rejected()));
-    assertEquals(List.of(), ExceptionFields.lost(new Closed(503, DayOfWeek.SUNDAY)));
+    assertEquals(List.of("lines"), StoredFailures.differences(new Rejected()));
+    assertEquals(List.of(), StoredFailures.differences(new Closed(503, DayOfWeek.SUNDAY)));
   }
 
   @Test
@@ -93,5 +95,37 @@ class StoredFailuresTest {
       assertEquals(
           RuntimeException.class, StoredFailures.recreate(Map.of("name", name)).getClass());
     }
+  }
+
+  /** Has the fields of Spring's {@code HttpClientErrorException}. */
+  private static final class HttpFailure extends Exception {
+    private static final long serialVersionUID = 1L;
+    final byte[] body;
+
+    @SuppressWarnings("serial")
+    final Charset charset;
+
+    HttpFailure(String body, Charset charset) {
+      super("402");
+      this.body = body.getBytes(charset);
+      this.charset = charset;
+    }
+  }
+
+  @Test
+  void aCopyHasTheBodyOfAResponse() {
+    HttpFailure error = new HttpFailure("no funds", StandardCharsets.UTF_16);
+    HttpFailure copy = (HttpFailure) copy(error);
+    assertEquals("no funds", new String(copy.body, copy.charset));
+    assertEquals(List.of(), StoredFailures.differences(error));
+  }
+
+  @Test
+  void whatACopyShortensIsKnownAlsoInItsCauses() {
+    String text = "x".repeat(5000);
+    assertEquals(
+        List.of("message", "body"),
+        StoredFailures.differences(
+            new IOException(text, new HttpFailure(text, StandardCharsets.UTF_8))));
   }
 }

@@ -1,4 +1,4 @@
-package io.scheduleddb.client;
+package io.scheduleddb.client.text;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Describes an exception for the history. If space is short, frames go first and the root cause
  * last.
  */
-final class ErrorText {
+public final class ErrorText {
   /** The server keeps this much of an error message. */
   private static final int MAX_SUMMARY_BYTES = 1000;
 
@@ -64,7 +64,7 @@ final class ErrorText {
    * Returns one line with the causes. If the root cause has no message, the line shows where it was
    * thrown.
    */
-  static String summary(Throwable error) {
+  public static String summary(Throwable error) {
     List<String> parts = new ArrayList<>();
     for (Throwable each : chain(error)) {
       String text = cut(describe(each), MAX_SUMMARY_BYTES).replaceAll("\\s+", " ").strip();
@@ -92,7 +92,7 @@ final class ErrorText {
   /**
    * Returns the stack trace with its causes and suppressed exceptions, in at most this many bytes.
    */
-  static String trace(Throwable error, int maxBytes) {
+  public static String trace(Throwable error, int maxBytes) {
     List<Section> sections = new ArrayList<>();
     Throwable enclosing = null;
     for (Throwable each : chain(error)) {
@@ -113,15 +113,8 @@ final class ErrorText {
     return String.join("\n", texts);
   }
 
-  /** Returns whether an exception is only a message, such as the exit code of a command. */
-  static boolean isOnlyMessage(Throwable error) {
-    return error instanceof JobFailedException
-        && error.getCause() == null
-        && error.getStackTrace().length == 0;
-  }
-
   /** Returns an exception and its causes, outermost first. */
-  static List<Throwable> chain(Throwable error) {
+  public static List<Throwable> chain(Throwable error) {
     List<Throwable> chain = new ArrayList<>();
     for (Throwable each = error;
         each != null && chain.size() < MAX_CHAIN_LENGTH && !chain.contains(each);
@@ -145,11 +138,11 @@ final class ErrorText {
     }
   }
 
-  static int bytes(String text) {
+  public static int bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  static String cut(String text, int maxBytes) {
+  public static String cut(String text, int maxBytes) {
     CharBuffer characters = CharBuffer.wrap(text);
     StandardCharsets.UTF_8
         .newEncoder()

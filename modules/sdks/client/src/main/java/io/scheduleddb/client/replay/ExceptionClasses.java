@@ -1,4 +1,4 @@
-package io.scheduleddb.client;
+package io.scheduleddb.client.replay;
 
 import java.lang.reflect.Constructor;
 import java.util.Arrays;

@@ -1,11 +1,15 @@
-package io.scheduleddb.client;
+package io.scheduleddb.client.replay;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,45 +17,50 @@ import org.jspecify.annotations.Nullable;
 final class ExceptionFields {
   private static final int MAX_FIELDS = 16;
   private static final int MAX_FIELD_LENGTH = 64;
+  private static final int MAX_ARRAY_BYTES = 2048;
 
   private ExceptionFields() {}
 
-  /** Returns the numbers, booleans, enums and short strings of the accessible fields, as text. */
+  /** Returns the accessible scalars, short strings and the start of byte arrays, as text. */
   static Map<String, String> read(Throwable error) {
     Map<String, String> values = new LinkedHashMap<>();
     for (Field field : fields(error.getClass())) {
-      try {
-        String text = text(field.getType(), field.get(error));
-        if (text != null && values.size() < MAX_FIELDS) {
-          values.putIfAbsent(field.getName(), text);
-        }
-      } catch (IllegalAccessException e) {
-        // The copy lacks this field.
+      String text =
+          Modifier.isTransient(field.getModifiers())
+              ? null
+              : text(field.getType(), get(field, error));
+      if (text != null && values.size() < MAX_FIELDS) {
+        values.putIfAbsent(field.getName(), text);
       }
     }
     SqlStates.read(error, values);
     return values;
   }
 
-  /** Returns the names of the accessible fields that have a value which a copy lacks. */
-  static List<String> lost(Throwable error) {
-    Map<String, String> kept = read(error);
-    List<String> names = new ArrayList<>();
-    for (Field field : fields(error.getClass())) {
-      try {
-        if (!field.isSynthetic()
-            && !kept.containsKey(field.getName())
-            && field.get(error) != null) {
-          names.add(field.getName());
-        }
-      } catch (IllegalAccessException e) {
-        names.add(field.getName());
-      }
+  /** Returns the names of the accessible fields in which a copy of the same class differs. */
+  static List<String> differences(Throwable error, Throwable copy) {
+    return fields(error.getClass()).stream()
+        .filter(field -> !Objects.deepEquals(get(field, error), get(field, copy)))
+        .map(Field::getName)
+        .toList();
+  }
+
+  private static @Nullable Object get(Field field, Throwable error) {
+    try {
+      return field.get(error);
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("an accessible field can't be read", e);
     }
-    return names;
   }
 
   private static @Nullable String text(Class<?> type, @Nullable Object value) {
+    if (value instanceof byte[] bytes) {
+      return Base64.getEncoder()
+          .encodeToString(Arrays.copyOf(bytes, Math.min(bytes.length, MAX_ARRAY_BYTES)));
+    }
+    if (value instanceof Charset charset) {
+      return charset.name();
+    }
     if (value instanceof Enum<?> constant) {
       return constant.getDeclaringClass().getName() + " " + constant.name();
     }
@@ -63,7 +72,7 @@ final class ExceptionFields {
     List<Field> fields = new ArrayList<>();
     for (Class<?> each = type; each != Throwable.class; each = each.getSuperclass()) {
       Stream.of(each.getDeclaredFields())
-          .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+          .filter(field -> !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
           .filter(Field::trySetAccessible)
           .forEach(fields::add);
     }
@@ -81,6 +90,8 @@ final class ExceptionFields {
       case "float", "java.lang.Float" -> Float.valueOf(text);
       case "boolean", "java.lang.Boolean" -> Boolean.valueOf(text);
       case "char", "java.lang.Character" -> text.charAt(0);
+      case "[B" -> Base64.getDecoder().decode(text);
+      case "java.nio.charset.Charset" -> Charset.forName(text);
       default -> null;
     };
   }

@@ -1,4 +1,4 @@
-package io.scheduleddb.client;
+package io.scheduleddb.client.replay;
 
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The steps in which a worker stores what later passes must know about other steps. Their uses
  * count down from the limit of steps, so a handler that has a step of the same name can't reach
- * them. It isn't thread-safe.
+ * them.
  */
 final class WorkerNotes {
   /** Keeps most of the steps for the handler. */
@@ -20,12 +20,20 @@ final class WorkerNotes {
   private static final String NESTED = "(nested steps)";
   private static final String RETRIED = "(retried steps)";
 
+  /** The names of the steps that have succeeded inside each outer step. */
+  final Map<String, List<String>> inside = new HashMap<>();
+
   private final Map<String, Integer> lowestUses = new HashMap<>();
-  private final Map<String, List<String>> inside = new HashMap<>();
   private final Set<StepId> retried = new HashSet<>();
 
-  /** A note to store. */
-  record Note(StepId id, Step.Kind kind, Map<String, Object> value) {}
+  private final long firstAttempt;
+
+  /** A step to store. */
+  record Note(StepId id, String kind, @Nullable Object value) {}
+
+  WorkerNotes(long firstAttempt) {
+    this.firstAttempt = firstAttempt;
+  }
 
   static boolean isNote(StepId id) {
     return (id.name().equals(NESTED) || id.name().equals(RETRIED))
@@ -33,41 +41,40 @@ final class WorkerNotes {
   }
 
   /** Reads a stored step if it is a note. */
-  void read(Step step) {
-    if (!isNote(StepId.of(step)) || !(step.result() instanceof Map<?, ?> value)) {
+  void read(StepEntry entry) {
+    if (!isNote(entry.id())) {
       return;
     }
-    lowestUses.merge(step.name(), step.use(), Math::min);
+    Map<?, ?> value = entry.details();
+    lowestUses.merge(entry.id().name(), entry.id().use(), Math::min);
     if (value.get("step") instanceof String outer && value.get("inside") instanceof List<?> names) {
       inside.put(outer, names.stream().map(String::valueOf).toList());
     }
-    if (value.get("retried") instanceof List<?> ids) {
-      for (Object each : ids) {
-        if (each instanceof Map<?, ?> id
-            && id.get("name") instanceof String name
-            && id.get("use") instanceof Long use) {
-          retried.add(new StepId(name, use.intValue()));
-        }
-      }
+    boolean isFinal = value.containsKey("final");
+    if (value.get("retried") instanceof List<?> ids
+        && (!isFinal || StepEntry.number(entry.json(), "attempt", firstAttempt) < firstAttempt)) {
+      ids.forEach(id -> retried.add(new StepEntry((Map<?, ?>) id).id()));
     }
   }
 
   /** Returns the note of the steps that have succeeded inside another, or null without room. */
   @Nullable Note ofNesting(String outer, Collection<String> names) {
-    if (lowestUse(NESTED) <= StoredSteps.MAX_STEPS + 1 - MAX_NOTES) {
-      return null;
-    }
-    return new Note(
-        next(NESTED), Step.Kind.STEP, Map.of("step", outer, "inside", List.copyOf(names)));
+    return lowestUse(NESTED) <= StoredSteps.MAX_STEPS + 1 - MAX_NOTES
+        ? null
+        : new Note(next(NESTED), "step", Map.of("step", outer, "inside", List.copyOf(names)));
   }
 
-  /** Returns the note that revokes stored failures. It is a failure, because it is no progress. */
-  Note ofRetry(Collection<StepId> ids) {
-    List<?> listed = ids.stream().map(id -> Map.of("name", id.name(), "use", id.use())).toList();
-    return new Note(
-        next(RETRIED),
-        Step.Kind.FAILURE,
-        Map.of("name", "Retry", "message", "these failed steps run again", "retried", listed));
+  /**
+   * Returns the note that revokes stored failures. It is a failure, because it is no progress.
+   *
+   * @param isFinal limits it to a redelivery, because the worker may crash before its report
+   */
+  Note ofRetry(Collection<StepId> ids, boolean isFinal) {
+    Map<String, Object> value = new HashMap<>(isFinal ? Map.of("final", true) : Map.of());
+    value.putAll(Map.of("name", "Retry", "message", "these failed steps run again"));
+    value.put(
+        "retried", ids.stream().map(id -> Map.of("name", id.name(), "use", id.use())).toList());
+    return new Note(next(RETRIED), "failure", value);
   }
 
   private int lowestUse(String name) {
@@ -77,10 +84,6 @@ final class WorkerNotes {
   private StepId next(String name) {
     lowestUses.put(name, lowestUse(name) - 1);
     return new StepId(name, lowestUse(name));
-  }
-
-  List<String> inside(String outer) {
-    return inside.getOrDefault(outer, List.of());
   }
 
   /** Returns whether a stored failure no longer applies, so that its step runs as the next use. */

@@ -1,0 +1,91 @@
+package io.scheduleddb.client;
+
+import io.scheduleddb.client.replay.PassHost;
+import io.scheduleddb.client.text.ErrorText;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Connects a pass to its lease, and to the exceptions of the public API. */
+record LeaseHost(String handler, LeaseState state, StepRequests requests, HandlerWarnings warnings)
+    implements PassHost {
+  @Override
+  public Map<String, ?> send(String subject, Map<String, Object> report)
+      throws InterruptedException {
+    String named =
+        report.get("waits") instanceof List<?> waits && !waits.isEmpty()
+            ? LeaseReport.describeWaits(waits)
+            : subject;
+    return requests.store(named, LeaseReport.of(state.token(), report)).asMap();
+  }
+
+  @Override
+  public void wake(Map<String, Object> report) {
+    requests.sendInBackground(LeaseReport.of(state.token(), report));
+  }
+
+  @Override
+  public void log(String line) {
+    state.log(line);
+  }
+
+  @Override
+  public void warn(String topic, String predicate) {
+    warnings.warnOnce(handler, topic, predicate);
+  }
+
+  @Override
+  public boolean isStopped() {
+    return state.stopReason() != null;
+  }
+
+  @Override
+  public boolean isWorkerStopping() {
+    return state.isWorkerStopping();
+  }
+
+  @Override
+  public boolean isAboutToTimeOut() {
+    return state.isAboutToTimeOut();
+  }
+
+  @Override
+  public boolean isLastAttempt() {
+    return state.isLastAttempt();
+  }
+
+  @Override
+  public void budgetWasReset() {
+    state.budgetWasReset();
+  }
+
+  @Override
+  public void describeFailure(@Nullable String step, boolean isFinal) {
+    state.describeFailure(step, isFinal);
+  }
+
+  @Override
+  public RuntimeException newFailure(String message, boolean isFinal) {
+    return isFinal ? JobFailedException.permanent(message) : new JobFailedException(message);
+  }
+
+  @Override
+  public Error newSuspension() {
+    return new JobSuspension();
+  }
+
+  @Override
+  public boolean isSuspension(Throwable error) {
+    return ErrorText.chain(error).stream().anyMatch(JobSuspension.class::isInstance);
+  }
+
+  @Override
+  public boolean isFinal(Throwable error) {
+    return JobFailedException.unwrap(error) instanceof JobFailedException e && e.isPermanent();
+  }
+
+  @Override
+  public boolean isRateLimit(Throwable error) {
+    return JobFailedException.unwrap(error) instanceof JobFailedException e && e.isRateLimited();
+  }
+}

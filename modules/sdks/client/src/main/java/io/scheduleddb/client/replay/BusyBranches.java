@@ -1,0 +1,115 @@
+package io.scheduleddb.client.replay;
+
+import io.scheduleddb.client.replay.PassMarks.MarkType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The branches that have received a result, and have made no call since. Each is either finished,
+ * or still on its way to win a race. Only the end of a virtual thread shows which, so other threads
+ * get a head start over the next result.
+ */
+final class BusyBranches {
+  private static final long HEAD_START_MS = 50;
+
+  /** Results that finished this far apart are never a close race. */
+  private static final long MUCH_LATER_MS = 1000;
+
+  private final PassState pass;
+  private final Map<Thread, Receipt> receipts = new HashMap<>();
+  private @Nullable Receipt last;
+
+  /** The calls that were pending at the last delivery. */
+  private List<StepCall> rivals = List.of();
+
+  /** The deliveries since new branches began. The first decides a race, so the rest speed up. */
+  private int streak;
+
+  private record Receipt(StepCall call, long at, long endedAt) {}
+
+  BusyBranches(PassState pass) {
+    this.pass = pass;
+  }
+
+  /** Notes a call, and returns whether it continues a branch. */
+  boolean entered(StepCall call) {
+    boolean continues = receipts.remove(call.thread) != null;
+    streak =
+        continues || rivals.stream().anyMatch(each -> each.isStep() && !each.isDelivered)
+            ? streak
+            : 0;
+    if (!call.isBranch) {
+      receipts.values().removeIf(each -> !each.call.isTask.get() || !each.call.thread.isAlive());
+    }
+    return continues;
+  }
+
+  void delivered(StepCall call, long now) {
+    if (call.isBranch) {
+      last = new Receipt(call, now, endedAt(call, Long.MAX_VALUE));
+      receipts.put(call.thread, last);
+      rivals = List.copyOf(pass.calls);
+      streak++;
+    }
+  }
+
+  private long endedAt(StepCall call, long absent) {
+    StepEntry entry = pass.stored.get(call.id);
+    return entry == null ? absent : entry.millis("ended_at", absent);
+  }
+
+  /** Returns the branches that would still be ahead of a result in an uninterrupted run. */
+  private Stream<StepCall> ahead(StepCall next, long now, long marginMs) {
+    long end = endedAt(next, 0);
+    return receipts.values().stream()
+        .filter(each -> end - each.endedAt > now - each.at + marginMs)
+        .map(Receipt::call);
+  }
+
+  private boolean isAtWork(StepCall call) {
+    return call.isTask.get() && call.thread.isAlive() && !pass.marks.has(MarkType.LONG_THREADS, "");
+  }
+
+  boolean isAnyAtWork() {
+    return receipts.values().stream().anyMatch(each -> isAtWork(each.call));
+  }
+
+  /** Returns whether a result must wait for a branch that has received an earlier one. */
+  boolean delays(StepCall next, long now) {
+    if (last != null && receipts.containsKey(last.call.thread) && rivals.contains(next)) {
+      long headStart =
+          !next.isStep() && endedAt(next, 0) - last.endedAt > MUCH_LATER_MS
+              ? PassTimer.GRACE_MS / 2
+              : last.call.thread.isAlive() ? HEAD_START_MS : HEAD_START_MS / 10;
+      if (now - last.at < headStart / Math.max(1, streak)) {
+        return true;
+      }
+    }
+    return !receipts.isEmpty() && ahead(next, now, 0).anyMatch(this::isAtWork);
+  }
+
+  /** Returns whether no pass has yet shown what a branch does with a much earlier result. */
+  boolean isUndecidedBefore(StepCall next, long now) {
+    return !receipts.isEmpty() && ahead(next, now, MUCH_LATER_MS).anyMatch(undecided());
+  }
+
+  /** Returns whether such a branch is more than a period ahead, and may still be at work. */
+  boolean isFarAheadOf(StepCall next, long now) {
+    return ahead(next, now, PassTimer.PERIOD_MS)
+        .filter(undecided())
+        .anyMatch(each -> each.thread.isAlive());
+  }
+
+  boolean isAnyUndecided() {
+    return receipts.values().stream().map(Receipt::call).anyMatch(undecided());
+  }
+
+  private Predicate<StepCall> undecided() {
+    long settled = pass.marks.numbers(MarkType.SUSPENDED, "", 0).max().orElse(0);
+    return call -> call.rank.order() > settled;
+  }
+}

@@ -1,0 +1,42 @@
+package io.scheduleddb.client.replay;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What a pass needs from its worker. Only {@link #send} blocks. */
+public interface PassHost {
+  /** Sends a report under the lease, repeats it during an outage, and returns the response. */
+  Map<String, ?> send(String subject, Map<String, Object> report) throws InterruptedException;
+
+  /** Sends a report after the lease has ended. */
+  void wake(Map<String, Object> report);
+
+  /** Adds a line to the attempt's log. */
+  void log(String line);
+
+  /** Warns once per handler and topic. The predicate completes "The handler". */
+  void warn(String topic, String predicate);
+
+  boolean isStopped();
+
+  boolean isWorkerStopping();
+
+  boolean isAboutToTimeOut();
+
+  boolean isLastAttempt();
+
+  void budgetWasReset();
+
+  /** Sets the fields {@code step} and {@code final} for the report of a failure. */
+  void describeFailure(@Nullable String step, boolean isFinal);
+
+  RuntimeException newFailure(String message, boolean isFinal);
+
+  Error newSuspension();
+
+  boolean isSuspension(Throwable error);
+
+  boolean isFinal(Throwable error);
+
+  boolean isRateLimit(Throwable error);
+}

@@ -1,0 +1,64 @@
+package io.scheduleddb.client.replay;
+
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Measures time and parks threads. Tests replace it. */
+class PassTimer {
+  /** Bounds the wait for a call that an earlier pass has made. It is equal in all SDKs. */
+  static final long PERIOD_MS = 60_000;
+
+  /** The time that threads get to make a call that no earlier pass has made. */
+  static final long GRACE_MS = 500;
+
+  static final long MAX_TICK_MS = 100;
+
+  long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  void unpark(Thread thread) {
+    LockSupport.unpark(thread);
+  }
+
+  /** Lets a fork-join pool, such as the common one, run its other tasks meanwhile. */
+  void park(long millis) {
+    long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
+    try {
+      ForkJoinPool.managedBlock(
+          new ForkJoinPool.ManagedBlocker() {
+            @Override
+            public boolean block() {
+              LockSupport.parkNanos(nanos);
+              return true;
+            }
+
+            @Override
+            public boolean isReleasable() {
+              return false;
+            }
+          });
+    } catch (RejectedExecutionException noSpareThread) {
+      LockSupport.parkNanos(nanos);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Polls until another thread has finished a request or a step. It keeps an interrupt for later.
+   */
+  final void await(BooleanSupplier condition) {
+    boolean isInterrupted = false;
+    for (long tick = 1; !condition.getAsBoolean(); tick = Math.min(tick + 1, MAX_TICK_MS)) {
+      isInterrupted |= Thread.interrupted();
+      park(tick);
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,18 @@
+package io.scheduleddb.client.replay;
+
+/**
+ * The position of a result among all others.
+ *
+ * @param order the server's number for the result, or for the one that it follows
+ * @param offset 0, or a number that sorts the results that follow the same one
+ */
+record Rank(long order, long offset) implements Comparable<Rank> {
+  static final Rank UNFINISHED = new Rank(Long.MAX_VALUE, 0);
+
+  @Override
+  public int compareTo(Rank other) {
+    return order == other.order
+        ? Long.compare(offset, other.offset)
+        : Long.compare(order, other.order);
+  }
+}

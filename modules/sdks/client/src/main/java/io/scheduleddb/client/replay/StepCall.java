@@ -1,0 +1,86 @@
+package io.scheduleddb.client.replay;
+
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** One call of a step or a wait. Its thread stays in the call until the call has its turn. */
+final class StepCall {
+  enum Phase {
+    /** Its thread runs work, sends a request or is about to return. */
+    ACTIVE,
+    /** It is a new step that lets the stored results go first. */
+    STARTING,
+    WAITING,
+    /** It has a result, which hasn't been delivered. */
+    READY
+  }
+
+  final StepId id;
+  final String markId;
+  final String kind;
+  final Thread thread = Thread.currentThread();
+  final boolean isBranch;
+
+  /** True while the step's work runs. The threads that the work starts inherit it. */
+  final AtomicBoolean isWorking = new AtomicBoolean();
+
+  private final @Nullable AtomicBoolean enclosing = HandlerThreads.enclosingWork();
+  final boolean isNested = enclosing != null;
+
+  /** The names of the steps that have succeeded inside it, at any depth. */
+  final Set<String> inside = new LinkedHashSet<>();
+
+  /** Whether the end of its thread will show the end of its branch. */
+  final AtomicBoolean isTask = new AtomicBoolean();
+
+  /** Whether it is a branch's first step, and may be added, late or the loser of a past race. */
+  boolean awaitsReplay;
+
+  boolean isDelivered;
+  Phase phase = Phase.ACTIVE;
+  @Nullable PendingWait wait;
+
+  /** The highest order that the handler had received when it first made the call. */
+  long since;
+
+  Rank rank = Rank.UNFINISHED;
+
+  /** Whether no earlier pass is known to have made the call. */
+  boolean isNew;
+
+  /** Whether it is new, although an earlier pass got further. */
+  boolean isAdded;
+
+  /** Whether a thread that this step's work started has waited. */
+  boolean enclosesWait;
+
+  /** The time since the last activity that must pass before its result is delivered. */
+  long delayMs;
+
+  StepCall(StepId id, String kind, boolean isBranch) {
+    this.id = id;
+    this.markId = id.markId();
+    this.kind = kind;
+    this.isBranch = isBranch;
+  }
+
+  boolean isStep() {
+    return kind.equals("step");
+  }
+
+  boolean isSnooze() {
+    return kind.equals("snooze");
+  }
+
+  boolean encloses(StepCall other) {
+    return isWorking.equals(other.enclosing);
+  }
+
+  /** Returns whether both are inside the same step, or inside none. */
+  boolean isBeside(StepCall other) {
+    return Objects.equals(enclosing, other.enclosing);
+  }
+}

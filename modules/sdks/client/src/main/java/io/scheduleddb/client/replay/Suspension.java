@@ -1,0 +1,55 @@
+package io.scheduleddb.client.replay;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a pass has ended without an outcome.
+ *
+ * @param delay the longest time until the next pass, or null for the end of a wait
+ * @param storesFailures false for a snooze, because it is used to retry
+ */
+record Suspension(
+    List<Map<String, Object>> waits, @Nullable Duration delay, boolean storesFailures) {
+  static Suspension of(List<StepCall> calls) {
+    List<Map<String, Object>> waits = new ArrayList<>();
+    Duration delay = calls.isEmpty() ? Duration.ZERO : null;
+    for (StepCall call : calls) {
+      if (call.wait instanceof PendingWait.Stored stored) {
+        waits.add(stored.fields());
+      } else if (call.wait instanceof PendingWait.Snooze snooze) {
+        delay = delay == null || snooze.delay().compareTo(delay) < 0 ? snooze.delay() : delay;
+      }
+    }
+    return new Suspension(waits, delay, !calls.stream().allMatch(StepCall::isSnooze));
+  }
+
+  Suspension withoutDelay() {
+    return new Suspension(waits, Duration.ZERO, storesFailures);
+  }
+
+  boolean isImmediate() {
+    return Duration.ZERO.equals(delay);
+  }
+
+  /** Returns the report. A server without orders takes one wait, so the others come later. */
+  Map<String, Object> report(boolean isOrdered, List<String> marks) {
+    Map<String, Object> report = new HashMap<>(Map.of("action", "suspend"));
+    if (isOrdered && (!waits.isEmpty() || isImmediate() || !marks.isEmpty())) {
+      report.put("waits", waits);
+    } else if (delay == null) {
+      report.putAll(waits.get(0));
+    }
+    if (delay != null) {
+      report.put("delay", isImmediate() && !isOrdered ? "PT1S" : delay.toString());
+    }
+    if (!marks.isEmpty()) {
+      report.put("marks", marks);
+    }
+    return report;
+  }
+}

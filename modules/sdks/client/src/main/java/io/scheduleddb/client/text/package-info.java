@@ -1,0 +1,2 @@
+/** Describes exceptions within limits on their size. Not part of the API. */
+package io.scheduleddb.client.text;

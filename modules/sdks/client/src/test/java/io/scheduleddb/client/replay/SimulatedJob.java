@@ -1,0 +1,58 @@
+package io.scheduleddb.client.replay;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/** What a handler can call, either in a pass or as plain code. Durations are in milliseconds. */
+interface SimulatedJob {
+  long HOUR = 3_600_000;
+
+  /** A handler, or a part of one. */
+  interface Code {
+    String run(SimulatedJob job) throws Exception;
+  }
+
+  SimulatedThreads threads();
+
+  String step(String name, Callable<String> work) throws Exception;
+
+  /** Waits, and returns whether the time ran out. */
+  boolean await(String kind, String name, long millis) throws Exception;
+
+  void effect(String text);
+
+  boolean readLastAttempt();
+
+  default String step(String name) throws Exception {
+    return step(
+        name,
+        () -> {
+          effect(name);
+          return name;
+        });
+  }
+
+  default String failingStep(String name) throws Exception {
+    return step(
+        name,
+        () -> {
+          effect(name);
+          throw new IOException(name);
+        });
+  }
+
+  default String sleep(String name, long millis) throws Exception {
+    await("sleep", name, millis);
+    return name;
+  }
+
+  default String event(String name, long timeout) throws Exception {
+    return await("event", name, timeout) ? name + " timed out" : name;
+  }
+
+  default List<SimulatedThreads.Fiber> fork(boolean isPooled, Code... branches) {
+    return Stream.of(branches).map(each -> threads().fork(isPooled, () -> each.run(this))).toList();
+  }
+}
