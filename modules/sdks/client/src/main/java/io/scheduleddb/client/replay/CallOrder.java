@@ -250,6 +250,14 @@ final class CallOrder {
         && ranks.anyMatch(rank -> rank.order() > pass.received && rank.compareTo(call.rank) < 0);
   }
 
+  /** Returns whether a wait may be a loser that began only after its missing rival had won. */
+  boolean mayHaveLost(StepCall call) {
+    return call.isBranch
+        && !call.isStep()
+        && call.rank.offset() == 0
+        && holders().anyMatch(each -> each.isMarked && each.rank.compareTo(call.rank) < 0);
+  }
+
   boolean expectsCalls(StepCall wait) {
     return !wait.isAdded && holders().anyMatch(each -> each.overlaps(wait));
   }

@@ -35,6 +35,7 @@ final class PassGate {
   private long activeAt;
   private int misses;
   private boolean hasAddedSteps;
+  private boolean hasRemovedSteps;
 
   PassGate(
       PassState pass, CallOrder order, LateCalls late, PassReports reports, CaughtFailures caught) {
@@ -159,6 +160,7 @@ final class PassGate {
       return;
     } else if (next != null && (isOverdue || !isPremature(next))) {
       misses += next.isStep() && idle >= PassTimer.GRACE_MS ? 1 : 0;
+      hasRemovedSteps |= order.mayHaveLost(next);
       order.delivered(next);
       branches.delivered(next, now());
       next.isDelivered = true;
@@ -232,6 +234,7 @@ final class PassGate {
     }
     return next.rank.order() > pass.stored.cursor()
         || idle < next.delayMs
+        || (!hasRemovedSteps && idle < LONG_GRACE_MS && order.mayHaveLost(next))
         || (next.isBranch && !hasMissed(idle) && order.skipsResult(next))
         || branches.delays(next, now());
   }

@@ -245,6 +245,18 @@ class ReplayRulesTest {
   }
 
   @Test
+  void aLoserThatBeganAfterTheRaceWasDecidedStaysTheLoser() throws Exception {
+    execution.run(job -> {
+      Code winner = _ -> read(execution.passes == 1 ? 0 : 10_000).run(job) + job.step("fast");
+      Code loser = _ -> read(200).run(job) + job.sleep("limit", HOUR);
+      job.step("after " + job.threads().anyOf(job.fork(true, winner, loser)));
+      read(300).run(job);
+      return job.sleep("rest", 2 * HOUR);
+    });
+    assertCompleted(0, "fast", "after fast");
+  }
+
+  @Test
   void aRaceOfStepsKeepsItsWinner() throws Exception {
     execution.run(job -> {
       Code fast = _ -> read(execution.passes == 1 ? 0 : 10_000).run(job) + job.step("fast");
