@@ -46,11 +46,42 @@
   then:
     - {advance: PT1M, effects: [part, part], result: part}
 
-- name: progress resets the retry budget
+- name: the success of the failed step resets the retry budget
   job: {retry: {max_attempts: 2}}
   program: [{step: a, fails: 1}, {step: b, fails: 1}, {step: c, fails: 1}]
   then:
     - {advance: PT1H, effects: [a, a, b, b, c, c], result: c}
+
+- name: a step that keeps failing uses up the retry budget
+  job: {retry: {max_attempts: 3}}
+  program: [{step: a, fails: 2}, {step: b, fails: 3}, {step: c}]
+  then:
+    - {advance: PT1H, effects: [a, a, a, b, b, b], status: failed}
+
+- name: an undo that fails is retried without the step that it follows
+  program:
+    - {step: hotel}
+    - try: [{step: flight, fails: 1}]
+      catch: [{step: cancel, fails: 2}, {fail: no flight}]
+  then:
+    - {advance: PT1H, effects: [hotel, flight, cancel, cancel, cancel], status: failed}
+
+- name: an undo that keeps failing uses up the retry budget
+  job: {retry: {max_attempts: 2}}
+  program: [{try: [{step: flight, fails: 1}], catch: [{step: cancel, fails: 2}]}]
+  then:
+    - {advance: PT1H, effects: [flight, cancel, cancel], status: failed}
+
+- name: a saga can retry a step and then undo
+  program:
+    - {step: hotel}
+    - try: [{step: flight, fails: 2}]
+      catch:
+        - {sleep: backoff, for: PT1M}
+        - try: [{step: flight, fails: 2}]
+          catch: [{step: cancel, fails: 1}, {fail: no flight}]
+  then:
+    - {advance: PT1H, effects: [hotel, flight, flight, cancel, cancel], status: failed}
 
 - name: a caught failure matches the same clause after a wait
   program:
@@ -132,6 +163,29 @@
     - {advance: PT2H, effects: [answer=timed out]}
     - {post: /events, body: {name: approval, value: late}, status: 409}
     - {advance: PT2H, result: rest}
+
+- name: a wait for an event can be repeated after its timeout
+  program: [{repeat: 3, do: [{event: approval, timeout: PT1H}, {note: answer}]}, {sleep: rest, for: PT1H}]
+  then:
+    - {advance: PT150M, effects: [answer=timed out, answer=timed out]}
+    - {post: /events, body: {name: approval, value: granted}}
+    - {advance: PT2H, effects: [answer=timed out, answer=timed out, answer=granted], result: rest}
+
+- name: an event between a timeout and the next wait is refused
+  program: [{event: approval, timeout: PT1H}, {sleep: rest, for: PT1H}, {event: approval, timeout: PT1H}]
+  then:
+    - {advance: PT90M}
+    - {post: /events, body: {name: approval, value: between}, status: 409}
+    - {advance: PT1H}
+    - {post: /events, body: {name: approval, value: granted}}
+    - {advance: PT1M, result: granted}
+
+- name: a wait for an event can't be repeated after its value
+  program: [{repeat: 2, do: [{event: approval, timeout: PT1H}, {note: answer}]}]
+  then:
+    - {advance: PT1M}
+    - {post: /events, body: {name: approval, value: granted}}
+    - {advance: PT2H, effects: [answer=granted], error: approval}
 
 - name: a pause holds a sleeping execution
   program: [{step: a}, {sleep: night, for: PT1H}, {step: b}]
