@@ -1,0 +1,241 @@
+# The effects of handlers that were written for a release. ReleasedHandlersIT runs each scenario against the current
+# server, in every language, with the release's library and with the current one. A scenario that replaces its worker
+# also runs with one library before that and the other afterward, except from the current one back to 1.2.
+#
+#   handler: NAME          A handler in the folders 1.2 and 1.3. With `since`, earlier releases don't have it
+#   attempts: N            The job's max_attempts. The default is 3
+#   fails: {EFFECT: N}     The first N calls with this effect fail. "*" stands for each effect
+#   holds: N               The Nth of all calls gets no response until an action below
+#   shutdown_seconds: N    The workers' shutdown period. The default is 60
+#   then: [actions]
+#     await WAIT           Waits until the execution is suspended, and this wait is open
+#     wake                 Ends the open sleeps
+#     answer VALUE         Sends the event "answer"
+#     deploy               Shuts the worker down, and replaces it. A held call gets no response
+#     drain                The same, but the held call gets its response once the shutdown has begun
+#     kill                 Kills the worker's process during the held call, and replaces it
+#   effects: [effects]     All calls in order, including those that failed, and then the execution's outcome
+#   except: [differences]  Other `effects` for the runs that match `first` and `last` (the libraries before and after the
+#                          replacement) and `language`. The first match applies. Each difference has its reason
+
+- name: a step that recovers on the last attempt isn't undone
+  handler: order
+  fails: {charge: 2}
+  effects: [reserve, charge, charge, charge, ship, completed]
+
+- name: an undo on the last attempt is final
+  handler: order
+  fails: {charge: 3}
+  effects: [reserve, charge, charge, charge, release, failed]
+
+- name: an undo on the only attempt is final
+  handler: order
+  attempts: 1
+  fails: {charge: 1}
+  effects: [reserve, charge, release, failed]
+
+- name: an undo that fails on the last attempt is final
+  handler: order
+  fails: {charge: 3, release: 1}
+  effects: [reserve, charge, charge, charge, release, failed]
+
+- name: an undo is final after an error outside steps
+  handler: checkedOrder
+  fails: {check: 3}
+  effects: [reserve, check, check, check, release, failed]
+
+- name: an undo is final after a crash in the previous attempt
+  handler: order
+  fails: {charge: 3}
+  holds: 3
+  then: [kill]
+  effects: [reserve, charge, charge, charge, release, failed]
+
+- name: an undo is final after a crash and an error outside steps
+  handler: checkedOrder
+  fails: {check: 3}
+  holds: 3
+  then: [kill]
+  effects: [reserve, check, check, check, release, failed]
+  except:
+    # A defect of 1.3: any step after a crash resets the budget, and its library doesn't make this failure final.
+    - {last: [1.3], effects: [reserve, check, check, check, release, check, ship, completed]}
+
+- name: an undo on the last attempt continues after its wait
+  handler: slowUndo
+  fails: {charge: 3}
+  then: [await grace, deploy, wake]
+  effects: [reserve, charge, charge, charge, warn, release, failed]
+  except:
+    # A defect of 1.3: the wait resets the budget, and its library neither stores nor reads that the attempt was the last.
+    - {first: [1.3], effects: [reserve, charge, charge, charge, warn, failed]}
+    - {last: [1.3], effects: [reserve, charge, charge, charge, warn, failed]}
+
+- name: an undo on the last attempt runs during a shutdown
+  handler: order
+  fails: {charge: 3}
+  holds: 4
+  then: [drain]
+  effects: [reserve, charge, charge, charge, release, failed]
+
+- name: an undo that outlasts the shutdown period runs again
+  handler: order
+  fails: {charge: 3}
+  holds: 5
+  shutdown_seconds: 0
+  then: [deploy]
+  effects: [reserve, charge, charge, charge, release, release, failed]
+  except:
+    # A defect of 1.2 and 1.3: the failure isn't stored before the undo begins.
+    - {first: [1.2, 1.3], effects: [reserve, charge, charge, charge, release, charge, ship, completed]}
+    # A defect of 1.3: any step after a shutdown resets the budget, and its library doesn't make this failure final.
+    - {last: [1.3], effects: [reserve, charge, charge, charge, release, release, charge, ship, completed]}
+
+- name: a step named after the attempt doesn't extend the retry budget
+  handler: audited
+  fails: {charge: 3}
+  effects: [audit 1, charge, audit 2, charge, audit 3, charge, failed]
+
+- name: a job completes although each of 30 steps fails once
+  handler: batch
+  fails: {'*': 1}
+  effects: [1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6, 6, 7, 7, 8, 8, 9, 9, 10, 10, 11, 11, 12, 12, 13, 13, 14, 14, 15, 15, 16, 16,
+            17, 17, 18, 18, 19, 19, 20, 20, 21, 21, 22, 22, 23, 23, 24, 24, 25, 25, 26, 26, 27, 27, 28, 28, 29, 29, 30, 30,
+            completed]
+  except:
+    # Workers of 1.2 keep its retry budget, which nothing resets.
+    - {last: [1.2], effects: [1, 1, 2, 2, 3, failed]}
+
+- name: the retry budget is new after a wait
+  handler: course
+  attempts: 2
+  fails: {'*': 1}
+  then: [await night, deploy, wake]
+  effects: [a, a, b, b, completed]
+  except:
+    # Neither the steps nor the waits of a 1.2 worker reset the budget.
+    - {first: [1.2], effects: [a, a, b, failed]}
+
+- name: a new step after a crash resets the retry budget
+  handler: order
+  attempts: 2
+  fails: {charge: 1}
+  holds: 1
+  then: [kill]
+  effects: [reserve, reserve, charge, charge, ship, completed]
+  except:
+    # For a 1.2 worker, the second attempt stays the last.
+    - {last: [1.2], effects: [reserve, reserve, charge, release, failed]}
+
+- name: a shutdown during a step runs no catch block
+  handler: refundInCatch
+  holds: 1
+  then: [drain]
+  effects: [charge, ship, completed]
+  except:
+    # A defect of 1.3: during a shutdown, the next step throws a suspension.
+    - {first: [1.3], effects: [charge, refund, ship, completed]}
+
+- name: a shutdown during a step runs no finally block early
+  handler: refundInFinally
+  holds: 1
+  then: [drain]
+  effects: [charge, ship, completed]
+  except:
+    # The same defect of 1.3.
+    - {first: [1.3], effects: [charge, refund, ship, completed]}
+
+- name: a step that outlasts the shutdown period on the last attempt runs again
+  handler: course
+  attempts: 2
+  fails: {a: 1}
+  holds: 2
+  shutdown_seconds: 0
+  then: [deploy, await night, wake]
+  effects: [a, a, a, b, completed]
+
+- name: a caught failure takes the same path after a wait
+  handler: renew
+  fails: {charge: 1}
+  then: [await grace, deploy, wake]
+  effects: [charge, remind, suspend, completed]
+
+- name: a failure that is rethrown after a step is retried
+  handler: alerting
+  fails: {charge: 2}
+  effects: [charge, alert, charge, charge, ship, completed]
+
+- name: a rethrown failure is also retried after a crash
+  handler: alerting
+  fails: {charge: 1}
+  holds: 3
+  then: [kill]
+  effects: [charge, alert, charge, charge, ship, completed]
+
+- name: an undo can end with a final failure
+  handler: trip
+  fails: {flight: 1}
+  effects: [hotel, flight, cancel, failed]
+
+- name: a crash during an undo doesn't lead back to the forward path
+  handler: trip
+  fails: {flight: 1}
+  holds: 3
+  then: [kill]
+  effects: [hotel, flight, cancel, cancel, failed]
+  except:
+    # A defect of 1.2 and 1.3: the failure isn't stored before the undo begins.
+    - {first: [1.2, 1.3], effects: [hotel, flight, cancel, flight, completed]}
+
+- name: children run once, and keep their order in every pass
+  handler: report
+  then: [await night, deploy, wake]
+  effects: [page, page, page, print pab, archive, completed]
+  except:
+    # Since 1.3, the server lists children in the order of creation, and the Java library sorts a map without an order.
+    # The library of 1.2 leaves the sorting to the server, which can't distinguish it from a worker without an SDK.
+    - {language: [java], first: [1.3, current], effects: [page, page, page, print abp, archive, completed]}
+
+- name: a loop can repeat its names
+  handler: lessons
+  since: 1.3
+  fails: {'*': 1}
+  then: [await night, deploy, wake, await night, wake]
+  effects: [a, a, b, b, completed]
+
+- name: an event ends its wait
+  handler: approval
+  since: 1.3
+  then: [await answer, deploy, answer pay]
+  effects: [ask, pay, completed]
+
+- name: an event can arrive before its wait
+  handler: approval
+  since: 1.3
+  holds: 1
+  then: [answer pay, drain]
+  effects: [ask, pay, completed]
+
+- name: an event that has won a race stays the winner
+  handler: deadline
+  since: 1.3
+  then: [await limit, answer ship, await follow-up, deploy, wake]
+  effects: [ship, survey, completed]
+
+- name: a late event doesn't change the winner of a race
+  handler: deadline
+  since: 1.3
+  then: [await limit, wake, await follow-up, deploy, answer ship, await follow-up, wake]
+  effects: [cancel, survey, completed]
+
+- name: another worker can decide an open race
+  handler: deadline
+  since: 1.3
+  then: [await limit, deploy, answer ship, await follow-up, wake]
+  effects: [ship, survey, completed]
+
+- name: parallel branches advance independently
+  handler: branches
+  since: 1.3
+  then: [await night, wake, await answer, deploy, answer ship]
+  effects: [invoice, ship, close, completed]

@@ -1,0 +1,70 @@
+package io.scheduleddb.sdk.compatibility;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.Yaml;
+
+/// An entry of `scenarios.yaml`, which describes the fields.
+record Scenario(Map<?, ?> fields) {
+  static List<Scenario> all() throws IOException {
+    List<Map<?, ?>> entries =
+        new Yaml().load(Files.readString(Programs.SOURCES.resolve("scenarios.yaml")));
+    return entries.stream().map(Scenario::new).toList();
+  }
+
+  String text(String field) {
+    return Objects.requireNonNull(fields.get(field), field).toString();
+  }
+
+  int number(String field, int otherwise) {
+    return fields.get(field) instanceof Integer number ? number : otherwise;
+  }
+
+  List<String> actions() {
+    return texts(fields.get("then"));
+  }
+
+  /// Returns how many calls with this effect fail before one succeeds.
+  int failures(String effect) {
+    return fields.get("fails") instanceof Map<?, ?> fails
+            && fails.get(fails.containsKey(effect) ? effect : "*") instanceof Integer count
+        ? count
+        : 0;
+  }
+
+  boolean appliesTo(Rollout rollout) {
+    boolean hasHandler =
+        !fields.containsKey("since")
+            || Programs.RELEASES.indexOf(text("since"))
+                <= Programs.RELEASES.indexOf(rollout.first().release());
+    boolean replacesWorker = Stream.of("deploy", "drain", "kill").anyMatch(actions()::contains);
+    return hasHandler && (replacesWorker || rollout.first().equals(rollout.last()));
+  }
+
+  List<String> expectedEffects(Rollout rollout) {
+    if (fields.get("except") instanceof List<?> differences) {
+      for (Object each : differences) {
+        if (each instanceof Map<?, ?> difference
+            && matches(difference.get("language"), rollout.first().language())
+            && matches(difference.get("first"), rollout.first().library())
+            && matches(difference.get("last"), rollout.last().library())) {
+          return texts(difference.get("effects"));
+        }
+      }
+    }
+    return texts(fields.get("effects"));
+  }
+
+  private static boolean matches(@Nullable Object accepted, String value) {
+    return accepted == null || texts(accepted).contains(value);
+  }
+
+  private static List<String> texts(@Nullable Object list) {
+    return list == null ? List.of() : ((List<?>) list).stream().map(Object::toString).toList();
+  }
+}
