@@ -625,7 +625,7 @@ spec:
     - name: scheduled-db-storage
       rules:
         - alert: ScheduledDbStorageFull
-          expr: scheduled_db_storage_full == 1
+          expr: scheduled_db_storage_full == 1 unless scheduled_db_healthy == 0
           for: 1m
           labels:
             severity: critical
@@ -646,6 +646,16 @@ spec:
             summary: "{{ $labels.job }} is holding executions because a disk is nearly full"
             description: Only resumed executions and children start. The others continue when space is freed.
             runbook: docs/alerts.md#scheduleddbstoragehold
+
+        - alert: ScheduledDbNodeOutOfSpace
+          expr: scheduled_db_storage_full == 1 and scheduled_db_healthy == 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: Node {{ or $labels.pod $labels.node $labels.instance }} is out of service because its disk is full
+            description: The other nodes continue without it, but may not survive another failure.
+            runbook: docs/alerts.md#scheduleddbnodeoutofspace
 
         - alert: ScheduledDbDiskNearLimit
           expr: |
