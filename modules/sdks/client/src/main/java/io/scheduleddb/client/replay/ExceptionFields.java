@@ -1,6 +1,7 @@
 package io.scheduleddb.client.replay;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -37,12 +38,37 @@ final class ExceptionFields {
     return values;
   }
 
-  /** Returns the names of the accessible fields in which a copy of the same class differs. */
+  /** Returns the names of the fields and getters in which a copy of the same class differs. */
   static List<String> differences(Throwable error, Throwable copy) {
-    return fields(error.getClass()).stream()
-        .filter(field -> !Objects.deepEquals(get(field, error), get(field, copy)))
-        .map(Field::getName)
+    return Stream.concat(
+            fields(error.getClass()).stream()
+                .filter(field -> !Objects.deepEquals(get(field, error), get(field, copy)))
+                .map(Field::getName),
+            Stream.of(error.getClass().getMethods())
+                .filter(ExceptionFields::readsHiddenField)
+                .filter(getter -> !Objects.deepEquals(call(getter, error), call(getter, copy)))
+                .map(getter -> getter.getName() + "()")
+                .sorted())
         .toList();
+  }
+
+  /** The fields of a class in a closed module, such as the JDK's, show only in its getters. */
+  private static boolean readsHiddenField(Method method) {
+    Class<?> owner = method.getDeclaringClass();
+    return method.getName().matches("(get|is)[A-Z].*")
+        && method.getParameterCount() == 0
+        && !owner.isAssignableFrom(Throwable.class)
+        && !method.getName().endsWith("Message")
+        && !Throwable.class.isAssignableFrom(method.getReturnType())
+        && !owner.getModule().isOpen(owner.getPackageName(), ExceptionFields.class.getModule());
+  }
+
+  private static @Nullable Object call(Method getter, Throwable error) {
+    try {
+      return getter.invoke(error);
+    } catch (ReflectiveOperationException e) {
+      return e.getClass();
+    }
   }
 
   private static @Nullable Object get(Field field, Throwable error) {

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.time.DayOfWeek;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -127,5 +128,13 @@ class StoredFailuresTest {
         List.of("message", "body"),
         StoredFailures.differences(
             new IOException(text, new HttpFailure(text, StandardCharsets.UTF_8))));
+  }
+
+  @Test
+  void aLostFieldOfAJdkClassIsADifference() {
+    assertEquals(List.of(), StoredFailures.differences(new NoSuchFileException("a.txt")));
+    assertEquals(
+        List.of("getFile()", "getReason()"),
+        StoredFailures.differences(new NoSuchFileException("a.txt", null, "moved")));
   }
 }
