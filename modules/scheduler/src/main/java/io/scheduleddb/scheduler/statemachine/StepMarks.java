@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/// Stores marks: short texts in which a worker tells later passes how the calls of a handler
+/// Stores marks: short texts in which a worker records for later passes how the calls of a handler
 /// overlapped. An execution has a set of them, so reports can be repeated and reordered. The server
 /// never interprets one.
 final class StepMarks {
