@@ -24,6 +24,9 @@ public final class MemberHealthWatch {
   /// A member is caught up if it has the entries that were committed this long ago.
   private static final Duration MAX_LAG = Duration.ofSeconds(5);
 
+  /// The time that the members get to answer a new leader.
+  private static final Duration FIRST_RESPONSES = Duration.ofSeconds(1);
+
   /// How much longer than a majority of the others the leader may take to sync an entry.
   private static final Duration MAX_SYNC_LAG = Duration.ofMillis(400);
 
@@ -35,6 +38,7 @@ public final class MemberHealthWatch {
   private final MemberStanding standing;
   private final IndexHistory commits = new IndexHistory(MAX_LAG);
   private final IndexHistory syncedByOthers = new IndexHistory(MAX_SYNC_LAG);
+  private long inheritedUntilNanos = System.nanoTime();
   private long term = Leadership.NONE;
   private @Nullable String reasonToGiveWay;
 
@@ -60,10 +64,14 @@ public final class MemberHealthWatch {
     if (term != leadership.term()) {
       term = leadership.term();
       capacity.forget();
+      if (term != Leadership.NONE && !standing.room().excluded().isEmpty()) {
+        capacity.inherit(standing.room());
+        inheritedUntilNanos = now + FIRST_RESPONSES.toNanos();
+      }
     }
     reasonToGiveWay = null;
     RaftConfiguration members = division.getRaftConf();
-    if (term == Leadership.NONE) {
+    if (term == Leadership.NONE || now - inheritedUntilNanos < 0) {
       return;
     }
     Map<String, Long> matched = matchIndexes.get();

@@ -54,7 +54,7 @@ public final class MemberStanding implements Capacity {
     overdueIndex = leads ? -1 : old;
   }
 
-  private Room room() {
+  Room room() {
     Heard heard = latest;
     return System.nanoTime() - heard.nanos < MAX_AGE.toNanos() ? heard.room : Room.UNKNOWN;
   }

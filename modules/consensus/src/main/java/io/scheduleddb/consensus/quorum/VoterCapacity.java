@@ -145,6 +145,14 @@ public final class VoterCapacity implements Capacity {
     warned.clear();
   }
 
+  /// Continues the previous leader's exclusions, until the members have answered this one.
+  void inherit(Room previous) {
+    decision = new Decision(previous, List.of(), false);
+    updatesWithShortage =
+        previous.excluded().stream()
+            .collect(Collectors.toMap(peer -> peer, _ -> CONFIRMING_UPDATES));
+  }
+
   public Room room() {
     return decision.room;
   }

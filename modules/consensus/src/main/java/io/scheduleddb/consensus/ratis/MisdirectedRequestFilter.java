@@ -6,12 +6,6 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /// Rejects Raft requests that are addressed to another peer ID.
@@ -22,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// a term, and the leader could count it as holding entries that it doesn't have. Because the
 /// others treat it as a member, it would also start an election and then shut itself down.
 /// Thread-safe.
-final class MisdirectedRequestFilter implements ServerInterceptor {
+final class MisdirectedRequestFilter implements RefusingFilter {
   private final String self;
   private final ByteString selfBytes;
 
@@ -33,9 +27,11 @@ final class MisdirectedRequestFilter implements ServerInterceptor {
   }
 
   @Override
-  public <Q, A> ServerCall.Listener<Q> interceptCall(
-      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-    return new Gatekeeper<>(call, next.startCall(call, headers));
+  public @Nullable String refusal(Object message) {
+    RaftRpcRequestProto envelope = envelope(message);
+    return envelope == null || envelope.getReplyId().equals(selfBytes)
+        ? null
+        : "this node is " + self + ", not " + envelope.getReplyId().toStringUtf8();
   }
 
   private static @Nullable RaftRpcRequestProto envelope(Object message) {
@@ -46,40 +42,5 @@ final class MisdirectedRequestFilter implements ServerInterceptor {
       case StartLeaderElectionRequestProto start -> start.getServerRequest();
       default -> null;
     };
-  }
-
-  /// Forwards the messages of one call, and closes the call at the first misdirected one.
-  private final class Gatekeeper<Q> extends SimpleForwardingServerCallListener<Q> {
-    private final ServerCall<Q, ?> call;
-    private boolean refused;
-
-    Gatekeeper(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
-      super(listener);
-      this.call = call;
-    }
-
-    @Override
-    public void onMessage(Q message) {
-      RaftRpcRequestProto envelope = envelope(message);
-      if (refused) {
-        return;
-      }
-      if (envelope == null || envelope.getReplyId().equals(selfBytes)) {
-        super.onMessage(message);
-        return;
-      }
-      refused = true;
-      String other = envelope.getReplyId().toStringUtf8();
-      call.close(
-          Status.UNAVAILABLE.withDescription("this node is " + self + ", not " + other),
-          new Metadata());
-    }
-
-    @Override
-    public void onHalfClose() {
-      if (!refused) {
-        super.onHalfClose();
-      }
-    }
   }
 }

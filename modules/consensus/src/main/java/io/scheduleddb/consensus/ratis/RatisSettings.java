@@ -168,6 +168,9 @@ public final class RatisSettings {
                     .executor(requests)
                     .intercept(new SnapshotNotificationFilter(applied))
                     .intercept(new LostReplyFilter())
+                    .intercept(
+                        new CatchUpSpaceFilter(
+                            options.raftDirectory().toFile()::getUsableSpace, applied))
                     .intercept(new MisdirectedRequestFilter(self))
                 : withoutServices());
     return parameters;

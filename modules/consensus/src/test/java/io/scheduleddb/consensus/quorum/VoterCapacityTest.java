@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.store.Capacity;
+import io.scheduleddb.consensus.codec.PeerMessages;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -124,5 +126,12 @@ class VoterCapacityTest {
     capacity.update(List.of(), 1);
     ownShortage = "over";
     assertEquals("over", capacity.shortage());
+  }
+
+  @Test
+  void anExclusionOutlastsAnElection() {
+    capacity.inherit(new PeerMessages.Room(false, Set.of("b"), Set.of(), 0));
+    assertTrue(capacity.room().ignores("b"));
+    assertEquals("[b] []", decide(roomy("a", 0.8), over("b", AMPLE)));
   }
 }
