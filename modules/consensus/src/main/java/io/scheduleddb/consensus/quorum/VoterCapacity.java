@@ -84,9 +84,10 @@ public final class VoterCapacity implements Capacity {
     Predicate<MemberDisk> isNeeded =
         each -> each.votes() && (each.isCaughtUp() || current.size() < quorum);
     Predicate<MemberDisk> isExcluded = isNeeded.negate();
-    // Alone, a new leader can't tell whether its own pressure is the cluster's.
+    // A purge doesn't help a voter that is behind, and a new leader may be the only one with
+    // pressure.
     boolean isUnderPressure =
-        all.size() >= quorum && all.stream().filter(isNeeded).anyMatch(MemberDisk::isUnderPressure);
+        current.size() >= quorum && current.stream().anyMatch(MemberDisk::isUnderPressure);
     if (roomy.size() >= quorum) {
       double usage = roomy.get(quorum - 1).usage();
       all.forEach(each -> warnIfFuller(each, usage));

@@ -91,6 +91,7 @@ class VoterCapacityTest {
   @Test
   void aVoterThatIsNeededDecidesAndStaysReady() {
     assertEquals("[] []", decide(behind(over("b", SPENT))));
+    assertFalse(capacity.isUnderPressure());
     assertEquals(SPENT, capacity.headroom());
     assertEquals("[] []", decide(behind(roomy("a", 0.1)), over("b", HELD)));
     assertEquals("b: over", capacity.shortage());
