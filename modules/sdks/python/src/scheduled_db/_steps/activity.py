@@ -50,7 +50,7 @@ class Activity:
 
     def undecided(self) -> list[Branch]:
         """Return the branches that may continue by themselves."""
-        free = [each for each in self.branches.live.values() if not each.call and not each.is_join]
+        free = [each for each in self.branches.live.values() if not (each.call or each.is_join or each.is_held)]
         return [each for each in free if position_of(each) not in self._marks["g"]] if self._marks["g"] else free
 
     def busy(self) -> list[Branch]:

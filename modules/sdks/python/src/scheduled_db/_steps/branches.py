@@ -9,7 +9,7 @@ suspension reveals which: it cancels the waiting branches first, and sees which 
 
 import asyncio
 import sys
-from collections.abc import Callable, Coroutine, Generator, Iterator
+from collections.abc import Awaitable, Callable, Coroutine, Generator, Iterator
 from contextlib import contextmanager, suppress
 from typing import Any
 
@@ -46,6 +46,13 @@ class WaitForLimit:
 Timeout = asyncio.Timeout | WaitForLimit
 
 
+async def _end_after(hold: Awaitable[None], end: Exception) -> Any:
+    await hold
+    if isinstance(end, StopIteration):
+        return end.value
+    raise end
+
+
 class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
     task: asyncio.Task[Any]
 
@@ -56,6 +63,12 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         self.lineage: list[Branch] = [self, *parent.lineage[:100]] if parent else [self]
         # The rank of the last result that has reached this branch, also through another one.
         self.rank: float = parent.rank if parent else 0
+        # The same for only its own calls, which no timing affects.
+        self.own_rank: float = parent.own_rank if parent else 0
+        self._first_rank, self._first_own_rank = self.rank, self.own_rank
+        # The watched branches that have ended since this one last ran.
+        self.ended: list[Branch] = []
+        self.is_held = self.was_done_when_watched = self._is_ending = False
         self.call: Call | None = None
         self.awaited: Any = None
         # The branches that the end of this one would notify, by their callbacks, and the number that this one watches.
@@ -100,6 +113,9 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
                 return next(self.gate.__await__())
             self.is_unwinding = True
         error, self._deferred = self._deferred if error is None else error, None
+        if self.ended and error is None and not (self.call or self.is_join or branches.has_ended):
+            branches.on_race(self)
+        self.ended.clear()
         if joined := branches.live.get(self.awaited):
             joined.unwatch(self)
         self.awaited = None
@@ -107,12 +123,30 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
             resume = self._coroutine.send if error is None else self._coroutine.throw
             self.awaited = branches.execute(self, resume, error)
         except Exception as raised:
-            self._error = None if isinstance(raised, StopIteration) else raised
+            failure = None if isinstance(raised, StopIteration) else raised
+            if not (self._is_ending or branches.has_ended) and (hold := branches.on_ending(self, failure is not None)):
+                self._is_ending, self._coroutine = True, _end_after(hold, raised)
+                self._is_leaf_wait = False
+                return self._coroutine.send(None)
+            self._error = failure
+            for each in self.watched_by:
+                each.ended.append(self)
             raise
         if joined := branches.live.get(self.awaited):
             joined.watch(self, self, None)
         self._is_leaf_wait = self.awaited is not None and not self.watching and not self.call
         return self.awaited
+
+    @property
+    def last_result(self) -> float:
+        """The rank of its own last result, or else that of its tasks, or else zero."""
+        if self.own_rank != self._first_own_rank:
+            return self.own_rank
+        return self.rank if self.rank != self._first_rank else 0
+
+    @property
+    def watched_by(self) -> "list[Branch]":
+        return [watcher for watcher, _ in self.watchers.values()]
 
     @property
     def is_join(self) -> bool:
@@ -138,8 +172,7 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         return self._error if self._error and self._error.__traceback__ is self._traceback else None
 
     def is_awaited_by(self, steps: set[Call], depth: int = 8) -> bool:
-        watchers = (watcher for watcher, _ in self.watchers.values())
-        return depth > 0 and any(each.call in steps or each.is_awaited_by(steps, depth - 1) for each in watchers)
+        return depth > 0 and any(each.call in steps or each.is_awaited_by(steps, depth - 1) for each in self.watched_by)
 
     def watch(self, key: object, watcher: "Branch", callback: object) -> None:
         watcher.watching += key not in self.watchers
@@ -170,6 +203,9 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
                     if isinstance(future, asyncio.Future) and getattr(callback, "args", ()) == (future,):
                         self._limit = WaitForLimit(timer, future)
             else:
+                if branches.current and task.done():
+                    self.was_done_when_watched = True
+                    branches.current.ended.append(self)
                 self._error = None
                 add(callback, **options)
 
@@ -192,7 +228,7 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         self._traceback = self._error and self._error.__traceback__
         if any(watcher.is_join for watcher, _ in self.watchers.values()):
             self._error = None
-        for heir in [watcher for watcher, _ in self.watchers.values()] or self.lineage[1:2]:
+        for heir in self.watched_by or self.lineage[1:2]:
             heir.rank = max(heir.rank, self.rank)
             heir.is_dependent |= self.is_unwinding and bool(self.watchers) and heir.is_join
         for key in list(self.watchers):
@@ -201,7 +237,13 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
 
 
 class Branches:
-    def __init__(self, changed: asyncio.Event) -> None:
+    def __init__(
+        self,
+        changed: asyncio.Event,
+        on_race: Callable[[Branch], None],
+        on_ending: Callable[[Branch, bool], Awaitable[None] | None],
+    ) -> None:
+        self.on_race, self.on_ending = on_race, on_ending
         self.loop = asyncio.get_running_loop()
         self.live: dict[object, Branch] = {}
         self.current: Branch | None = None

@@ -23,6 +23,7 @@ from .calls import Call
 from .handler_pass import HandlerPass
 from .journal import Key
 from .order import ResultOrder, time_of
+from .races import Races
 
 
 class Driver:
@@ -31,7 +32,7 @@ class Driver:
         self._journal = handler_pass.journal
         self._marks = self._journal.marks
         self._changed = asyncio.Event()
-        self.branches = Branches(self._changed)
+        self.branches = Branches(self._changed, self._on_race, self._on_ending)
         self.root = Branch(self.branches, handler, None)
         self._loop = self.branches.loop
         self._calls: dict[Call, Branch] = {}
@@ -44,6 +45,7 @@ class Driver:
         self._flush: asyncio.Future[Any] | None = None
         self._begun: set[Key] = set()
         self._activity = Activity(handler_pass, self.branches)
+        self._races = Races(self._activity)
         self._check_at = math.inf
         self._received_at: dict[float, float] = {}
         # The loop's time minus the server's time at which the last result was stored.
@@ -183,14 +185,27 @@ class Driver:
                     await asyncio.sleep(pause)
             self._marks.add("g", call.id)
 
-    def _turn(self, queue: dict[Call, asyncio.Future[None]], call: Call) -> asyncio.Future[None]:
+    def _on_race(self, watcher: Branch) -> None:
+        self._has_decided |= self._races.record(watcher)
+
+    def _on_ending(self, branch: Branch, has_failed: bool) -> Coroutine[Any, Any, None] | None:
+        if hold := None if self.root.is_unwinding else self._races.hold(branch, has_failed):
+            self._start()
+        return hold
+
+    def _start(self) -> None:
         self._task = self._task or asyncio.Task(self._drive(), context=contextvars.Context())
+
+    def _turn(self, queue: dict[Call, asyncio.Future[None]], call: Call) -> asyncio.Future[None]:
+        self._start()
         queue[call] = self._loop.create_future()
         self._changed.set()
         return queue[call]
 
     def _receive(self, call: Call) -> None:
         self._order.received = self._calls[call].rank = call.rank
+        if call.id not in self._marks["r"]:
+            self._calls[call].own_rank = call.rank
         self.branches.is_tracing |= self._activity.is_concurrent and call.error is not None
         now = self._received_at[call.rank] = self._loop.time()
         if self._activity.is_concurrent and call.id not in self._marks["r"]:
@@ -201,8 +216,8 @@ class Driver:
         try:
             while not (self._pass.suspension or self._pass.fatal or self._pass.lease.stop_reason):
                 await self.branches.settle()
-                if not self._pass.fatal and (pause := await self._advance()):
-                    timer = self._loop.call_later(min(pause, PERIOD_SECONDS), self._changed.set)
+                if not self._pass.fatal and (held := self._races.advance()) and (pause := await self._advance()):
+                    timer = self._loop.call_later(min(pause, held, PERIOD_SECONDS), self._changed.set)
                     try:
                         await self._changed.wait()
                     finally:
@@ -210,6 +225,7 @@ class Driver:
         except (Exception, JobStopped) as error:
             self._pass.fail(error)
         self.cancel()
+        self._races.cancel()
         self.branches.release()
 
     async def _advance(self) -> float:
@@ -233,7 +249,7 @@ class Driver:
             return self._activity.left() if self._activity.busy() and self._activity.left() else self._admit_all()
         if not self._pending:
             return math.inf
-        is_working = self._running or self._requests or self._pass.reads
+        is_working = self._running or self._requests or self._pass.reads or self._races.held
         if pause := math.inf if is_working else suspension.grace_left(self._activity, self._pending):
             return min(pause, await self._watch())
         self._fail_if_unobserved()
@@ -252,7 +268,7 @@ class Driver:
             self._admit(call, False)
         else:
             heapq.heappush(self._order.ahead, call.rank)
-            self._calls[call].rank = call.rank
+            self._calls[call].rank = self._calls[call].own_rank = call.rank
             self._pending.pop(call).set_result(None)
         return True
 
@@ -376,6 +392,7 @@ class Driver:
             self._task.cancel()
         for future in (*self._starting.values(), *self._pending.values()):
             future.cancel()
+        self._races.cancel()
         while self._running or self._requests:
             self._changed.clear()
             await self._changed.wait()

@@ -9,7 +9,9 @@ A mark is a letter, a subject, and perhaps a value. ID identifies a call, and `o
     b ID          The call arrived after all, and holds again.
     o RANK MASK   The branches in MASK were busy when the pass went on from RANK.
     p ID COUNT    Suspensions at one point have interrupted a busy branch COUNT times.
-    g ID          A task was busy for a whole period, and counts as a background task.
+    g ID          A task was busy for a whole period, and counts as a background task, or a race's winner is gone.
+    w ID N:LABEL  The branch LABEL was the Nth to end in the race ID; see `races.py`.
+    e ID LABEL    The branch LABEL lost the race ID without having made a call.
     q ID          The tasks of a coroutine function block each other, as at a semaphore, so their order can vary.
     a ID DIGEST   The step's arguments.
 """

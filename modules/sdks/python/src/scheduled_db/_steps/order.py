@@ -166,6 +166,14 @@ class ResultOrder:
         """Return the unclaimed calls that an earlier pass had made by now."""
         return [each for each, rank in self._unclaimed.items() if self._since[each] <= self.received < rank]
 
+    def is_unclaimed(self, rank: float) -> bool:
+        late = (self._rank(each, self._entries.get(each)) for each in self._overtaken)
+        return rank in self._unclaimed.values() or rank in late
+
+    def describe(self, rank: float) -> str:
+        entries = self._pass.journal.entries.copy().items()
+        return next((f'"{key[0]}"' for key, entry in entries if self._rank(id_of(*key), entry) == rank), "no step")
+
     def skip(self, missing: Iterable[str]) -> None:
         for each in missing:
             del self._unclaimed[each]
