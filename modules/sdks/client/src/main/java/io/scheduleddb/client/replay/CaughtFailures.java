@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class CaughtFailures {
   private final PassState pass;
   private final StepNames names;
+  private final HandlerThreads threads;
 
   /** In the order in which they were last thrown. */
   private final Map<StepId, StepFailure> thrown = new LinkedHashMap<>();
@@ -39,12 +41,16 @@ final class CaughtFailures {
   /** Whether a step has succeeded after a failure. */
   boolean hasLaterStep;
 
+  /** Whether the handler was suspended in a call that outlasts a failed branch. */
+  private boolean outlastsFailures;
+
   /** The most recent failure. */
   @Nullable StepFailure latest;
 
-  CaughtFailures(PassState pass, StepNames names) {
+  CaughtFailures(PassState pass, StepNames names, HandlerThreads threads) {
     this.pass = pass;
     this.names = names;
+    this.threads = threads;
   }
 
   Stream<StepFailure> all() {
@@ -71,6 +77,16 @@ final class CaughtFailures {
   /** Returns whether a branch has failed beside the handler's wait, and its thread still lives. */
   boolean mayStillBeCaught(Thread handler) {
     return all().anyMatch(each -> each.siblings.contains(handler) && each.call.thread.isAlive());
+  }
+
+  /** Notes where the handler is, before the suspension unwinds it. */
+  void suspending() {
+    outlastsFailures = pass.stored.isOrdered && hidden().isPresent() && threads.isInvokingTasks();
+  }
+
+  /** Returns a branch's failure that a wait would hide from the handler until it ends. */
+  Optional<StepFailure> hidden() {
+    return all().filter(each -> !outlastsFailures && !each.siblings.isEmpty()).findFirst();
   }
 
   /** Returns the unstored failure of the previous use, if any. */

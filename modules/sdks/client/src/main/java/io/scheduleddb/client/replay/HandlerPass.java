@@ -36,7 +36,7 @@ public final class HandlerPass {
     pass = new PassState(lease, host, timer);
     names = new StepNames(pass);
     order = new CallOrder(pass);
-    caught = new CaughtFailures(pass, names);
+    caught = new CaughtFailures(pass, names, threads);
     LateCalls late = new LateCalls(pass);
     reports = new PassReports(pass, caught);
     gate = new PassGate(pass, order, late, reports, caught);

@@ -1,8 +1,10 @@
 package io.scheduleddb.client.replay;
 
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +59,16 @@ public final class HandlerThreads {
 
   public boolean isBranch() {
     return !Thread.currentThread().equals(handler) && !Thread.currentThread().equals(workThread);
+  }
+
+  /**
+   * Returns whether the handler waits for several tasks in a way that outlasts a failed one. Only
+   * its stack distinguishes that from {@code Future.get()} on a wait.
+   */
+  boolean isInvokingTasks() {
+    return Stream.of(Objects.requireNonNullElse(workThread, handler).getStackTrace())
+        .map(StackTraceElement::getMethodName)
+        .anyMatch(method -> method.equals("invokeAll") || method.equals("invokeAny"));
   }
 
   /** Returns whether the current thread is a virtual one of this pass that has created no other. */

@@ -302,6 +302,7 @@ final class PassGate {
 
   private void suspend(long graceMs) {
     List<StepCall> waiting = pass.calls(Phase.WAITING);
+    caught.suspending();
     Suspension suspension = Suspension.of(waiting);
     pass.suspension = pass.calls(Phase.READY).isEmpty() ? suspension : suspension.withoutDelay();
     late.suspended(graceMs, branches.isAnyUndecided());

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -109,16 +108,7 @@ public final class PassOutcome {
     boolean threwSuspension = thrown != null && pass.host.isSuspension(thrown);
     if (isHandler) {
       late.handlerEnded(threwSuspension);
-      // A handler that may be in invokeAll or invokeAny outlasts a failed branch.
-      boolean isJoining =
-          !pass.stored.isOrdered || chain.stream().anyMatch(CompletionException.class::isInstance);
-      caught
-          .all()
-          .filter(each ->
-              each.siblings.contains(Thread.currentThread())
-                  || (isJoining && !each.siblings.isEmpty()))
-          .findFirst()
-          .ifPresent(each -> failUnobserved(each.id, each.error));
+      caught.hidden().ifPresent(each -> failUnobserved(each.id, each.error));
     }
     if (thrown != null
         && !threwSuspension

@@ -279,8 +279,14 @@ class ConcurrentStepsIT {
                     }
                     return "asked";
                   });
-      CompletableFuture.allOf(async(sleep(job, "rest", DAY)), async(ask)).join();
-      note(job, "cleanup");
+      try {
+        for (Future<String> each :
+            List.of(threads.submit(sleep(job, "rest", DAY)), threads.submit(ask))) {
+          each.get();
+        }
+      } finally {
+        note(job, "cleanup");
+      }
     });
     NODE.advance(HOUR);
     assertEquals(List.of("ask 1", "ask 2"), events);
@@ -303,15 +309,18 @@ class ConcurrentStepsIT {
   }
 
   @Test
-  void aFailedFutureIsRetriedOnceTheHandlerGetsToIt() {
+  void aFinallyStepDoesNotHideAFailedBranchFromJoin() {
     start(job -> {
-      for (Future<String> each :
-          List.of(threads.submit(sleep(job, "rest", HOUR)), threads.submit(failOnce(job)))) {
-        each.get();
+      try {
+        CompletableFuture.allOf(async(sleep(job, "rest", DAY)), async(failOnce(job))).join();
+      } finally {
+        note(job, "cleanup");
       }
     });
+    NODE.advance(HOUR);
+    assertEquals(List.of("ask 1", "ask 2"), events);
     NODE.advance(DAY);
-    assertCompletedWith("ask 1", "ask 2");
+    assertCompletedWith("ask 1", "ask 2", "cleanup");
   }
 
   @Test
