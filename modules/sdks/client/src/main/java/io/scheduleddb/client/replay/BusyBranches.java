@@ -2,16 +2,18 @@ package io.scheduleddb.client.replay;
 
 import io.scheduleddb.client.replay.PassMarks.MarkType;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The branches that have received a result, and have made no call since. Each is either finished,
- * or still on its way to win a race. Only the end of a virtual thread shows which, so other threads
- * get a head start over the next result.
+ * or still on its way to win a race. Later results wait for one that is seen to be at work, and any
+ * other gets a head start. {@link ContestedRaces} covers the cases in which that isn't enough.
  */
 final class BusyBranches {
   private static final long HEAD_START_MS = 50;
@@ -29,6 +31,12 @@ final class BusyBranches {
   /** The deliveries since new branches began. The first decides a race, so the rest speed up. */
   private int streak;
 
+  /** The results whose branches have made no further call, and that no other call has followed. */
+  private final Set<StepCall> unfollowed = new LinkedHashSet<>();
+
+  /** The order of the last result that each thread has received. */
+  private final Map<Thread, Long> positions = new HashMap<>();
+
   private record Receipt(StepCall call, long at, long endedAt) {}
 
   BusyBranches(PassState pass) {
@@ -43,13 +51,29 @@ final class BusyBranches {
             ? streak
             : 0;
     if (!call.isBranch) {
-      receipts.values().removeIf(each -> !each.call.isTask.get() || !each.call.thread.isAlive());
+      receipts.values().removeIf(each -> !isWorking(each.call));
     }
     return continues;
   }
 
+  /** Returns the results that may have raced for this call, in their order. */
+  List<StepCall> takeRivals(StepCall call) {
+    long position = positions.getOrDefault(call.thread, 0L);
+    unfollowed.removeIf(each -> each.thread.equals(call.thread));
+    List<StepCall> results =
+        unfollowed.stream().filter(each -> position < each.rank.order()).toList();
+    results.forEach(unfollowed::remove);
+    // Steps whose branches have all ended were most likely joined.
+    return results.size() > 1
+            && results.stream().anyMatch(each -> !each.isStep() || isWorking(each))
+        ? results.stream().limit(ContestedRaces.MAX_RIVALS).toList()
+        : List.of();
+  }
+
   void delivered(StepCall call, long now) {
+    positions.put(call.thread, call.rank.order());
     if (call.isBranch) {
+      unfollowed.add(call);
       last = new Receipt(call, now, endedAt(call, Long.MAX_VALUE));
       receipts.put(call.thread, last);
       rivals = List.copyOf(pass.calls);
@@ -70,8 +94,13 @@ final class BusyBranches {
         .map(Receipt::call);
   }
 
+  private boolean isWorking(StepCall call) {
+    return call.thread.isAlive()
+        && (call.isTask.get() || (!pass.calls.contains(call) && call.probe.getAsBoolean()));
+  }
+
   private boolean isAtWork(StepCall call) {
-    return call.isTask.get() && call.thread.isAlive() && !pass.marks.has(MarkType.LONG_THREADS, "");
+    return isWorking(call) && !pass.marks.has(MarkType.LONG_THREADS, "");
   }
 
   boolean isAnyAtWork() {

@@ -59,10 +59,16 @@ final class CallGuard {
       }
       StepCall call = new StepCall(names.next(name), kind, isBranch);
       admit(call, method);
+      if (caught.previousTry(call) == null && gate.repeatsPassFor(call)) {
+        throw unwind(call);
+      }
       pass.hasBranches |= !call.isNested && (isBranch || threads.hasForked());
       pass.calls.add(call);
       order.enter(call, !gate.entered(call) && isBranch, caught.previousTry(call) != null);
       call.isTask.set(threads.isTask());
+      if (isBranch && !call.isNested && !call.isTask.get()) {
+        call.probe = pass.timer.probe();
+      }
       return call;
     }
   }
@@ -78,6 +84,7 @@ final class CallGuard {
       throw pass.fail(overtaken);
     }
     if (pass.suspension != null && pass.failure == null && !isWorking()) {
+      gate.races.arrivedLate(call);
       late.arrived(call);
     }
     if (endedAs != null) {

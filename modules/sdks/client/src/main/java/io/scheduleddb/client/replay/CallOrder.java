@@ -2,6 +2,7 @@ package io.scheduleddb.client.replay;
 
 import io.scheduleddb.client.replay.PassMarks.MarkType;
 import io.scheduleddb.client.replay.StepCall.Phase;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -36,6 +37,7 @@ final class CallOrder {
 
   private final List<Interval> steps;
   private final Map<String, StepId> ids = new HashMap<>();
+  private final Map<String, String> successors = new HashMap<>();
 
   /** The calls that have expired in this pass, and whether new work has started since. */
   private final Map<String, Boolean> expired = new HashMap<>();
@@ -48,7 +50,7 @@ final class CallOrder {
 
   private boolean followsBranch;
 
-  private record Interval(String id, long since, Rank rank, boolean isMarked, boolean isWait) {
+  record Interval(String id, long since, Rank rank, boolean isMarked, boolean isWait) {
     boolean overlaps(StepCall call) {
       boolean sharesPlace = isMarked && rank.offset() > 0 && rank.order() == call.rank.order();
       return sharesPlace
@@ -185,12 +187,38 @@ final class CallOrder {
     return unclaimed.values().stream().filter(each -> holds(each.id));
   }
 
-  /** Returns whether an earlier pass has cancelled the call, so that this one is about to. */
+  /** Returns whether an earlier pass has cancelled the call or has continued without it. */
   boolean isLoser(StepCall call) {
-    return call.isBranch
-        && marks.has(MarkType.CANCELLED, call.markId)
-        && !marks.has(MarkType.FREE, call.markId)
-        && !isExpired(call.markId);
+    return awaitedSuccessor(call).isPresent()
+        || (call.isBranch
+            && marks.has(MarkType.CANCELLED, call.markId)
+            && !marks.has(MarkType.FREE, call.markId)
+            && !isExpired(call.markId));
+  }
+
+  boolean isUnknown(StepCall call) {
+    return !unclaimed.containsKey(call.markId) && !pass.stored.isDone(call.id);
+  }
+
+  /** Returns the first call that an earlier pass has made after an order, and this one hasn't. */
+  Optional<Interval> firstSkipped(long since) {
+    return holders()
+        .filter(each -> each.since >= since && each.rank.order() > pass.received)
+        .min(Comparator.comparingLong(Interval::since));
+  }
+
+  long orderOf(String id) {
+    return ids.containsKey(id) ? pass.stored.rank(ids.get(id)).order() : 0;
+  }
+
+  /** Withholds a result until the handler has made a call. */
+  void withhold(String result, String until) {
+    successors.put(result, until);
+  }
+
+  Optional<String> awaitedSuccessor(StepCall call) {
+    return Optional.ofNullable(successors.get(call.markId))
+        .filter(next -> unclaimed.containsKey(next) && holds(next));
   }
 
   /** Returns the calls that must be made before a result is delivered, or a wait suspends. */
@@ -280,7 +308,7 @@ final class CallOrder {
     }
   }
 
-  private String nameOf(String id) {
+  String nameOf(String id) {
     return ids.containsKey(id) ? "the call " + ids.get(id) : "a concurrent call";
   }
 

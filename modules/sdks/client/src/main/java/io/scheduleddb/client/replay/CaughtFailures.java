@@ -79,6 +79,13 @@ final class CaughtFailures {
     return all().anyMatch(each -> each.siblings.contains(handler) && each.call.thread.isAlive());
   }
 
+  /** Returns whether the handler is at work outside calls, perhaps on a branch's exception. */
+  boolean isHandlerBusy() {
+    return hidden().isPresent()
+        && pass.calls.stream().allMatch(each -> each.isBranch)
+        && !pass.timer.isJoining(threads.own());
+  }
+
   /** Notes where the handler is, before the suspension unwinds it. */
   void suspending() {
     outlastsFailures = pass.stored.isOrdered && hidden().isPresent() && threads.isInvokingTasks();

@@ -41,7 +41,7 @@ public final class HandlerPass {
     reports = new PassReports(pass, caught);
     gate = new PassGate(pass, order, late, reports, caught);
     guard = new CallGuard(pass, threads, names, order, caught, late, gate);
-    outcome = new PassOutcome(pass, order, caught, late, reports);
+    outcome = new PassOutcome(pass, order, caught, late, reports, gate);
   }
 
   public PassOutcome outcome() {

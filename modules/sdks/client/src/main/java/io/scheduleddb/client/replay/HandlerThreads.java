@@ -57,6 +57,10 @@ public final class HandlerThreads {
     isAlone.set(true);
   }
 
+  Thread own() {
+    return Objects.requireNonNullElse(workThread, handler);
+  }
+
   public boolean isBranch() {
     return !Thread.currentThread().equals(handler) && !Thread.currentThread().equals(workThread);
   }
@@ -66,7 +70,7 @@ public final class HandlerThreads {
    * its stack distinguishes that from {@code Future.get()} on a wait.
    */
   boolean isInvokingTasks() {
-    return Stream.of(Objects.requireNonNullElse(workThread, handler).getStackTrace())
+    return Stream.of(own().getStackTrace())
         .map(StackTraceElement::getMethodName)
         .anyMatch(method -> method.equals("invokeAll") || method.equals("invokeAny"));
   }

@@ -30,6 +30,7 @@ final class PassGate {
   private final PassReports reports;
   private final CaughtFailures caught;
   private final BusyBranches branches;
+  final ContestedRaces races;
   private @Nullable StepCall watcher;
   private long stalledMs;
   private long activeAt;
@@ -45,6 +46,7 @@ final class PassGate {
     this.late = late;
     this.reports = reports;
     branches = new BusyBranches(pass);
+    races = new ContestedRaces(pass, order);
   }
 
   private long now() {
@@ -55,6 +57,21 @@ final class PassGate {
   boolean entered(StepCall call) {
     noteActivity();
     return call.isNested || branches.entered(call);
+  }
+
+  /** Ends the pass and returns true if a call may follow another winner than in an earlier pass. */
+  boolean repeatsPassFor(StepCall call) {
+    if (call.isNested || !races.needsTrial(call, branches.takeRivals(call))) {
+      return false;
+    }
+    repeatPass();
+    return true;
+  }
+
+  void repeatPass() {
+    pass.suspension = Suspension.of(List.of());
+    late.suspended(0, false);
+    pass.wakeAll();
   }
 
   void noteActivity() {
@@ -257,6 +274,7 @@ final class PassGate {
     boolean isBlocked = pass.calls(Phase.ACTIVE).stream().allMatch(each -> each.enclosesWait);
     long grace = Math.max(late.graceMs(), mayHaveBranches(waiting) ? PassTimer.GRACE_MS : 0);
     if (followsOutage
+        || caught.isHandlerBusy()
         || waiting.stream()
             .anyMatch(each -> !each.isBranch && caught.mayStillBeCaught(each.thread))) {
       grace = Math.max(grace, LONG_GRACE_MS);
@@ -270,7 +288,9 @@ final class PassGate {
             .filter(order::isHeld)
             .findFirst()
             .orElse(null);
-    if (first != null && isOverdue) {
+    if (first != null && isOverdue && races.abandonTrials(held)) {
+      repeatPass();
+    } else if (first != null && isOverdue) {
       order.expire(first);
       reports.sendExpiry();
     } else if (first == null

@@ -41,7 +41,15 @@ final class PassMarks {
     SUSPENDED('s'),
     /** The period ran out while several steps were blocked, as in a pool that has shrunk. */
     CROWDED('u'),
-    /** A virtual thread has outlasted the period, so the handler's threads say nothing. */
+    /** A call that may follow a race, and one of the results that may have won it. */
+    CONTESTED('e'),
+    /** Such a call, the number of a trial that has made an unknown call, and how far it got. */
+    TRIED('h'),
+    /** Such a call that needs several of the results. */
+    JOINED('j'),
+    /** Such a call, and a late call that was made with the same winner. */
+    BESIDE('n'),
+    /** A branch has outlasted the period, so the handler's threads say nothing. */
     LONG_THREADS('t');
 
     private final char letter;

@@ -20,6 +20,7 @@ public final class PassOutcome {
   private final CaughtFailures caught;
   private final LateCalls late;
   private final PassReports reports;
+  private final PassGate gate;
 
   /** The steps started before the handler's latest read of the last attempt, if that was true. */
   private int startedBeforeLastRead = Integer.MAX_VALUE;
@@ -28,12 +29,18 @@ public final class PassOutcome {
   private volatile boolean needsAnotherPass;
 
   PassOutcome(
-      PassState pass, CallOrder order, CaughtFailures caught, LateCalls late, PassReports reports) {
+      PassState pass,
+      CallOrder order,
+      CaughtFailures caught,
+      LateCalls late,
+      PassReports reports,
+      PassGate gate) {
     this.pass = pass;
     this.order = order;
     this.caught = caught;
     this.late = late;
     this.reports = reports;
+    this.gate = gate;
   }
 
   /** Answers the handler. A stored failure keeps its answer, so that an undo is completed. */
@@ -96,6 +103,12 @@ public final class PassOutcome {
 
   /** Ends all waits, and returns the exception if it takes precedence over the pass's record. */
   private @Nullable Throwable close(@Nullable Throwable thrown, boolean isHandler) {
+    if (isHandler
+        && pass.isOpen()
+        && !pass.host.isStopped()
+        && gate.races.needsTrialAtEnd(thrown != null)) {
+      gate.repeatPass();
+    }
     pass.isSettling = true;
     pass.wakeAll();
     if (pass.failure != null || pass.suspension == null) {

@@ -1,12 +1,13 @@
 package io.scheduleddb.client.replay;
 
+import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Measures time and parks threads. Tests replace it. */
+/** Measures time, and parks and observes threads. Tests replace it. */
 class PassTimer {
   /** Bounds the wait for a call that an earlier pass has made. It is equal in all SDKs. */
   static final long PERIOD_MS = 60_000;
@@ -18,6 +19,15 @@ class PassTimer {
 
   long millis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  /** Returns a probe that tells whether the current thread is still at work on its task. */
+  BooleanSupplier probe() {
+    return new BranchProbe();
+  }
+
+  boolean isJoining(Thread thread) {
+    return BranchProbe.isJoining(List.of(thread.getStackTrace()));
   }
 
   void unpark(Thread thread) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a step or a wait. Its thread stays in the call until the call has its turn. */
@@ -35,6 +36,9 @@ final class StepCall {
 
   /** Whether the end of its thread will show the end of its branch. */
   final AtomicBoolean isTask = new AtomicBoolean();
+
+  /** Tells whether its pooled branch is still at work after it has returned. */
+  BooleanSupplier probe = () -> false;
 
   /** Whether it is a branch's first step, and may be added, late or the loser of a past race. */
   boolean awaitsReplay;

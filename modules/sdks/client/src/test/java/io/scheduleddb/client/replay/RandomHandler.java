@@ -143,9 +143,8 @@ final class RandomHandler {
   private Code race(String name) {
     boolean cancels = random.nextBoolean();
 
-    // An outage would delay a step until after the deadline. And anyOf gives no sign of a pooled
-    // thread that is busy after its last call.
-    Code tail = isPooled && !cancels ? _ -> "" : hasOutages ? read() : gap();
+    // An outage would delay a step until after the deadline.
+    Code tail = hasOutages ? read() : gap();
     Code winner =
         around(
             hasOutages ? read() : gap(),

@@ -189,6 +189,17 @@ class ReplayRulesTest {
   }
 
   @Test
+  void aHandlerMayBeSlowToReactToAStepThatFailsBesideAWait() throws Exception {
+    execution.run(job -> {
+      var tasks = job.fork(true, _ -> job.failingStep("ask"), _ -> job.sleep("rest", HOUR));
+      assertThrows(ExecutionException.class, tasks.getFirst()::get);
+      job.step("fallback" + read(10_000).run(job));
+      return tasks.getLast().get();
+    });
+    assertCompleted(0, "ask", "fallback");
+  }
+
+  @Test
   void stepsAfterConcurrentSleepsRunInParallel() throws Exception {
     Code[] branches = new Code[100];
     Arrays.setAll(

@@ -84,7 +84,7 @@ final class SimulatedExecution {
   }
 
   long expiries() {
-    return server.marks.stream().filter(mark -> mark.matches("[xt] .*")).count();
+    return server.marks.stream().filter(mark -> mark.matches("[xtj] .*")).count();
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs one thread at a time on a fake clock, in an order that depends only on the seed. Its
@@ -26,6 +27,7 @@ final class SimulatedThreads extends PassTimer {
   long now;
   boolean isKilled;
   int engineParks;
+  boolean isPoolKnown = true;
 
   private final Random random;
   private final Map<Thread, Fiber> fibers = new LinkedHashMap<>();
@@ -44,6 +46,7 @@ final class SimulatedThreads extends PassTimer {
     private long wakeAt = now;
     private boolean isInterrupted;
     private boolean isPooled;
+    private boolean isJoining;
 
     void interrupt() {
       isInterrupted = true;
@@ -134,6 +137,7 @@ final class SimulatedThreads extends PassTimer {
 
   private void yieldFor(long millis) {
     Fiber fiber = fibers.get(Thread.currentThread());
+    fiber.isJoining = millis == FOREVER;
     fiber.isInterrupted |= Thread.interrupted();
     fiber.wakeAt = fiber.isInterrupted ? now : now + millis;
     yielded.release();
@@ -143,6 +147,17 @@ final class SimulatedThreads extends PassTimer {
   @Override
   long millis() {
     return now;
+  }
+
+  @Override
+  BooleanSupplier probe() {
+    Fiber fiber = fibers.get(Thread.currentThread());
+    return () -> isPoolKnown && fiber.isPooled && !fiber.result.isDone() && !fiber.isJoining;
+  }
+
+  @Override
+  boolean isJoining(Thread thread) {
+    return !fibers.containsKey(thread) || fibers.get(thread).isJoining;
   }
 
   @Override

@@ -24,6 +24,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -167,6 +169,57 @@ class SinglePathIT {
     NODE.advance(HOUR);
     NODE.sendEvent("a", "paid", "ship");
     assertEnds(JobStatus.COMPLETED, "ship added");
+  }
+
+  private void assertSlowWinnerShips(ExecutorService executor) {
+    start(job -> {
+      var race = new ExecutorCompletionService<String>(executor);
+      var _ = race.submit(deadline(job));
+      var _ =
+          race.submit(() -> {
+            String value = event(job, "paid").call();
+            Await.pause(effects.isEmpty() ? READ : Duration.ZERO);
+            return value;
+          });
+      step(job, race.take().get(), 0);
+      job.sleep("follow-up", DAY.plus(DAY));
+    });
+    NODE.advance(HOUR);
+    NODE.sendEvent("a", "paid", "ship");
+    assertEnds(JobStatus.COMPLETED, "ship");
+  }
+
+  @Test
+  void aWinnerThatReadsAfterItsLastCallWinsInAThreadPool() {
+    assertSlowWinnerShips(pool);
+  }
+
+  @Test
+  void aWinnerThatReadsAfterItsLastCallWinsInAForkJoinPool() {
+    assertSlowWinnerShips(ForkJoinPool.commonPool());
+  }
+
+  @Test
+  void aRaceKeepsItsFirstWinnerIfABranchBlocksOnAFuture() {
+    start(job -> {
+      var race = new ExecutorCompletionService<String>(pool);
+      var read = new FutureTask<>(() -> "");
+      var _ = race.submit(deadline(job));
+      var _ =
+          race.submit(() -> {
+            String value = event(job, "paid").call();
+            return effects.isEmpty() ? value + read.get() : value;
+          });
+      try {
+        step(job, race.take().get(), 0);
+      } finally {
+        read.run();
+      }
+      job.sleep("follow-up", DAY.plus(DAY));
+    });
+    NODE.advance(HOUR);
+    NODE.sendEvent("a", "paid", "ship");
+    assertEnds(JobStatus.COMPLETED, "cancel");
   }
 
   @Test

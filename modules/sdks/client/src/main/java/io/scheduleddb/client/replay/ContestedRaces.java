@@ -1,0 +1,154 @@
+package io.scheduleddb.client.replay;
+
+import io.scheduleddb.client.replay.CallOrder.Interval;
+import io.scheduleddb.client.replay.PassMarks.MarkType;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the winner of a race in which several results were delivered before the handler continued.
+ *
+ * <p>Such a race looks like a join, and a call that follows another winner looks like one that a
+ * deployment has added. So a pass that makes such a call is repeated before the call starts. Each
+ * of these trials delivers only one of the results, from the last to the first, until the handler
+ * continues. A trial without an unknown call has found the winner, and later passes do the same. If
+ * all have one, the trial that got furthest applies. If the handler doesn't continue within the
+ * period, it is joining.
+ */
+final class ContestedRaces {
+  static final int MAX_RIVALS = 8;
+
+  private final PassState pass;
+  private final PassMarks marks;
+  private final CallOrder order;
+
+  ContestedRaces(PassState pass, CallOrder order) {
+    this.pass = pass;
+    this.order = order;
+    marks = pass.marks;
+    for (String next : races().filter(each -> trials(each) > 0 && !isJoin(each)).toList()) {
+      List<String> rivals = rivals(next);
+      int winner =
+          trials(next) <= rivals.size()
+              ? trials(next)
+              : IntStream.rangeClosed(1, rivals.size())
+                  .boxed()
+                  .max(
+                      Comparator.comparingLong((Integer trial) -> reach(next, trial))
+                          .thenComparing(Comparator.naturalOrder()))
+                  .orElseThrow();
+      rivals.stream()
+          .filter(each -> !each.equals(rivals.get(rivals.size() - winner)))
+          .forEach(each -> order.withhold(each, next));
+    }
+  }
+
+  /** Returns the calls that have followed races. */
+  private Stream<String> races() {
+    return marks.find(MarkType.CONTESTED, "").map(words -> words[0]).distinct();
+  }
+
+  private List<String> rivals(String next) {
+    return marks
+        .find(MarkType.CONTESTED, next)
+        .map(words -> words[words.length - 1])
+        .sorted(Comparator.comparingLong(order::orderOf))
+        .toList();
+  }
+
+  private int trials(String next) {
+    return (int) marks.find(MarkType.TRIED, next).count();
+  }
+
+  private long reach(String next, int trial) {
+    return marks.numbers(MarkType.TRIED, next + " " + trial + " ", 2).max().orElse(0);
+  }
+
+  private boolean isJoin(String next) {
+    return marks.has(MarkType.JOINED, next);
+  }
+
+  /** Records a race and the call that follows it, and returns whether it is new. */
+  private boolean add(List<StepCall> rivals, String next) {
+    boolean isNew =
+        marks.allowWakeUp()
+            && marks
+                .find(MarkType.CONTESTED, "")
+                .noneMatch(words ->
+                    words[0].equals(next) || words[words.length - 1].equals(rivals.get(0).markId));
+    if (isNew) {
+      rivals.forEach(each -> marks.add(MarkType.CONTESTED, next + " " + each.markId));
+    }
+    return isNew;
+  }
+
+  /** Returns the last race of which a result has been received, unless its trials are over. */
+  private Optional<String> undecided() {
+    ToLongFunction<String> start = next -> order.orderOf(rivals(next).get(0));
+    return races()
+        .filter(next -> start.applyAsLong(next) <= pass.received)
+        .max(Comparator.comparingLong(start))
+        .filter(
+            next -> marks.allowWakeUp() && !isJoin(next) && trials(next) <= rivals(next).size());
+  }
+
+  private Optional<Interval> skippedAfter(String next) {
+    return order.firstSkipped(rivals(next).stream().mapToLong(order::orderOf).max().orElseThrow());
+  }
+
+  /** Records the race before a call, and returns whether the call may follow another winner. */
+  boolean needsTrial(StepCall call, List<StepCall> rivals) {
+    boolean isUnknown = order.isUnknown(call);
+    if (!rivals.isEmpty()) {
+      Optional<Interval> replaced =
+          isUnknown
+              ? order.firstSkipped(rivals.get(rivals.size() - 1).rank.order())
+              : Optional.empty();
+      pass.hasDecided |= add(rivals, replaced.map(Interval::id).orElse(call.markId));
+    }
+    return isUnknown
+        && undecided()
+            .filter(next -> !marks.has(MarkType.BESIDE, next + " " + call.markId))
+            .map(next -> endTrial(next, "calls " + call.id))
+            .orElse(false);
+  }
+
+  /** Returns whether the handler may have ended early because of another winner. */
+  boolean needsTrialAtEnd(boolean hasThrown) {
+    return undecided()
+        .filter(next -> !hasThrown || trials(next) > 0)
+        .map(next -> endTrial(next, "ends"))
+        .orElse(false);
+  }
+
+  private boolean endTrial(String next, String action) {
+    Interval skipped = skippedAfter(next).orElse(null);
+    if (skipped == null) {
+      return false;
+    }
+    marks.add(MarkType.TRIED, next + " " + trials(next) + " " + skipped.since());
+    pass.host.log(
+        "The handler %s where an earlier pass made %s, so the pass is repeated to check that a race keeps its winner"
+            .formatted(action, order.nameOf(skipped.id())));
+    return true;
+  }
+
+  /** Keeps a call after the suspension from counting as another path in the next pass. */
+  void arrivedLate(StepCall call) {
+    undecided()
+        .filter(next -> skippedAfter(next).isEmpty())
+        .ifPresent(next -> marks.add(MarkType.BESIDE, next + " " + call.markId));
+  }
+
+  /** Records that the handler needs the results that trials withhold, if they withhold any. */
+  boolean abandonTrials(List<StepCall> held) {
+    List<String> joins =
+        held.stream().flatMap(each -> order.awaitedSuccessor(each).stream()).toList();
+    joins.forEach(next -> marks.add(MarkType.JOINED, next));
+    return !joins.isEmpty();
+  }
+}
