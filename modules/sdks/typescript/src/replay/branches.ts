@@ -1,12 +1,17 @@
 import { setImmediate, setTimeout } from 'node:timers';
 import v8 from 'node:v8';
 import { safely } from '../errors/error-text.js';
+import { Causes } from './causes.js';
+import type { Cause } from './pending-call.js';
 
 /** A promise that a handler has created outside steps. */
 interface Tracked {
   owner: Branches;
   promise: Promise<unknown>;
   index: number;
+  cause: Cause;
+  /** For a combinator, the subscriptions to its pending branches. */
+  members?: Set<object>;
   /** Set once it has settled, to the index at the last call or result before that. */
   settledAfter: number | undefined;
   /** Set while it is a subscription that hasn't fired. */
@@ -51,15 +56,20 @@ let stopHooks: (() => void) | undefined;
  */
 export class Branches {
   readonly isSupported: boolean;
+  readonly causes = new Causes();
   /** Whether the running code reacts to the suspension, as a `finally` block does. */
   isUnwinding = false;
   /** Whether a call has come from code that began before the hooks were enabled. */
   isIncomplete = false;
+  /** Whether a combinator has ended before one of its branches. */
+  hasRaced = false;
   /** Counts the subscriptions that haven't fired. Those for cleanup were made in reaction to the suspension. */
   readonly pending = { work: 0, cleanup: 0 };
   /** The handler's pending promises that a step awaits. */
   readonly joined = new Set<object>();
-  listener: { isInsideStep(): boolean; onJoin(): void; onBranchEnd(): void } | undefined;
+  listener:
+    | { isInsideStep(): boolean; onJoin(): void; onBranchEnd(): void; onRaceEnd(origin: Cause): void }
+    | undefined;
   /** The branches of combinators, by subscription. */
   readonly #members = new Map<object, { branch: object; combinator: Tracked }>();
   /** The newest promise, while it can still be a combinator. Promises after `lastSubscription` can't make calls. */
@@ -131,6 +141,12 @@ export class Branches {
     return new Set([...this.#members.values()].map(({ combinator }) => combinator.promise));
   }
 
+  hasPendingCombinator(origin: Cause): boolean {
+    return [...this.#members.values()].some(
+      ({ combinator: { cause, settledAfter } }) => cause === origin && settledAfter === undefined,
+    );
+  }
+
   /** Takes the pending microtasks for a reaction to the suspension. */
   unwind(): void {
     if (!this.isUnwinding) {
@@ -165,7 +181,8 @@ export class Branches {
 
   #onInit(promise: Promise<unknown>, parent: object | undefined): void {
     const awaits = parent && (this.isUnwinding ? 'cleanup' : 'work');
-    const tracked: Tracked = { owner: this, promise, index: ++this.#index, awaits, settledAfter: undefined };
+    const cause = this.causes.current;
+    const tracked: Tracked = { owner: this, promise, cause, index: ++this.#index, awaits, settledAfter: undefined };
     const candidate = this.#candidate;
     new Tracking(tracked);
     if (!parent || !awaits) {
@@ -177,6 +194,7 @@ export class Branches {
     this.#lastSubscription = tracked.index;
     this.#callers.length = 0;
     this.pending[awaits]++;
+    cause.pending.add(promise);
     const { index = 0, settledAfter } = Tracking.of(parent) ?? {};
     if (!candidate || (index >= candidate.combinator.index && settledAfter === undefined)) {
       this.#candidate = undefined;
@@ -186,6 +204,8 @@ export class Branches {
       for (const [subscription, branch] of [candidate.first, [promise, parent] as const]) {
         if ((Tracking.of(branch)?.index ?? 0) <= candidate.lastSubscription) {
           this.#members.set(subscription, { branch, combinator: candidate.combinator });
+          candidate.combinator.members = (candidate.combinator.members ?? new Set()).add(subscription);
+          cause.hasForked = true;
         }
       }
     }
@@ -199,6 +219,7 @@ export class Branches {
     }
     tracked.awaits = undefined;
     this.pending[awaits]--;
+    tracked.cause.pending.delete(promise);
     if (awaits === 'cleanup') {
       this.unwind();
     }
@@ -206,6 +227,11 @@ export class Branches {
     if (member) {
       member.combinator.hasSuspension ||= this.isUnwinding;
       this.#members.delete(promise);
+      member.combinator.members?.delete(promise);
+      if (tracked.cause !== this.causes.current) {
+        // The branch has ended, whatever timers it leaves behind.
+        this.causes.current.pending.clear();
+      }
       this.listener?.onBranchEnd();
     }
   }
@@ -229,6 +255,7 @@ export class Branches {
         const { owner } = tracked;
         owner.#candidate = undefined;
         owner.#callers.length = 0;
+        owner.causes.resume(tracked.cause);
         owner.#forget(tracked);
         current = owner;
       } else {
@@ -247,6 +274,9 @@ export class Branches {
         owner.#unawaited.delete(promise);
         if (tracked.hasSuspension) {
           owner.unwind();
+        } else if (tracked.members?.size) {
+          owner.hasRaced = true;
+          owner.listener?.onRaceEnd(tracked.cause);
         }
         owner.#forget(tracked);
         // A combinator wraps each plain value in a settled promise.

@@ -9,6 +9,7 @@ import { CallQueue } from './call-queue.js';
 import { Marks } from './marks.js';
 import { Pacer, type PacerListener } from './pacer.js';
 import { type Call, describe, isBlocked, isUnhandled, type NameState } from './pending-call.js';
+import { RaceGuard } from './race-guard.js';
 import { guard } from './rejection-guard.js';
 import { ResultOrder } from './result-order.js';
 import type { StepHost } from './step-host.js';
@@ -44,6 +45,7 @@ export class HandlerPass {
   readonly queue: CallQueue;
   readonly marks: Marks;
   readonly order: ResultOrder;
+  readonly races: RaceGuard;
   readonly pacer: Pacer;
   hasStepAfterFailure = false;
   readonly #listener: PassListener;
@@ -64,6 +66,7 @@ export class HandlerPass {
     this.queue = new CallQueue(this.journal, () => this.#turn());
     this.marks = new Marks(lease, () => this.order.markForReport());
     this.order = new ResultOrder(host, this);
+    this.races = new RaceGuard(host, this);
     this.pacer = new Pacer(host, this, listener);
     this.#keys = new Set(this.journal.keys());
     this.#listener = listener;
@@ -89,12 +92,18 @@ export class HandlerPass {
     }
     let settle: Call['settle'] = () => {};
     const result = new Promise((resolve, reject) => {
-      settle = (settlement) => ('error' in settlement ? reject(settlement.error) : resolve(settlement.value));
+      settle = (settlement) => {
+        if (outer === undefined) {
+          this.races.onResult(call);
+        }
+        return 'error' in settlement ? reject(settlement.error) : resolve(settlement.value);
+      };
     });
     result.catch(() => {});
     const promise = new CallPromise(result, () => this.queue.schedule());
     const [{ settled: madeAt, turns: turn }, { use }, since] = [this.queue, state, this.order.received];
-    const call: Call = { kind, name, state, promise, settle, read, outer, use, madeAt, turn, since, passed: 0 };
+    const cause = this.#host.branches.causes.current;
+    const call: Call = { kind, name, state, cause, promise, settle, read, outer, use, madeAt, turn, since, passed: 0 };
     this.pacer.onCall(call);
     const stored = this.journal.find(name, state.use);
     state.pending = kind === 'snooze' ? undefined : call;
@@ -106,13 +115,15 @@ export class HandlerPass {
       call.failure = { rank, error: recreatedError(error), stored };
       this.#recreated.push(call.failure.error);
       this.#listener.onReplay(call);
-    } else if (!stored?.done) {
-      Branches.run(undefined, () => this.queue.track(this.#start(call, start)));
-    } else {
+    } else if (stored?.done) {
       for (const inner of this.journal.notes.inside(name)) {
         this.names.next(inner, false).outer = name;
       }
     }
+    this.races.admit(
+      call,
+      () => stored?.done || Branches.run(undefined, () => this.queue.track(this.#start(call, start))),
+    );
     return result;
   }
 

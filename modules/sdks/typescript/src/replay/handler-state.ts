@@ -10,7 +10,7 @@ export class HandlerState {
   }
 
   warnOnce(
-    topic: 'key' | 'branch' | 'class' | 'retry' | 'loop' | 'dropped' | 'unstored' | 'missing' | 'settled',
+    topic: 'key' | 'branch' | 'class' | 'retry' | 'loop' | 'detour' | 'dropped' | 'unstored' | 'missing' | 'settled',
     predicate: string,
   ): void {
     if (!this.#topics.has(topic)) {

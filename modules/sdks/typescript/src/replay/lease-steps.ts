@@ -245,6 +245,7 @@ export class LeaseSteps {
   /** Returns the fields of the report if the handler was suspended, after storing the failures that it has caught. */
   async suspension(): Promise<Partial<Api.LeaseReport> | undefined> {
     const calls = this.pass.suspension;
+    this.pass.races.warnOfDetour();
     if (!calls) {
       await this.#caught.onCompletion();
       return undefined;

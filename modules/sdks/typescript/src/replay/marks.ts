@@ -4,6 +4,8 @@ import type * as Api from '../api/schemas.js';
 /** The server allows 4,000. The last ones are kept for the marks that end a delay. */
 const MAX_MARKS = 3990;
 const MAX_CALL_MARKS = 3500;
+/** The marks of branches and races leave room for the marks of calls. */
+const MAX_BRANCH_MARKS = 2000;
 
 /** A mark is a letter, the ID of a call or `-` for the execution, and the values that are listed here. */
 const LETTERS = {
@@ -19,6 +21,12 @@ const LETTERS = {
   expired: 'x',
   /** [ATTEMPT] FENCE: it arrived after all. The attempt is one that must still fail because of that. */
   back: 'b',
+  /** ID VERSION: the work after its result lasted beyond that call, or beyond all calls so far (`-`). */
+  passed: 'w',
+  /** Its result is delivered after the calls that passed it, because it would otherwise win a race that it has lost. */
+  deferred: 'v',
+  /** The race that began after its result was won by a branch that had made a call. */
+  raced: 'y',
   /** A branch has worked for longer than the grace period. */
   slow: 's',
   /** A branch has seemed to work while it was waiting for another, as with a semaphore. */
@@ -71,14 +79,15 @@ export class Marks {
     return [...this.#values.keys()].filter((key) => key.startsWith(`${LETTERS[kind]} `)).map((key) => key.slice(2));
   }
 
-  /** Returns whether the next pass will get a new mark. Only those with a fence replace an earlier one. */
+  /** Returns whether the next pass will get a new mark. Only those with a fence or version replace an earlier one. */
   add(kind: Kind, id = NO_CALL, ...values: (string | number)[]): boolean {
     const hasFence = kind === 'expired' || kind === 'back';
-    if (!hasFence && this.get(kind, id)) {
+    if (!hasFence && kind !== 'passed' && this.get(kind, id)) {
       return false;
     }
     this.#values.set(`${LETTERS[kind]} ${id}`, values.map(String));
-    const fits = this.isSupported && this.#count < (hasFence || id === NO_CALL ? MAX_MARKS : MAX_CALL_MARKS);
+    const limit = kind === 'raced' || (kind === 'passed' && values[0] === NO_CALL) ? MAX_BRANCH_MARKS : MAX_CALL_MARKS;
+    const fits = this.isSupported && this.#count < (hasFence || id === NO_CALL ? MAX_MARKS : limit);
     if (fits) {
       this.#count++;
       this.#unsent.add([LETTERS[kind], id, ...values].join(' '));

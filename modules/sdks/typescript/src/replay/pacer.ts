@@ -2,6 +2,7 @@ import { performance } from 'node:perf_hooks';
 import { startTimer } from '../http/timing.js';
 import { idOf, NO_CALL } from './marks.js';
 import type { Call, Interval } from './pending-call.js';
+import type { RaceGuard } from './race-guard.js';
 import type { PassState, ResultOrder } from './result-order.js';
 import type { StepHost } from './step-host.js';
 import { isWait, keyOf } from './step-journal.js';
@@ -17,6 +18,7 @@ const TIMEOUT_RESERVE = 0.1;
 
 interface PacedPass extends PassState {
   order: ResultOrder;
+  races: RaceGuard;
   suspension: Call[] | undefined;
   fail(error: unknown): unknown;
   reject(message: string, final: boolean): unknown;
@@ -51,6 +53,7 @@ export class Pacer {
     this.#deadline = host.deadline - Math.min(PERIOD_MS, host.deadline - this.#activeAt) * TIMEOUT_RESERVE;
     host.branches.listener = {
       isInsideStep: () => enclosingStep(pass) !== undefined,
+      onRaceEnd: (origin) => pass.races.onRaceEnd(origin),
       onJoin: () => pass.queue.schedule(),
       onBranchEnd: () => (pass.suspension ? host.branches.isUnwinding || this.#onSlowBranch() : pass.queue.schedule()),
     };
@@ -102,22 +105,38 @@ export class Pacer {
 
   /** Returns the finished call to settle now, if any. */
   next(): Call | 'withheld' | undefined {
-    const { queue, order, journal } = this.#pass;
+    const { queue, order, journal, races } = this.#pass;
+    const isHolding = !races.mustRepeat && races.update();
     // The response to a running request can still have a lower order.
     const limit = queue.isBusy ? journal.cursor + 1 : Infinity;
     let [first, lowest]: [Call | undefined, number] = [undefined, limit];
     for (const call of queue.pending) {
       const rank = order.rankOf(call);
-      if (rank < lowest) {
+      if (rank < lowest && (!races.mustRepeat || call.outer !== undefined)) {
         first = call;
         lowest = rank;
       }
+    }
+    if (isHolding && (!first || order.missingFor(first).length + order.unclaimedBefore(first).length > 0)) {
+      return this.#awaitReplay(limit);
     }
     if (!first || queue.isEnding || !order.mayWithhold(first)) {
       return first;
     }
     const finished = [...queue.pending].filter((call) => order.rankOf(call) < limit);
     return this.#choose(finished.sort((a, b) => order.rankOf(a) - order.rankOf(b)));
+  }
+
+  /** Waits for whatever can still lead to the missing calls, while others are held for them. */
+  #awaitReplay(limit: number): Call | 'withheld' {
+    const { queue, order, races, marks } = this.#pass;
+    const leading = [...queue.pending].filter((call) => !call.isHeld && (call.isAdded || call.outer !== undefined));
+    const ready = leading.find((call) => order.rankOf(call) < limit);
+    const canContinue = leading.length > 0 || (this.#working > 0 && !marks.get('expired'));
+    if (!ready && (queue.isEnding || !canContinue || this.#hasWaitedForBranch(PERIOD_MS))) {
+      races.onStall();
+    }
+    return ready ?? 'withheld';
   }
 
   #choose(finished: Call[]): Call | 'withheld' | undefined {
@@ -138,7 +157,7 @@ export class Pacer {
     }
     const missing = call.isAdded ? [] : order.missingFor(call);
     const entry = call.interval?.entry;
-    const added = [...queue.pending].filter((each) => each.isAdded && each !== call);
+    const added = [...queue.pending].filter((each) => each.isAdded && !each.isHeld && each !== call);
     const followsAdded = added.length > 0 && entry && isWait(entry) && order.rankOf(call) <= order.receivedBefore;
     const ready = finished.find((each) => added.includes(each));
     if (ready && (missing.length > 0 || followsAdded)) {
@@ -171,7 +190,7 @@ export class Pacer {
     }
     const { until, started_at = '', ended_at = '' } = call.interval?.entry ?? {};
     const gapMs = (until && Date.parse(ended_at) - Math.max(this.#replayedTime, Date.parse(started_at))) || 0;
-    const earlier = this.#host.lease.marks?.length ? order.unclaimedBefore(call) : [];
+    const earlier = marks.isSupported ? order.unclaimedBefore(call) : [];
     if ((earlier.length === 0 && gapMs <= 0) || this.#working <= 0) {
       return false;
     }
@@ -232,6 +251,9 @@ export class Pacer {
   maySuspend(): boolean {
     const { queue, order, marks } = this.#pass;
     const { branches, stopping } = this.#host;
+    if (this.#pass.races.mustRepeat) {
+      return !this.#pass.suspension;
+    }
     const awaited = queue.blocked.filter(({ promise }) => promise.isObserved && !promise.hasLost);
     if (awaited.length === 0) {
       return false;

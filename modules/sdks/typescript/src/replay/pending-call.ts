@@ -11,6 +11,7 @@ export interface Call {
   /** Empty for a snooze. */
   readonly name: string;
   readonly state: NameState;
+  readonly cause: Cause;
   readonly promise: CallPromise;
   readonly settle: (settlement: Settlement) => void;
   /** Converts the stored step to the value of the call. No other call is settled until a returned promise is. */
@@ -34,6 +35,10 @@ export interface Call {
   isAdded?: boolean;
   /** Set once it is known to have lost a race. The suspension, which ends every race, doesn't count. */
   hasLost?: boolean;
+  /** Whether `RaceGuard` keeps it from starting, or from getting its stored result. */
+  isHeld?: boolean;
+  /** Whether it was new while another branch was working after a result. */
+  hasPassed?: boolean;
   isRunning?: boolean;
   /** Set once the call is blocked on a wait of the server. */
   wait?: Api.Wait;
@@ -43,6 +48,19 @@ export interface Call {
   failure?: { rank: number; error: unknown; stored?: Entry };
   /** Set once it has been rejected. */
   rejection?: { error: unknown; at: number; unhandled: UnhandledPromises; isLate: boolean };
+}
+
+/** A result that the handler has received, or its start. It stands for the code that runs because of that. */
+export interface Cause {
+  readonly call?: Call;
+  readonly index: number;
+  /** That code's subscriptions that haven't fired, as for a read. */
+  readonly pending: Set<object>;
+  /** Whether that code has started the branches of a combinator. */
+  hasForked?: boolean;
+  hasCalled?: boolean;
+  /** Whether a result has decided a race that it has started. */
+  hasWinner?: boolean;
 }
 
 /** When a call of an earlier pass was pending. */

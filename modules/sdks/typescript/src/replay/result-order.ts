@@ -74,6 +74,15 @@ export class ResultOrder {
     return (this.#pass.marks.number('expired', id) ?? -1) > (this.#pass.marks.number('back', id) ?? -1);
   }
 
+  /** The calls of earlier passes that the handler has neither made nor skipped. */
+  get ahead(): Interval[] {
+    return [...this.#unclaimed].filter(({ rank }) => rank > this.received);
+  }
+
+  isUnclaimed(interval: Interval): boolean {
+    return this.#unclaimed.has(interval);
+  }
+
   /** Records that the handler has made a call. */
   claim(call: Call): void {
     const { marks, journal } = this.#pass;
@@ -132,7 +141,7 @@ export class ResultOrder {
   }
 
   mark(call: Call): void {
-    if (call.markedUse !== call.use && call.kind !== 'snooze') {
+    if (call.markedUse !== call.use && call.kind !== 'snooze' && !call.isHeld) {
       const [{ marks }, id] = [this.#pass, idOf(call)];
       call.markedUse = call.use;
       this.#concurrent.set(id, call);
@@ -147,10 +156,11 @@ export class ResultOrder {
   }
 
   /** Returns whether a call may follow from the outcome of a race, which only its mark would preserve. */
-  mustFlush({ turn, outer, isAdded }: Call): boolean {
+  mustFlush({ turn, outer, isAdded, hasPassed }: Call): boolean {
     const { queue, marks } = this.#pass;
     const [oldest] = queue.pending;
-    const hasRival = isAdded || (oldest && oldest.turn < turn) || (queue.settled > 0 && this.#host.branches.count > 1);
+    const hasRival =
+      isAdded || hasPassed || (oldest && oldest.turn < turn) || (queue.settled > 0 && this.#host.branches.count > 1);
     return outer === undefined && marks.isSupported && hasRival;
   }
 
@@ -169,7 +179,10 @@ export class ResultOrder {
   }
 
   /** Returns the position of a call's result, or infinity if it has none. */
-  rankOf({ name, use, kind, failure, interval, since }: Call): number {
+  rankOf({ name, use, kind, failure, interval, since, isHeld }: Call): number {
+    if (isHeld) {
+      return Infinity;
+    }
     const entry = this.#pass.journal.find(name, use);
     if (failure || !entry?.done || entry.kind !== kind) {
       return failure?.rank ?? Infinity;
@@ -181,7 +194,8 @@ export class ResultOrder {
   mayWithhold(call: Call): boolean {
     const entry = call.interval?.entry;
     const isAhead = () =>
-      (this.#host.lease.marks?.length && this.unclaimedBefore(call).length) || this.missingFor(call).length;
+      ((this.#host.lease.marks?.length || this.#host.branches.count > 1) && this.unclaimedBefore(call).length) ||
+      this.missingFor(call).length;
     return Boolean((entry && isWait(entry)) || (this.#unclaimed.size > 0 && isAhead()));
   }
 
@@ -205,10 +219,10 @@ export class ResultOrder {
     return missing;
   }
 
-  /** Returns the concurrent calls with an earlier result that haven't been made. */
+  /** Returns the calls with an earlier result that haven't been made. */
   unclaimedBefore(call: Call): Interval[] {
     const rank = this.rankOf(call);
-    return [...this.#unclaimed].filter((each) => each.id && each.rank < rank && each.rank > this.#lastRank);
+    return [...this.#unclaimed].filter((each) => each.rank < rank && each.rank > this.#lastRank);
   }
 
   onDelivery(call: Call): void {

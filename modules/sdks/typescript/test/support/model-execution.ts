@@ -58,6 +58,7 @@ export class ModelExecution {
       step = this.#entry(name, use, report.failure ? 'failure' : 'step');
       this.#finish(step, { result });
     } else if (action === 'suspend') {
+      assert.ok(report.waits || report.delay !== '0s', 'a snooze lasts at least a second');
       this.state = 'suspended';
       const delay = waits.some(({ done }) => done) ? '0s' : report.delay;
       if (delay) {

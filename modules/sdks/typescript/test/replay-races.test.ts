@@ -1,0 +1,121 @@
+// Checks races that work outside steps decides. Either branch may win, but never both. REPLAY_SEEDS sets the number of
+// generated races.
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import type { LeasedJob } from '../src/index.js';
+import { PERIOD_MS } from '../src/replay/pacer.js';
+import { randomOf } from './support/random-handlers.js';
+import { type SimulatedHandler, simulate, type World } from './support/simulation.js';
+
+const SEEDS = Number(process.env.REPLAY_SEEDS ?? 30);
+const DELAYS_MS = [1, 20, 300, 1200, 3000, 10_000];
+
+type Part = (job: LeasedJob, world: World) => Promise<unknown>;
+
+function step(name: string, ms = 0): Part {
+  return (_, { act }) => act(name, ms);
+}
+
+function sleep(name: string, seconds: number): Part {
+  return (job) => job.sleep(name, `${seconds}s`);
+}
+
+function read(firstMs: number, laterMs = firstMs): Part {
+  return (_, world) => world.read(world.pass === 1 ? firstMs : laterMs);
+}
+
+function race(branches: Part[][], before: Part[] = [], after: Part[] = []): SimulatedHandler {
+  return async (job, world) => {
+    const run = async (parts: Part[]) => {
+      for (const part of parts) {
+        await part(job, world);
+      }
+    };
+    if (before.length > 0) {
+      await run(before);
+    }
+    const winner = await Promise.race(branches.map((parts, index) => run(parts).then(() => 'ABC'[index])));
+    await run([...after, step(`win ${winner}`), sleep('rest', 4), step(`end ${winner}`), sleep('last', 3600)]);
+  };
+}
+
+const pathOf = (effects: string[]) => [...new Set(effects)].filter((each) => /^(win|end)/.test(each)).join();
+
+describe('a race that a read has decided', () => {
+  const [slow, fast] = [read(3000, 20), read(20, 3000)];
+  const tails = [
+    [step('a'), slow],
+    [step('b', 1500), fast],
+  ];
+  const cases: Record<string, SimulatedHandler> = {
+    'before the steps': race([
+      [slow, step('a')],
+      [fast, step('b')],
+    ]),
+    'between the steps': race([
+      [step('a'), slow, step('a2')],
+      [step('b'), fast, step('b2')],
+    ]),
+    'after the steps': race(tails),
+    'after the steps and the race': race(tails, [], [read(5000)]),
+    'before a step that both paths share': race(tails, [], [step('log')]),
+    'against a sleep': race([
+      [step('a', 2000), slow, step('a2')],
+      [read(1500), sleep('limit', 1)],
+    ]),
+    'before a step that a deployment adds': race(tails, [], [async (_, { pass, act }) => pass > 3 && act('audit')]),
+  };
+  for (const [title, handler] of Object.entries(cases)) {
+    it(`keeps its winner with reads ${title}`, async () => {
+      const { effects, errors, warnings, leasedMs } = await simulate(handler);
+      assert.deepEqual([pathOf(effects), errors, warnings], ['win B,end B', [], []]);
+      assert.ok(leasedMs < PERIOD_MS);
+    });
+  }
+
+  it('fails before new work if a timer takes over, and keeps its winner in the retry', async () => {
+    const slowOnce: Part = (_, world) => world.read(world.pass === 2 ? 3000 : 20);
+    const { effects, errors } = await simulate(race([[read(1000)], [step('b'), slowOnce]]));
+    assert.match(errors.join(), /^the handler reached step\("win A"\) after a race, but not the step "win B"/);
+    assert.equal(pathOf(effects), 'win B,end B');
+  });
+
+  it('lets a deployment add steps after reads that have timeouts', async () => {
+    const timed: Part = (_, world) => Promise.race([new Promise(() => {}), world.read(50).then(() => {})]);
+    const added =
+      (name: string): Part =>
+      async (_, { pass, act }) =>
+        pass > 1 && act(name);
+    const branches = [[sleep('limit', 30)], [timed, added('y'), step('b'), timed, added('z')]];
+    const { effects, errors } = await simulate(race(branches, [step('first'), timed, added('x')]));
+    assert.deepEqual([effects.join(), errors], ['first,b,win B,x,y,z,end B', []]);
+  });
+
+  it('warns if a branch takes over before any has made a call', async () => {
+    const { warnings } = await simulate(race([[slow], [fast, step('b')]]));
+    assert.match(warnings.join(), /reached step\("win A"\) after a race, but not the step/);
+  });
+
+  for (const maxKills of [0, 3]) {
+    it(`takes one path in generated handlers with up to ${maxKills} kills`, async () => {
+      const failures: string[] = [];
+      for (let seed = 0; seed < SEEDS; seed++) {
+        const random = randomOf(seed);
+        const delay = () => DELAYS_MS[random(DELAYS_MS.length)] ?? 0;
+        const reads = (): Part[] => (random(3) > 0 ? [(_, world) => world.read(delay())] : []);
+        const call = (name: string) => [random(3) > 0 ? step(name, delay()) : sleep(name, 1 + random(3)), ...reads()];
+        const branch = (name: string) => [...reads(), ...call(name), ...(random(2) ? call(`${name}2`) : [])];
+        const handler = race([...'abc'.slice(random(2))].map(branch), random(2) ? [step('first')] : []);
+        let kills = maxKills;
+        const { effects, errors } = await simulate(handler, {
+          latencyMs: () => random(10),
+          fault: () => (random(12) === 0 && kills-- > 0 ? 'kill' : undefined),
+        });
+        if (!/^win (.),end \1$/.test(pathOf(effects)) || errors.length > 0) {
+          failures.push(`seed ${seed}: ${effects} ${errors}`);
+        }
+      }
+      assert.deepEqual(failures, []);
+    });
+  }
+});
