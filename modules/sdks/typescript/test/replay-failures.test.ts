@@ -116,6 +116,17 @@ describe('a replayed error', () => {
     assert.deepEqual([seen, warnings], [[...expected, ...expected], []]);
   });
 
+  it('keeps its dates', async () => {
+    const fields = { retryAt: new Date(5000), tries: [{ at: new Date(1) }], text: new Date(2).toJSON() };
+    const seen: unknown[] = [];
+    const { warnings } = await simulate(async (job) => {
+      const charge = job.step('charge', () => Promise.reject(Object.assign(new Declined(), fields)));
+      await charge.catch(({ retryAt, tries, text }) => seen.push({ retryAt, tries, text }));
+      await job.sleep('rest', '1m');
+    });
+    assert.deepEqual([seen, warnings], [[fields, fields], []]);
+  });
+
   it('is compared with the original by types and values', () => {
     class Private extends Error {
       readonly #reason = 'funds';
@@ -123,7 +134,7 @@ describe('a replayed error', () => {
         return this.#reason;
       }
     }
-    const fields = { body: 'x'.repeat(200), at: new Date(), code: true, response: new Response() };
+    const fields = { body: 'x'.repeat(200), tags: new Set(), code: true, response: new Response() };
     const errors = Object.entries(fields).map(([key, value]) => Object.assign(new Error('no'), { [key]: value }));
     assert.deepEqual(
       [...errors, new Private(), new Error('x'.repeat(600))].flatMap(lostParts),

@@ -1,4 +1,5 @@
 // Selects the fields of an error that a stored failure keeps.
+import { types } from 'node:util';
 import { cut, safely } from '../errors/error-text.js';
 
 const MAX_TEXT_BYTES = 128;
@@ -33,13 +34,30 @@ export function fieldsOf(error: object): Record<string, unknown> | undefined {
   return fields;
 }
 
+/** Lists the paths of the stored fields that were dates. They are stored as text, which any worker can read. */
+export function datePaths(original: unknown, stored: unknown): string[][] {
+  if (Object(stored) !== stored) {
+    return types.isDate(original) ? [[]] : [];
+  }
+  return Object.entries(stored as object).flatMap(([key, value]) =>
+    datePaths(Object(original)[key], value).map((path) => [key, ...path]),
+  );
+}
+
+/** Returns a copy of stored fields with a date at this path. */
+export function withDate(fields: Record<string, unknown> | undefined, path: string[]): Record<string, unknown> {
+  const text = path.reduce<unknown>((owner, key) => Object(owner)[key], fields);
+  return withField(fields, fields, path, new Date(String(text))) as Record<string, unknown>;
+}
+
 function collect(error: object): Field[] {
   const found: Field[] = [];
   const own = Object.getOwnPropertyNames(error).filter((key) => !STORED_ELSEWHERE.includes(key));
   const queue = own.map((key) => ({ path: [key], owner: error }));
   for (const [visits, { path, owner }] of queue.entries()) {
     const key = path.at(-1) as string;
-    const value: unknown = safely(() => Reflect.get(owner, key));
+    const field: unknown = safely(() => Reflect.get(owner, key));
+    const value = types.isDate(field) ? field.toJSON() : field;
     if (value === undefined || typeof value === 'function') {
       continue;
     }

@@ -3,11 +3,12 @@
 import { types } from 'node:util';
 import { chainOf, cut, safely, summaryOf } from '../errors/error-text.js';
 import { messageOf } from '../errors/errors.js';
-import { differences, fieldsOf, scalar } from './error-fields.js';
+import { datePaths, differences, fieldsOf, scalar, withDate } from './error-fields.js';
 
 const MAX_MESSAGE_BYTES = 512;
 const MAX_NAME_BYTES = 128;
 const MAX_CAUSES = 2;
+const MAX_DATES = 8;
 const MAX_CLASSES = 6;
 const MAX_LISTED_FIELDS = 5;
 
@@ -18,6 +19,8 @@ export interface StoredError {
   /** The names of its class and superclasses, up to `Error` or `Object`, which are left out. */
   classes?: string[] | undefined;
   fields?: Record<string, unknown> | undefined;
+  /** The paths of the fields that are dates. */
+  dates?: string[][] | undefined;
   cause?: StoredError | undefined;
   /** For a plain object, which of `name`, `message` and `code` it has. */
   plain?: string[] | undefined;
@@ -31,12 +34,15 @@ export function storedError(error: unknown, depth = 0): StoredError {
     const { name = 'Error', message = messageOf(error), code, cause } = Object(error);
     const isObject = Object(error) === error;
     const classes = isObject ? classesOf(error).map((type) => cut(type.name, MAX_NAME_BYTES)) : [];
+    const fields = isObject ? safely(() => fieldsOf(error as object)) : undefined;
+    const dates = fields && safely(() => datePaths(error, fields).slice(0, MAX_DATES));
     return {
       name: cut(String(name), MAX_NAME_BYTES),
       message: cut(String(message), MAX_MESSAGE_BYTES),
       code: typeof code === 'boolean' ? undefined : (scalar(code) as StoredError['code']),
       classes: classes.length > 0 ? classes : undefined,
-      fields: isObject ? safely(() => fieldsOf(error as object)) : undefined,
+      fields,
+      dates: dates?.length ? dates : undefined,
       cause: types.isNativeError(cause) && depth < MAX_CAUSES ? storedError(cause, depth + 1) : undefined,
       plain:
         Object(error).constructor === Object && isObject
@@ -110,7 +116,8 @@ export function recreatedError({
   message,
   code,
   classes = [],
-  fields,
+  fields: storedFields,
+  dates = [],
   value,
   cause,
   plain,
@@ -118,6 +125,7 @@ export function recreatedError({
   if (value !== undefined) {
     return value;
   }
+  const fields = dates.reduce(withDate, storedFields);
   if (plain) {
     const parts = Object.entries({ name, message, code }).filter(([key]) => plain.includes(key));
     return { ...fields, ...Object.fromEntries(parts) };
