@@ -93,6 +93,29 @@ describe('the fixed period', () => {
     assert.deepEqual([execution.state, errors.length], ['failed', 1]);
   });
 
+  for (const names of ['cba', 'abc', 'bca', 'b']) {
+    for (const [title, periods] of [
+      ['is not paid if parallel steps', 0],
+      ['is paid once if longer branches', 1],
+    ] as const) {
+      it(`${title} become the sequence ${names}`, async () => {
+        const done = await simulate(async (job, { pass, act }) => {
+          const branch = async (name: string, index = 0) => {
+            await act(name, 200 + 700 * index);
+            await (periods > 0 && act(`${name}2`, 50));
+          };
+          await (pass === 1 && Promise.all([...'abc'].map(branch)));
+          for (const name of pass === 1 ? '' : names) {
+            await branch(name);
+          }
+          await job.sleep('rest', '1h');
+          await job.sleep('last', '1h');
+        });
+        assert.deepEqual([periodsOf(done), done.errors, done.effects], [periods, [], [...new Set(done.effects)]]);
+      });
+    }
+  }
+
   const free: Record<string, SimulatedHandler> = {
     'removed and reordered sequential steps': async (job, { pass, act }) => {
       for (const name of pass === 1 ? 'abcde' : 'cxa') {

@@ -59,6 +59,10 @@ export class CallPromise {
     return this.#awaits + this.#chains.length + this.#combinators.length > 0;
   }
 
+  get isAwaited(): boolean {
+    return this.#awaits > 0;
+  }
+
   get isCombined(): boolean {
     return this.#combinators.length > 0 || this.#chains.some((chain) => chain.isCombined);
   }

@@ -73,7 +73,7 @@ export class Pacer {
     const isDue = (id: string) => marks.get('back', id)?.at(-2) === String(lease.attempt);
     let overtaken = queue.turns + queue.pending.size === 0 ? marks.ids('back').find(isDue) : undefined;
     const id = call.interval && (this.#hasExpired || lease.marks?.length) && (call.interval.id ?? idOf(call));
-    if (id && order.hasExpired(id)) {
+    if (id && order.hasExpired(id) && !follows(call, marks.get('expired', id)?.[0])) {
       marks.add('back', id, lease.fence);
       overtaken ??= id;
     }
@@ -164,7 +164,7 @@ export class Pacer {
       return ready;
     }
     const { joined } = this.#host.branches;
-    if (added.length > 0 && joined.size > 0) {
+    if ((added.length > 0 && joined.size > 0) || (missing.length > 0 && this.#isSerialized(call, missing))) {
       missing.forEach((each) => this.#pass.marks.add('free', order.release(each)));
     } else if (missing.length > 0) {
       this.#awaitCalls(missing, call, added.length > 0);
@@ -174,6 +174,14 @@ export class Pacer {
     }
     this.#replayedTime = entry && isWait(entry) ? Date.parse(entry.ended_at ?? '') || 0 : this.#replayedTime;
     return call;
+  }
+
+  /** Returns whether a deployment has left only one path through calls that were parallel, and had no race to decide. */
+  #isSerialized({ interval, promise }: Call, missing: Interval[]): boolean {
+    const { queue, order } = this.#pass;
+    const { isSupported, count } = this.#host.branches;
+    const isAlone = isSupported && count === 1 && queue.pending.size === 1 && promise.isAwaited;
+    return isAlone && interval !== undefined && order.wereJoined([interval, ...missing]);
   }
 
   /** The number of branches that no call blocks. It is negative if some weren't counted. */
@@ -329,4 +337,9 @@ export class Pacer {
     this.#isWoken = true;
     this.#listener.onLate();
   }
+}
+
+/** Returns whether the result with this ID has led to a call, which then can't have been its rival. */
+function follows({ cause: { call } }: Call, id: string | undefined): boolean {
+  return call !== undefined && (idOf(call) === id || follows(call, id));
 }

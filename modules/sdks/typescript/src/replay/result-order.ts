@@ -219,6 +219,13 @@ export class ResultOrder {
     return missing;
   }
 
+  /** Returns whether the handler has received all these results before it made another call, as with `Promise.all`. */
+  wereJoined(intervals: Interval[]): boolean {
+    const ranks = intervals.map(({ rank }) => rank);
+    const [first, last] = [Math.min(...ranks), Math.max(...ranks)];
+    return last < Infinity && ![...this.intervals.values()].some(({ since }) => since >= first && since < last);
+  }
+
   /** Returns the calls with an earlier result that haven't been made. */
   unclaimedBefore(call: Call): Interval[] {
     const rank = this.rankOf(call);
