@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.AttemptOutput;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
@@ -23,7 +24,7 @@ class ProgressHistoryTest {
       LeaseFixture workers = parents.workers();
       workers.enqueue("a");
       for (int attempt = 1; attempt < 3; attempt++) {
-        workers.report(parents.take(), LeaseFixture.FAIL);
+        failIn("step", parents.take(), simulation);
         workers.advance(10);
       }
       String token = parents.take().token();
@@ -50,7 +51,11 @@ class ProgressHistoryTest {
       for (int attempt = 1; attempt <= 105; attempt++) {
         GrantedLease lease = workers.poll(poll).getFirst();
         workers.report(lease, new LeaseReport.SaveStep("step " + attempt, "1"));
-        workers.report(lease, attempt == 105 ? LeaseFixture.COMPLETE : LeaseFixture.FAIL);
+        if (attempt == 105) {
+          workers.report(lease, LeaseFixture.COMPLETE);
+        } else {
+          failIn("step " + (attempt + 1), lease, simulation);
+        }
         workers.advance(11);
       }
 
@@ -58,5 +63,12 @@ class ProgressHistoryTest {
           IntStream.concat(IntStream.of(1), IntStream.rangeClosed(5, 105)).boxed().toList(),
           workers.attempts("a").stream().map(Attempt::number).toList());
     }
+  }
+
+  private static void failIn(String step, GrantedLease lease, Simulation simulation) {
+    LeaseReport report =
+        new LeaseReport(
+            lease.token(), LeaseFixture.FAIL, AttemptOutput.NONE, null, step, List.of());
+    var _ = simulation.askServices(services -> services.leases().report(List.of(report)));
   }
 }
