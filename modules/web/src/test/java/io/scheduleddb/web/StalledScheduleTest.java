@@ -268,7 +268,7 @@ class StalledScheduleTest extends HealthFixture {
     for (int i = 0; i < 6; i++) {
       JsonObject lease = worker.take();
       http.report(200, lease, "step", "{'name':'s" + i + "'}");
-      http.report(200, lease, "fail", "{}");
+      http.report(200, lease, "fail", "{'step':'s" + (i + 1) + "'}");
       minutes(30);
     }
     expect();

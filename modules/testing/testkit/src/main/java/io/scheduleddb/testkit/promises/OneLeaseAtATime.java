@@ -1,8 +1,11 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
+import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.ReportResult;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.testkit.model.LeaseModel;
 import io.scheduleddb.testkit.model.SeenLease;
@@ -11,17 +14,26 @@ import io.scheduleddb.testkit.model.SeenLease.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// An execution has at most one valid lease, and each lease has a greater fence than the leases and
 /// calls before it. Only the open lease can report, except that a completion counts after an expiry
-/// until the next lease begins.
+/// until the next lease begins. An undelivered lease ends exactly when no other poll has it.
 final class OneLeaseAtATime extends LeasePromise {
   private final Map<ExecutionKey, CallSender.Delivery> lastCalls = new HashMap<>();
 
+  /// How many polls have been given each lease, and haven't reported it as undelivered.
+  private final Map<LeaseId, Integer> responses = new HashMap<>();
+
   OneLeaseAtATime(LeaseModel model) {
     super(model);
+  }
+
+  @Override
+  void polled(LeaseRequest request, List<StoredLease> leases, long index) {
+    leases.forEach(lease -> responses.merge(lease.id(), 1, Integer::sum));
   }
 
   @Override
@@ -55,6 +67,11 @@ final class OneLeaseAtATime extends LeasePromise {
     SeenLease lease = model.find(report.lease());
     boolean counts =
         result instanceof ReportResult.Extended || result instanceof ReportResult.Accepted;
+    if (LeaseReport.Release.UNDELIVERED.equals(report.action())
+        && responses.merge(report.lease(), -1, Integer::sum) > 0) {
+      check(!counts, "a lease ended although another poll may have delivered it", report, lease);
+      return;
+    }
     boolean open = lease != null && lease.isOpen();
     // A callback's receiver can also complete after its call has failed.
     boolean lateCompletion =
