@@ -56,6 +56,8 @@ final class LateCalls {
   }
 
   void suspended(long waitedMs, boolean isBranchUndecided) {
+    // A pool may have reused the thread of a cancelled branch.
+    unwound.clear();
     place = place();
     suspendedAt = pass.timer.millis();
     graceMs = waitedMs;
