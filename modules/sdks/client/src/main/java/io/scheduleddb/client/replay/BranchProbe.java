@@ -2,24 +2,29 @@ package io.scheduleddb.client.replay;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Tells from a pooled thread's stack whether it still runs the task that has made a call. It
- * recognizes {@code ThreadPoolExecutor} and {@code ForkJoinPool}. This is a hint that lengthens
- * waits, so it is false in case of doubt.
+ * recognizes {@code ThreadPoolExecutor} and {@code ForkJoinPool}.
  */
-final class BranchProbe implements BooleanSupplier {
+final class BranchProbe implements Supplier<BranchProbe.Activity> {
+  enum Activity {
+    WORKING,
+    ENDED,
+    UNKNOWN
+  }
+
   private final Thread thread = Thread.currentThread();
   private final Optional<String> task = taskIn(List.of(thread.getStackTrace()));
   private boolean isFinished;
 
-  /** Returns whether the branch is at work. The call must have returned. */
+  /** Returns what the branch does. The call must have returned. */
   @Override
-  public boolean getAsBoolean() {
+  public Activity get() {
     if (isFinished || task.isEmpty()) {
-      return false;
+      return isFinished ? Activity.ENDED : Activity.UNKNOWN;
     }
     List<StackTraceElement> stack = List.of(thread.getStackTrace());
     // A thread that is parked in a call has been given to another job.
@@ -27,7 +32,12 @@ final class BranchProbe implements BooleanSupplier {
         !taskIn(stack).equals(task)
             || stack.stream()
                 .anyMatch(each -> each.getClassName().equals(PassGate.class.getName()));
-    return !isFinished && thread.getState() != Thread.State.BLOCKED && !isJoining(stack);
+    if (isFinished) {
+      return Activity.ENDED;
+    }
+    return thread.getState() == Thread.State.BLOCKED || isJoining(stack)
+        ? Activity.UNKNOWN
+        : Activity.WORKING;
   }
 
   /** Returns whether application code may be waiting for another branch, and not for I/O. */

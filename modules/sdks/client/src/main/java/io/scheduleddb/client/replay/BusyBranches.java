@@ -1,10 +1,13 @@
 package io.scheduleddb.client.replay;
 
+import io.scheduleddb.client.replay.BranchProbe.Activity;
 import io.scheduleddb.client.replay.PassMarks.MarkType;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,6 +25,7 @@ final class BusyBranches {
   private static final long MUCH_LATER_MS = 1000;
 
   private final PassState pass;
+  private final HandlerThreads threads;
   private final Map<Thread, Receipt> receipts = new HashMap<>();
   private @Nullable Receipt last;
 
@@ -34,17 +38,46 @@ final class BusyBranches {
   /** The results whose branches have made no further call, and that no other call has followed. */
   private final Set<StepCall> unfollowed = new LinkedHashSet<>();
 
-  /** The order of the last result that each thread has received. */
-  private final Map<Thread, Long> positions = new HashMap<>();
+  /** The last result of each branch since the handler's own last call, outside invokeAll. */
+  private final Map<Thread, StepCall> tails = new HashMap<>();
+
+  /** The last result that each thread has received. */
+  private final Map<Thread, StepCall> latest = new HashMap<>();
+
+  private final Map<String, StepCall> deliveries = new HashMap<>();
 
   private record Receipt(StepCall call, long at, long endedAt) {}
 
-  BusyBranches(PassState pass) {
+  BusyBranches(PassState pass, HandlerThreads threads) {
+    this.threads = threads;
     this.pass = pass;
   }
 
-  /** Notes a call, and returns whether it continues a branch. */
-  boolean entered(StepCall call) {
+  boolean begins(StepCall call) {
+    return !receipts.containsKey(call.thread);
+  }
+
+  Optional<StepCall> previous(StepCall call) {
+    return Optional.ofNullable(latest.get(call.thread));
+  }
+
+  boolean isDelivered(String id) {
+    return deliveries.containsKey(id);
+  }
+
+  /** Returns whether the branch that has received a result is seen to have nothing left to do. */
+  boolean hasEnded(String id) {
+    StepCall call = deliveries.get(id);
+    return call != null
+        && !pass.calls.contains(call)
+        && (!call.thread.isAlive() || call.probe.get() == Activity.ENDED);
+  }
+
+  boolean isHandlerJoining() {
+    return pass.timer.isJoining(threads.own());
+  }
+
+  void entered(StepCall call) {
     boolean continues = receipts.remove(call.thread) != null;
     streak =
         continues || rivals.stream().anyMatch(each -> each.isStep() && !each.isDelivered)
@@ -53,16 +86,26 @@ final class BusyBranches {
     if (!call.isBranch) {
       receipts.values().removeIf(each -> !isWorking(each.call));
     }
-    return continues;
   }
 
   /** Returns the results that may have raced for this call, in their order. */
   List<StepCall> takeRivals(StepCall call) {
-    long position = positions.getOrDefault(call.thread, 0L);
+    long position = previous(call).map(each -> each.rank.order()).orElse(0L);
+    tails.remove(call.thread);
     unfollowed.removeIf(each -> each.thread.equals(call.thread));
     List<StepCall> results =
         unfollowed.stream().filter(each -> position < each.rank.order()).toList();
     results.forEach(unfollowed::remove);
+    if (!call.isBranch) {
+      List<StepCall> ends =
+          tails.values().stream()
+              .filter(each -> position < each.rank.order())
+              .sorted(Comparator.comparing(each -> each.rank))
+              .limit(ContestedRaces.MAX_RIVALS)
+              .toList();
+      tails.clear();
+      return ends;
+    }
     // Steps whose branches have all ended were most likely joined.
     return results.size() > 1
             && results.stream().anyMatch(each -> !each.isStep() || isWorking(each))
@@ -71,8 +114,12 @@ final class BusyBranches {
   }
 
   void delivered(StepCall call, long now) {
-    positions.put(call.thread, call.rank.order());
+    latest.put(call.thread, call);
     if (call.isBranch) {
+      deliveries.put(call.markId, call);
+      if (!threads.isIn("invokeAll")) {
+        tails.put(call.thread, call);
+      }
       unfollowed.add(call);
       last = new Receipt(call, now, endedAt(call, Long.MAX_VALUE));
       receipts.put(call.thread, last);
@@ -96,7 +143,8 @@ final class BusyBranches {
 
   private boolean isWorking(StepCall call) {
     return call.thread.isAlive()
-        && (call.isTask.get() || (!pass.calls.contains(call) && call.probe.getAsBoolean()));
+        && (call.isTask.get()
+            || (!pass.calls.contains(call) && call.probe.get() == Activity.WORKING));
   }
 
   private boolean isAtWork(StepCall call) {

@@ -64,7 +64,9 @@ final class CallGuard {
       }
       pass.hasBranches |= !call.isNested && (isBranch || threads.hasForked());
       pass.calls.add(call);
-      order.enter(call, !gate.entered(call) && isBranch, caught.previousTry(call) != null);
+      boolean mayBeLoser = gate.races.mayBeLoser(call);
+      gate.entered(call);
+      order.enter(call, mayBeLoser, caught.previousTry(call) != null);
       call.isTask.set(threads.isTask());
       if (isBranch && !call.isNested && !call.isTask.get()) {
         call.probe = pass.timer.probe();
@@ -127,7 +129,9 @@ final class CallGuard {
 
   void cancel(StepCall call) {
     if (pass.isOpen() && !call.isSnooze() && !call.isDelivered) {
-      pass.marks.add(call.isStep() ? MarkType.FREE : MarkType.CANCELLED, call.markId);
+      if (!gate.races.mayHaveWon(call)) {
+        pass.marks.add(call.isStep() ? MarkType.FREE : MarkType.CANCELLED, call.markId);
+      }
       pass.hasDecided = true;
     }
   }

@@ -123,7 +123,7 @@ final class CallOrder {
   }
 
   /** Registers a call. A further try of a step isn't marked, because it may not get its own use. */
-  void enter(StepCall call, boolean beginsBranch, boolean isRetry) {
+  void enter(StepCall call, boolean mayBeLoser, boolean isRetry) {
     Interval known = unclaimed.remove(call.markId);
     call.since = known == null ? pass.received : known.since;
     call.isNew = made.add(call.markId) && known == null && !isRetry && !call.isSnooze();
@@ -131,13 +131,9 @@ final class CallOrder {
     if (call.isNested && pass.hasBranches) {
       marks.add(MarkType.FREE, call.markId);
     }
-    if (known == null
-        && call.isStep()
-        && beginsBranch
-        && !pass.stored.isDone(call.id)
-        && !isReplayed()) {
-      call.awaitsReplay = true;
-    } else if (!call.isNested) {
+    call.awaitsReplay =
+        known == null && mayBeLoser && !pass.stored.isDone(call.id) && !isReplayed();
+    if (!call.isNested && !(call.awaitsReplay && call.isStep())) {
       classify(call, known == null);
     }
   }
@@ -205,6 +201,23 @@ final class CallOrder {
     return holders()
         .filter(each -> each.since >= since && each.rank.order() > pass.received)
         .min(Comparator.comparingLong(Interval::since));
+  }
+
+  /** Returns whether this pass has neither made a known call nor passed its place. */
+  boolean isAhead(String id) {
+    Interval known = unclaimed.get(id);
+    return known != null && known.rank.order() > pass.received && holds(id);
+  }
+
+  boolean isWait(String id) {
+    return steps.stream().noneMatch(each -> each.id.equals(id));
+  }
+
+  /** Returns the concurrent calls whose results this pass has gone past without repeating them. */
+  Stream<String> bypassed() {
+    return unclaimed.values().stream()
+        .filter(each -> each.isMarked && each.rank.order() <= pass.received)
+        .map(Interval::id);
   }
 
   long orderOf(String id) {

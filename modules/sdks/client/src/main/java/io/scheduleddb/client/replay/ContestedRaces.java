@@ -5,7 +5,6 @@ import io.scheduleddb.client.replay.PassMarks.MarkType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
  * of these trials delivers only one of the results, from the last to the first, until the handler
  * continues. A trial without an unknown call has found the winner, and later passes do the same. If
  * all have one, the trial that got furthest applies. If the handler doesn't continue within the
- * period, it is joining.
+ * period, or stays blocked after that branch has ended, it is joining.
  */
 final class ContestedRaces {
   static final int MAX_RIVALS = 8;
@@ -25,11 +24,17 @@ final class ContestedRaces {
   private final PassState pass;
   private final PassMarks marks;
   private final CallOrder order;
+  private final BusyBranches branches;
 
-  ContestedRaces(PassState pass, CallOrder order) {
+  ContestedRaces(PassState pass, CallOrder order, BusyBranches branches) {
+    this.branches = branches;
     this.pass = pass;
     this.order = order;
     marks = pass.marks;
+    marks
+        .find(MarkType.MISSED, "")
+        .filter(words -> words.length > 1 && !isJoin(words[1]))
+        .forEach(words -> order.withhold(words[0], words[1]));
     for (String next : races().filter(each -> trials(each) > 0 && !isJoin(each)).toList()) {
       List<String> rivals = rivals(next);
       int winner =
@@ -60,6 +65,45 @@ final class ContestedRaces {
         .toList();
   }
 
+  private Stream<String> racesOf(StepCall rival) {
+    return marks
+        .find(MarkType.CONTESTED, "")
+        .filter(words -> words[words.length - 1].equals(rival.markId))
+        .map(words -> words[0]);
+  }
+
+  /** Returns the races in which the call's branch had got no further than its previous result. */
+  private Stream<String> racesBefore(StepCall call) {
+    return branches.previous(call).stream().flatMap(this::racesOf);
+  }
+
+  private long lastOrder(String next) {
+    return rivals(next).stream().mapToLong(order::orderOf).max().orElseThrow();
+  }
+
+  /** Returns whether a call may be unknown only because its branch was too slow to make it. */
+  boolean mayBeLoser(StepCall call) {
+    return call.isBranch
+        && !call.isNested
+        && (branches.begins(call) || racesBefore(call).anyMatch(next -> !isJoin(next)));
+  }
+
+  /** Returns whether a cancellation of the call may be the work of a wrong winner. */
+  boolean mayHaveWon(StepCall call) {
+    return races().anyMatch(next -> order.rank(call).order() <= lastOrder(next));
+  }
+
+  /** Returns whether a result came after a race whose winner may still be on its way. */
+  boolean followsOpenRace(StepCall call) {
+    return call.isBranch
+        && !call.isAdded
+        && races()
+            .filter(order::isAhead)
+            .anyMatch(next ->
+                lastOrder(next) < call.rank.order()
+                    && !rivals(next).stream().allMatch(branches::hasEnded));
+  }
+
   private int trials(String next) {
     return (int) marks.find(MarkType.TRIED, next).count();
   }
@@ -74,12 +118,11 @@ final class ContestedRaces {
 
   /** Records a race and the call that follows it, and returns whether it is new. */
   private boolean add(List<StepCall> rivals, String next) {
+    List<String> ids = rivals.stream().map(each -> each.markId).toList();
     boolean isNew =
         marks.allowWakeUp()
-            && marks
-                .find(MarkType.CONTESTED, "")
-                .noneMatch(words ->
-                    words[0].equals(next) || words[words.length - 1].equals(rivals.get(0).markId));
+            && !marks.has(MarkType.CONTESTED, next)
+            && racesOf(rivals.get(0)).noneMatch(other -> rivals(other).containsAll(ids));
     if (isNew) {
       rivals.forEach(each -> marks.add(MarkType.CONTESTED, next + " " + each.markId));
     }
@@ -88,20 +131,22 @@ final class ContestedRaces {
 
   /** Returns the last race of which a result has been received, unless its trials are over. */
   private Optional<String> undecided() {
-    ToLongFunction<String> start = next -> order.orderOf(rivals(next).get(0));
     return races()
-        .filter(next -> start.applyAsLong(next) <= pass.received)
-        .max(Comparator.comparingLong(start))
+        .filter(
+            next -> rivals(next).size() > 1 && order.orderOf(rivals(next).get(0)) <= pass.received)
+        .max(
+            Comparator.comparingLong(this::lastOrder).thenComparingInt(next -> rivals(next).size()))
         .filter(
             next -> marks.allowWakeUp() && !isJoin(next) && trials(next) <= rivals(next).size());
   }
 
   private Optional<Interval> skippedAfter(String next) {
-    return order.firstSkipped(rivals(next).stream().mapToLong(order::orderOf).max().orElseThrow());
+    return order.firstSkipped(lastOrder(next));
   }
 
   /** Records the race before a call, and returns whether the call may follow another winner. */
-  boolean needsTrial(StepCall call, List<StepCall> rivals) {
+  boolean needsTrial(StepCall call) {
+    List<StepCall> rivals = branches.takeRivals(call);
     boolean isUnknown = order.isUnknown(call);
     if (!rivals.isEmpty()) {
       Optional<Interval> replaced =
@@ -109,26 +154,46 @@ final class ContestedRaces {
               ? order.firstSkipped(rivals.get(rivals.size() - 1).rank.order())
               : Optional.empty();
       pass.hasDecided |= add(rivals, replaced.map(Interval::id).orElse(call.markId));
+      if (isUnknown && replaced.isEmpty() && marks.has(MarkType.CONTESTED, call.markId)) {
+        order
+            .bypassed()
+            .filter(id -> !marks.has(MarkType.MISSED, id))
+            .forEach(id -> marks.add(MarkType.MISSED, id + " " + call.markId));
+      }
     }
+    // A loser's call says nothing about the winner, unless the replay can't continue without it.
     return isUnknown
-        && undecided()
-            .filter(next -> !marks.has(MarkType.BESIDE, next + " " + call.markId))
-            .map(next -> endTrial(next, "calls " + call.id))
-            .orElse(false);
+        && (!mayBeLoser(call)
+            || racesBefore(call)
+                .anyMatch(next -> order.isAhead(next) && undecided().equals(Optional.of(next))))
+        && endsTrial(call);
+  }
+
+  /** Ends the current trial, if any, because of an unknown call. */
+  boolean endsTrial(StepCall call) {
+    return undecided()
+        .filter(next -> !marks.has(MarkType.BESIDE, next + " " + call.markId))
+        .map(next -> endTrial(next, "calls " + call.id, call.isBranch))
+        .orElse(false);
   }
 
   /** Returns whether the handler may have ended early because of another winner. */
   boolean needsTrialAtEnd(boolean hasThrown) {
     return undecided()
         .filter(next -> !hasThrown || trials(next) > 0)
-        .map(next -> endTrial(next, "ends"))
+        .map(next -> endTrial(next, "ends", false))
         .orElse(false);
   }
 
-  private boolean endTrial(String next, String action) {
+  private boolean endTrial(String next, String action, boolean isBranch) {
     Interval skipped = skippedAfter(next).orElse(null);
     if (skipped == null) {
       return false;
+    }
+    if (isBranch
+        ? rivals(next).stream().anyMatch(order::isWait)
+        : !rivals(next).stream().allMatch(branches::isDelivered)) {
+      marks.add(MarkType.RACED, next);
     }
     marks.add(MarkType.TRIED, next + " " + trials(next) + " " + skipped.since());
     pass.host.log(
@@ -142,6 +207,17 @@ final class ContestedRaces {
     undecided()
         .filter(next -> skippedAfter(next).isEmpty())
         .ifPresent(next -> marks.add(MarkType.BESIDE, next + " " + call.markId));
+  }
+
+  /** Returns whether the handler is still blocked, although the branch on trial has ended. */
+  boolean isJoining(List<StepCall> held) {
+    return held.stream()
+            .flatMap(each -> order.awaitedSuccessor(each).stream())
+            .anyMatch(next ->
+                !marks.has(MarkType.RACED, next)
+                    && rivals(next).stream().anyMatch(branches::hasEnded))
+        && !branches.isAnyAtWork()
+        && branches.isHandlerJoining();
   }
 
   /** Records that the handler needs the results that trials withhold, if they withhold any. */

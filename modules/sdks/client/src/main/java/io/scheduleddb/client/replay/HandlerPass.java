@@ -39,7 +39,7 @@ public final class HandlerPass {
     caught = new CaughtFailures(pass, names, threads);
     LateCalls late = new LateCalls(pass);
     reports = new PassReports(pass, caught);
-    gate = new PassGate(pass, order, late, reports, caught);
+    gate = new PassGate(pass, order, late, reports, caught, threads);
     guard = new CallGuard(pass, threads, names, order, caught, late, gate);
     outcome = new PassOutcome(pass, order, caught, late, reports, gate);
   }
@@ -209,7 +209,7 @@ public final class HandlerPass {
 
   /** Stores the decisions that have led to new work, before that work can have an effect. */
   private void start(StepCall call) throws InterruptedException {
-    if (call.awaitsReplay) {
+    if (call.awaitsReplay && call.isStep()) {
       gate.await(call, Phase.STARTING);
     }
     guard.requireActive(call);

@@ -1,5 +1,6 @@
 package io.scheduleddb.client.replay;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -70,9 +71,13 @@ public final class HandlerThreads {
    * its stack distinguishes that from {@code Future.get()} on a wait.
    */
   boolean isInvokingTasks() {
+    return isIn("invokeAll", "invokeAny");
+  }
+
+  boolean isIn(String... methods) {
     return Stream.of(own().getStackTrace())
         .map(StackTraceElement::getMethodName)
-        .anyMatch(method -> method.equals("invokeAll") || method.equals("invokeAny"));
+        .anyMatch(List.of(methods)::contains);
   }
 
   /** Returns whether the current thread is a virtual one of this pass that has created no other. */

@@ -39,29 +39,35 @@ final class PassGate {
   private boolean hasRemovedSteps;
 
   PassGate(
-      PassState pass, CallOrder order, LateCalls late, PassReports reports, CaughtFailures caught) {
+      PassState pass,
+      CallOrder order,
+      LateCalls late,
+      PassReports reports,
+      CaughtFailures caught,
+      HandlerThreads threads) {
     this.caught = caught;
     this.pass = pass;
     this.order = order;
     this.late = late;
     this.reports = reports;
-    branches = new BusyBranches(pass);
-    races = new ContestedRaces(pass, order);
+    branches = new BusyBranches(pass, threads);
+    races = new ContestedRaces(pass, order, branches);
   }
 
   private long now() {
     return pass.timer.millis() - stalledMs;
   }
 
-  /** Notes a call, and returns whether it continues a branch. */
-  boolean entered(StepCall call) {
+  void entered(StepCall call) {
     noteActivity();
-    return call.isNested || branches.entered(call);
+    if (!call.isNested) {
+      branches.entered(call);
+    }
   }
 
   /** Ends the pass and returns true if a call may follow another winner than in an earlier pass. */
   boolean repeatsPassFor(StepCall call) {
-    if (call.isNested || !races.needsTrial(call, branches.takeRivals(call))) {
+    if (call.isNested || !races.needsTrial(call)) {
       return false;
     }
     repeatPass();
@@ -161,7 +167,11 @@ final class PassGate {
     if (!starting.isEmpty()
         && (order.isReplayed()
             || isOverdue
-            || (hasAddedSteps ? hasMissed(idle) : idle >= LONG_GRACE_MS))) {
+            || (hasAddedSteps ? hasMissed(idle) : hasWaitedLong(idle)))) {
+      if (!order.isReplayed() && starting.stream().anyMatch(races::endsTrial)) {
+        repeatPass();
+        return;
+      }
       hasAddedSteps |= !order.isReplayed();
       misses += order.isReplayed() ? 0 : 1;
       starting.forEach(each -> order.classify(each, true));
@@ -177,7 +187,7 @@ final class PassGate {
       return;
     } else if (next != null && (isOverdue || !isPremature(next))) {
       misses += next.isStep() && idle >= PassTimer.GRACE_MS ? 1 : 0;
-      hasRemovedSteps |= order.mayHaveLost(next);
+      hasRemovedSteps |= mayHaveLost(next);
       order.delivered(next);
       branches.delivered(next, now());
       next.isDelivered = true;
@@ -189,6 +199,14 @@ final class PassGate {
           idle,
           isOverdue);
     }
+  }
+
+  private boolean hasWaitedLong(long idle) {
+    return idle >= LONG_GRACE_MS && !branches.isAnyAtWork();
+  }
+
+  private boolean mayHaveLost(StepCall call) {
+    return order.mayHaveLost(call) || races.followsOpenRace(call);
   }
 
   private boolean hasMissed(long idle) {
@@ -203,7 +221,7 @@ final class PassGate {
       pass.marks.add(MarkType.CROWDED, "-");
     }
     return held.stream()
-        .filter(StepCall::isStep)
+        .filter(each -> each.isStep() && !order.isLoser(each))
         .findFirst()
         .filter(step -> hasMissed(idle) && order.isCrowdedOut(step, blocked));
   }
@@ -251,7 +269,7 @@ final class PassGate {
     }
     return next.rank.order() > pass.stored.cursor()
         || idle < next.delayMs
-        || (!hasRemovedSteps && idle < LONG_GRACE_MS && order.mayHaveLost(next))
+        || (!hasRemovedSteps && !hasWaitedLong(idle) && mayHaveLost(next))
         || (next.isBranch && !hasMissed(idle) && order.skipsResult(next))
         || branches.delays(next, now());
   }
@@ -288,7 +306,12 @@ final class PassGate {
             .filter(order::isHeld)
             .findFirst()
             .orElse(null);
-    if (first != null && isOverdue && races.abandonTrials(held)) {
+    boolean isStuck =
+        first != null && (isOverdue || (idle >= PassTimer.GRACE_MS && races.isJoining(held)));
+    if (isStuck
+        && (pass.calls.stream()
+                .anyMatch(each -> each.awaitsReplay && !each.isStep() && races.endsTrial(each))
+            || races.abandonTrials(held))) {
       repeatPass();
     } else if (first != null && isOverdue) {
       order.expire(first);

@@ -45,7 +45,13 @@ final class PassMarks {
     CONTESTED('e'),
     /** Such a call, the number of a trial that has made an unknown call, and how far it got. */
     TRIED('h'),
-    /** Such a call that needs several of the results. */
+    /** Such a call whose trials have begun in a way that no join explains. */
+    RACED('z'),
+    /**
+     * An earlier result that the handler hadn't received when it made such a call, and the call.
+     */
+    MISSED('m'),
+    /** A call after a race that needs several of the results. */
     JOINED('j'),
     /** Such a call, and a late call that was made with the same winner. */
     BESIDE('n'),

@@ -1,11 +1,13 @@
 package io.scheduleddb.client.replay;
 
+import io.scheduleddb.client.replay.BranchProbe.Activity;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Measures time, and parks and observes threads. Tests replace it. */
 class PassTimer {
@@ -22,7 +24,7 @@ class PassTimer {
   }
 
   /** Returns a probe that tells whether the current thread is still at work on its task. */
-  BooleanSupplier probe() {
+  Supplier<Activity> probe() {
     return new BranchProbe();
   }
 

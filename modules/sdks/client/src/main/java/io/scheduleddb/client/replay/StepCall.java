@@ -1,10 +1,11 @@
 package io.scheduleddb.client.replay;
 
+import io.scheduleddb.client.replay.BranchProbe.Activity;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a step or a wait. Its thread stays in the call until the call has its turn. */
@@ -38,9 +39,9 @@ final class StepCall {
   final AtomicBoolean isTask = new AtomicBoolean();
 
   /** Tells whether its pooled branch is still at work after it has returned. */
-  BooleanSupplier probe = () -> false;
+  Supplier<Activity> probe = () -> Activity.UNKNOWN;
 
-  /** Whether it is a branch's first step, and may be added, late or the loser of a past race. */
+  /** Whether it is a branch's unknown call that may be added, late or the loser of a past race. */
   boolean awaitsReplay;
 
   boolean isDelivered;

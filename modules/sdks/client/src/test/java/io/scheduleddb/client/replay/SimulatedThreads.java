@@ -2,6 +2,7 @@ package io.scheduleddb.client.replay;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.client.replay.BranchProbe.Activity;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Runs one thread at a time on a fake clock, in an order that depends only on the seed. Its
@@ -150,9 +151,12 @@ final class SimulatedThreads extends PassTimer {
   }
 
   @Override
-  BooleanSupplier probe() {
+  Supplier<Activity> probe() {
     Fiber fiber = fibers.get(Thread.currentThread());
-    return () -> isPoolKnown && fiber.isPooled && !fiber.result.isDone() && !fiber.isJoining;
+    return () ->
+        !isPoolKnown || !fiber.isPooled || fiber.isJoining
+            ? Activity.UNKNOWN
+            : fiber.result.isDone() ? Activity.ENDED : Activity.WORKING;
   }
 
   @Override
@@ -211,6 +215,10 @@ final class SimulatedThreads extends PassTimer {
     return (String) get(CompletableFuture.anyOf(results(tasks)));
   }
 
+  void allOf(List<Fiber> tasks) throws Exception {
+    get(CompletableFuture.allOf(results(tasks)));
+  }
+
   String invokeAny(List<Fiber> tasks) throws Exception {
     CompletableFuture<String> first = new CompletableFuture<>();
     AtomicInteger left = new AtomicInteger(tasks.size());
@@ -231,7 +239,7 @@ final class SimulatedThreads extends PassTimer {
   /** Waits for all tasks, and throws if one has failed. */
   String invokeAll(List<Fiber> tasks) throws Exception {
     try {
-      get(CompletableFuture.allOf(results(tasks)));
+      allOf(tasks);
       return tasks.stream().map(each -> each.result.join()).toList().toString();
     } finally {
       tasks.forEach(Fiber::interrupt);

@@ -2,6 +2,7 @@ package io.scheduleddb.client.replay;
 
 import static io.scheduleddb.client.replay.SimulatedJob.HOUR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.replay.SimulatedJob.Code;
 import java.util.List;
@@ -116,20 +117,29 @@ class SlowWinnerTest {
     assertEquals(List.of("ship", "added", "end"), execution.effects, execution::toString);
   }
 
-  @Test
-  void aStepThatIsAddedAfterAJoinOfWaitsCostsOnePeriod() throws Exception {
-    execution.run(job -> {
-      job.threads()
-          .invokeAll(job.fork(true, _ -> job.sleep("a", HOUR), _ -> job.sleep("b", 2 * HOUR)));
-      if (!execution.effects.isEmpty()) {
-        job.step("added");
-      }
-      job.step("joined");
-      job.sleep("rest", HOUR);
-      return job.sleep("rest", HOUR);
-    });
-    assertEquals(List.of("joined", "added"), execution.effects);
-    assertEquals(List.of(), execution.errors);
-    assertEquals(1, execution.leasedMs / PassTimer.PERIOD_MS);
+  @ParameterizedTest
+  @CsvSource({"x y new", "new x y", "x new y", "y", "x", "y x"})
+  void changingSequentialStepsAfterAJoinOfWaitsNeitherWaitsNorFails(String steps) throws Exception {
+    for (int form = 0; form < 4; form++) {
+      boolean isPooled = form < 2;
+      boolean usesFutures = form % 2 == 0;
+      SimulatedExecution trial = new SimulatedExecution(form);
+      trial.run(job -> {
+        var tasks = job.fork(isPooled, _ -> job.sleep("a", HOUR), _ -> job.sleep("b", 2 * HOUR));
+        if (usesFutures) {
+          job.threads().allOf(tasks);
+        } else {
+          job.threads().invokeAll(tasks);
+        }
+        for (String name : (trial.effects.isEmpty() ? "x y" : steps).split(" ")) {
+          job.step(name);
+        }
+        job.sleep("rest", HOUR);
+        return job.sleep("rest", HOUR);
+      });
+      assertEquals(steps.contains("new") ? "x y new" : "x y", String.join(" ", trial.effects));
+      assertEquals(List.of(), trial.errors);
+      assertTrue(trial.leasedMs < 6000, trial::toString);
+    }
   }
 }
