@@ -85,7 +85,8 @@ final class ContestedRaces {
   boolean mayBeLoser(StepCall call) {
     return call.isBranch
         && !call.isNested
-        && (branches.begins(call) || racesBefore(call).anyMatch(next -> !isJoin(next)));
+        && (branches.begins(call)
+            || racesBefore(call).anyMatch(next -> rivals(next).size() > 1 && !isJoin(next)));
   }
 
   /** Returns whether a cancellation of the call may be the work of a wrong winner. */
@@ -162,11 +163,24 @@ final class ContestedRaces {
       }
     }
     // A loser's call says nothing about the winner, unless the replay can't continue without it.
-    return isUnknown
-        && (!mayBeLoser(call)
-            || racesBefore(call)
-                .anyMatch(next -> order.isAhead(next) && undecided().equals(Optional.of(next))))
-        && endsTrial(call);
+    return isUnknown && (!mayBeLoser(call) || continuedRace(call).isPresent()) && endsTrial(call);
+  }
+
+  private Optional<String> continuedRace(StepCall call) {
+    return racesBefore(call)
+        .filter(next -> order.isAhead(next) && undecided().equals(Optional.of(next)))
+        .findFirst();
+  }
+
+  /** Ends a trial whose branch is blocked in a further call, which the winner wouldn't make. */
+  boolean endsBlockedTrial(StepCall call, boolean isStuck) {
+    boolean hasContinued =
+        continuedRace(call)
+            .filter(next ->
+                trials(next) > 0
+                    && (isStuck ? order.rank(call).order() : call.since) > lastOrder(next))
+            .isPresent();
+    return (hasContinued || (isStuck && call.awaitsReplay && !call.isStep())) && endsTrial(call);
   }
 
   /** Ends the current trial, if any, because of an unknown call. */

@@ -308,10 +308,9 @@ final class PassGate {
             .orElse(null);
     boolean isStuck =
         first != null && (isOverdue || (idle >= PassTimer.GRACE_MS && races.isJoining(held)));
-    if (isStuck
-        && (pass.calls.stream()
-                .anyMatch(each -> each.awaitsReplay && !each.isStep() && races.endsTrial(each))
-            || races.abandonTrials(held))) {
+    if ((first != null
+            && pass.calls.stream().anyMatch(each -> races.endsBlockedTrial(each, isStuck)))
+        || (isStuck && races.abandonTrials(held))) {
       repeatPass();
     } else if (first != null && isOverdue) {
       order.expire(first);

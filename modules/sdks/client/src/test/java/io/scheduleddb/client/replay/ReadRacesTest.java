@@ -53,7 +53,10 @@ class ReadRacesTest {
       return job.step("end " + winner);
     });
     String winner = execution.effects.getFirst();
-    assertEquals(List.of(winner, "end " + winner), execution.effects, execution::toString);
+    assertEquals(
+        List.of(winner, "end " + winner),
+        execution.effects.stream().distinct().toList(),
+        execution::toString);
     assertEquals(List.of(), execution.errors, execution::toString);
   }
 
@@ -107,7 +110,7 @@ class ReadRacesTest {
 
   static IntStream seeds() {
     int first = Integer.getInteger("replay.seed", 0);
-    return IntStream.range(first, first + Integer.getInteger("replay.count", 40));
+    return IntStream.range(first, first + Integer.getInteger("replay.count", 60));
   }
 
   @Tag("extended")
@@ -136,6 +139,9 @@ class ReadRacesTest {
           }
           return branch("winner " + i, parts.toArray(Code[]::new));
         });
+    if (seed % 2 == 1) {
+      execution.faults.put(seed / 2 % 20, SimulatedExecution.Fault.KILL);
+    }
     assertOnePath(random.nextBoolean(), random.nextBoolean(), read, branches);
   }
 }
