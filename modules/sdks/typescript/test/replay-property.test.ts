@@ -90,4 +90,7 @@ describe('generated handlers have the effects of one uninterrupted run', () => {
       assert.equal(failures.size, 0, `${failures.size} seeds failed: ${[...failures.keys()].slice(0, 20)}\n${first}`);
     });
   }
+
+  it("if an earlier race's loser is still working at a suspension", () =>
+    check(39, { hasOutages: true, hasFaults: true }));
 });

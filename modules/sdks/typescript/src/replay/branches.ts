@@ -18,6 +18,8 @@ interface Tracked {
   awaits: 'work' | 'cleanup' | undefined;
   /** Whether it is a combinator that has received the suspension. */
   hasSuspension?: boolean;
+  /** Whether it is a combinator with a branch that had already ended. */
+  wasDecided?: boolean;
 }
 
 /** Its constructor returns the given object, so that a subclass adds its fields to that. */
@@ -68,7 +70,12 @@ export class Branches {
   /** The handler's pending promises that a step awaits. */
   readonly joined = new Set<object>();
   listener:
-    | { isInsideStep(): boolean; onJoin(): void; onBranchEnd(): void; onRaceEnd(origin: Cause): void }
+    | {
+        isInsideStep(): boolean;
+        onJoin(): void;
+        onBranchEnd(): void;
+        onRaceEnd(origin: Cause, wasDecided: boolean): void;
+      }
     | undefined;
   /** The branches of combinators, by subscription. */
   readonly #members = new Map<object, { branch: object; combinator: Tracked }>();
@@ -205,6 +212,7 @@ export class Branches {
         if ((Tracking.of(branch)?.index ?? 0) <= candidate.lastSubscription) {
           this.#members.set(subscription, { branch, combinator: candidate.combinator });
           candidate.combinator.members = (candidate.combinator.members ?? new Set()).add(subscription);
+          candidate.combinator.wasDecided ||= Tracking.of(branch)?.settledAfter !== undefined;
           cause.hasForked = true;
         }
       }
@@ -276,7 +284,7 @@ export class Branches {
           owner.unwind();
         } else if (tracked.members?.size) {
           owner.hasRaced = true;
-          owner.listener?.onRaceEnd(tracked.cause);
+          owner.listener?.onRaceEnd(tracked.cause, tracked.wasDecided === true);
         }
         owner.#forget(tracked);
         // A combinator wraps each plain value in a settled promise.

@@ -9,8 +9,9 @@ import { CallQueue } from './call-queue.js';
 import { Marks } from './marks.js';
 import { Pacer, type PacerListener } from './pacer.js';
 import { type Call, describe, isBlocked, isUnhandled, type NameState } from './pending-call.js';
-import { RaceGuard } from './race-guard.js';
+import { MIN_SNOOZE, RaceGuard } from './race-guard.js';
 import { guard } from './rejection-guard.js';
+import { Reordering } from './reordering.js';
 import { ResultOrder } from './result-order.js';
 import type { StepHost } from './step-host.js';
 import { keyOf, StepJournal } from './step-journal.js';
@@ -46,8 +47,11 @@ export class HandlerPass {
   readonly marks: Marks;
   readonly order: ResultOrder;
   readonly races: RaceGuard;
+  readonly reordering: Reordering = new Reordering(this);
   readonly pacer: Pacer;
   hasStepAfterFailure = false;
+  /** Set while the handler's error is being recorded. A step that began then would outlast the lease. */
+  isThrowing = false;
   readonly #listener: PassListener;
   readonly #host: StepHost;
   readonly #keys: Set<string>;
@@ -151,7 +155,7 @@ export class HandlerPass {
       this.#host.branches.unwind();
     }
     // A running step can finish its nested steps.
-    if (this.#suspension || (this.queue.isEnding && enclosingStep(this) === undefined)) {
+    if (this.#suspension || this.isThrowing || (this.queue.isEnding && enclosingStep(this) === undefined)) {
       throw new JobSuspension();
     }
     if (this.#isClosed) {
@@ -211,7 +215,8 @@ export class HandlerPass {
   #turn(): void {
     const { queue } = this;
     const next = this.#failure ? undefined : this.pacer.next();
-    const refused = this.#failure ? [...queue.pending].filter((call) => !call.isRunning) : [];
+    const isOver = this.#failure || (this.#suspension && this.races.mustRepeat);
+    const refused = isOver ? [...queue.pending].filter((call) => !call.isRunning) : [];
     if (next === 'withheld') {
       this.#listener.onWaiting(queue.blocked);
     } else if (next) {
@@ -221,12 +226,12 @@ export class HandlerPass {
       this.#host.branches.onResult();
       queue.deliver(next);
     } else if (refused.length > 0) {
-      queue.unwind(refused, this.#failure?.error);
+      this.#failure ? queue.unwind(refused, this.#failure.error) : this.#unwind(refused);
     } else if (queue.isEnding || this.#haveBranchesEnded()) {
       queue.isEnding = true;
       queue.detachedAt = undefined;
       this.#end();
-    } else if (!queue.isBusy && this.pacer.maySuspend()) {
+    } else if (!queue.isBusy && !this.#failure && this.pacer.maySuspend()) {
       this.#suspend(queue.blocked);
     } else {
       this.#listener.onWaiting(queue.blocked);
@@ -248,6 +253,15 @@ export class HandlerPass {
       calls.forEach((call) => Object.assign(call, { hasLost: call.promise.hasLost }));
       this.#suspension = calls;
       this.#unwind(calls);
+    }
+  }
+
+  /** Suspends a handler at once, because this call's result has led it to another path. */
+  repeat(call: Call): void {
+    if (!this.#suspension) {
+      this.races.mustRepeat = true;
+      this.#suspension = [{ ...call, kind: 'snooze', wait: undefined, delay: MIN_SNOOZE }];
+      this.#listener.onSuspended(true);
     }
   }
 

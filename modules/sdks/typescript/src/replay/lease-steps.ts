@@ -277,7 +277,9 @@ export class LeaseSteps {
       }
       // If the note isn't stored, the next attempt gets here again.
       if (!this.#host.job.signal.aborted) {
+        this.pass.isThrowing = true;
         await this.#caught.onThrow(error, isOwn).catch(this.#host.onError);
+        this.pass.isThrowing = false;
       }
       throw error;
     }

@@ -27,6 +27,12 @@ const LETTERS = {
   deferred: 'v',
   /** The race that began after its result was won by a branch that had made a call. */
   raced: 'y',
+  /** Its result has won a race. The ID is followed by `/N` for the Nth of nested races. */
+  won: 'z',
+  /** It can seem to overlap calls that it didn't. For the execution: its steps have changed their order. */
+  unordered: 'U',
+  /** Its result never overtakes a missing call, because that has changed the winner of a race. */
+  ordered: 'm',
   /** A branch has worked for longer than the grace period. */
   slow: 's',
   /** A branch has seemed to work while it was waiting for another, as with a semaphore. */
@@ -86,8 +92,10 @@ export class Marks {
       return false;
     }
     this.#values.set(`${LETTERS[kind]} ${id}`, values.map(String));
-    const limit = kind === 'raced' || (kind === 'passed' && values[0] === NO_CALL) ? MAX_BRANCH_MARKS : MAX_CALL_MARKS;
-    const fits = this.isSupported && this.#count < (hasFence || id === NO_CALL ? MAX_MARKS : limit);
+    const isOfBranch = kind === 'raced' || kind === 'won' || (kind === 'passed' && values[0] === NO_CALL);
+    const limit = isOfBranch ? MAX_BRANCH_MARKS : MAX_CALL_MARKS;
+    const fits =
+      this.isSupported && this.#count < (hasFence || kind === 'ordered' || id === NO_CALL ? MAX_MARKS : limit);
     if (fits) {
       this.#count++;
       this.#unsent.add([LETTERS[kind], id, ...values].join(' '));

@@ -3,6 +3,7 @@ import { startTimer } from '../http/timing.js';
 import { idOf, NO_CALL } from './marks.js';
 import type { Call, Interval } from './pending-call.js';
 import type { RaceGuard } from './race-guard.js';
+import type { Reordering } from './reordering.js';
 import type { PassState, ResultOrder } from './result-order.js';
 import type { StepHost } from './step-host.js';
 import { isWait, keyOf } from './step-journal.js';
@@ -19,6 +20,7 @@ const TIMEOUT_RESERVE = 0.1;
 interface PacedPass extends PassState {
   order: ResultOrder;
   races: RaceGuard;
+  reordering: Reordering;
   suspension: Call[] | undefined;
   fail(error: unknown): unknown;
   reject(message: string, final: boolean): unknown;
@@ -53,7 +55,7 @@ export class Pacer {
     this.#deadline = host.deadline - Math.min(PERIOD_MS, host.deadline - this.#activeAt) * TIMEOUT_RESERVE;
     host.branches.listener = {
       isInsideStep: () => enclosingStep(pass) !== undefined,
-      onRaceEnd: (origin) => pass.races.onRaceEnd(origin),
+      onRaceEnd: (origin, wasDecided) => pass.races.onRaceEnd(origin, wasDecided),
       onJoin: () => pass.queue.schedule(),
       onBranchEnd: () => (pass.suspension ? host.branches.isUnwinding || this.#onSlowBranch() : pass.queue.schedule()),
     };
@@ -105,6 +107,28 @@ export class Pacer {
 
   /** Returns the finished call to settle now, if any. */
   next(): Call | 'withheld' | undefined {
+    const { queue, order, journal, races, marks, reordering } = this.#pass;
+    const next = this.#nextInOrder();
+    // Short reads don't change the order of results. Once that wait has run out, the execution doesn't repeat it.
+    if (
+      next !== 'withheld' ||
+      races.mustRepeat ||
+      !(marks.get('unordered') || performance.now() >= this.#activeAt + GRACE_MS)
+    ) {
+      return next;
+    }
+    const steps = [...queue.pending]
+      .filter((call) => call.kind === 'step' && order.rankOf(call) < journal.cursor + 1 && !call.promise.hasLost)
+      .sort((a, b) => order.rankOf(a) - order.rankOf(b));
+    const added = steps.find(({ isAdded }) => isAdded);
+    const call = steps[0] && reordering.overtake(steps[0]) ? steps[0] : marks.get('unordered') && added;
+    if (call || races.startHeld()) {
+      marks.add('unordered');
+    }
+    return call ?? next;
+  }
+
+  #nextInOrder(): Call | 'withheld' | undefined {
     const { queue, order, journal, races } = this.#pass;
     const isHolding = !races.mustRepeat && races.update();
     // The response to a running request can still have a lower order.
@@ -227,7 +251,8 @@ export class Pacer {
     const { marks, order, journal, queue } = this.#pass;
     // A removed branch can have several calls, which share one period.
     const ms = this.#hasExpired && this.#working <= 0 ? GRACE_MS : PERIOD_MS;
-    if (this.#hasWaited(isStepRunning ? Infinity : ms)) {
+    const mayOwnPermit = marks.get('unordered') && queue.isBusy && this.#host.branches.joined.size === 0;
+    if (this.#hasWaited(isStepRunning || mayOwnPermit ? Infinity : ms)) {
       const { job, lease, handler } = this.#host;
       const values = [withheld ? idOf(withheld) : NO_CALL, journal.cursor, lease.fence];
       missing.forEach((each) => marks.add('expired', order.release(each), ...values));
@@ -288,7 +313,8 @@ export class Pacer {
     const { marks } = this.#pass;
     if (branches.hasInterrupted && branches.pending.cleanup === 0) {
       this.#onSlowBranch();
-    } else if (this.#wasWorking) {
+    } else if (this.#wasWorking && !this.#pass.races.hasWorkingLoser) {
+      // The loser of a race that is still working is no sign of a queue.
       marks.add('queued');
     }
     const isUnsure = () => branches.pending.work > 0 && !this.#isWoken;
@@ -314,7 +340,7 @@ export class Pacer {
   onLateCall(name: string, use: number, description: string): void {
     const { branches, lease, handler } = this.#host;
     const { marks, order, suspension = [] } = this.#pass;
-    if (branches.isUnwinding) {
+    if (branches.isUnwinding || this.#pass.races.mustRepeat) {
       return;
     }
     this.#onSlowBranch();

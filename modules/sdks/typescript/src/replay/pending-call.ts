@@ -39,9 +39,11 @@ export interface Call {
   isHeld?: boolean;
   /** Whether it was new while another branch was working after a result. */
   hasPassed?: boolean;
+  /** Whether it gets its result while calls that should precede that are missing. */
+  hasOvertaken?: boolean;
   isRunning?: boolean;
   /** Set once the call is blocked on a wait of the server. */
-  wait?: Api.Wait;
+  wait?: Api.Wait | undefined;
   /** Set once the call is blocked until the next pass, which should begin after this delay. */
   delay?: string;
   /** Set once it has thrown. The rank places it among the orders of the steps that have finished. */

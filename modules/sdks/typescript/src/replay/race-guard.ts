@@ -1,10 +1,12 @@
 import { idOf, NO_CALL } from './marks.js';
 import { type Call, type Cause, describe, type Interval } from './pending-call.js';
+import type { Reordering } from './reordering.js';
 import type { PassState, ResultOrder } from './result-order.js';
 import type { StepHost } from './step-host.js';
 
 interface GuardedPass extends PassState {
   order: ResultOrder;
+  reordering: Reordering;
   reject(message: string, final: boolean): unknown;
 }
 
@@ -16,7 +18,7 @@ interface Tail {
   winner?: Cause | undefined;
 }
 
-const MIN_SNOOZE = '1s';
+export const MIN_SNOOZE = '1s';
 const ADVICE = 'do the work that decides a race inside steps';
 
 /**
@@ -60,23 +62,37 @@ export class RaceGuard {
     return last ? order.ahead.filter((each) => each === last || each.since < last.since) : [];
   }
 
+  /** Whether a race has ended, and a branch that others have passed is still working after its result. */
+  get hasWorkingLoser(): boolean {
+    const { hasRaced, count } = this.#host.branches;
+    return (
+      hasRaced && count > 1 && [...this.#tails].some(([{ pending }, { passedBy }]) => passedBy && pending.size > 0)
+    );
+  }
+
   onResult(call: Call): void {
     this.#tails.set(this.#host.branches.causes.onResult(call), { winner: this.#winner });
   }
 
   /** @param origin the cause of the code that has started the race */
-  onRaceEnd(origin: Cause): void {
+  onRaceEnd(origin: Cause, wasDecided: boolean): void {
     const { marks, order } = this.#pass;
     const { branches } = this.#host;
     const winner = branches.causes.current;
     const id = origin.call ? idOf(origin.call) : NO_CALL;
     if (winner === origin) {
+      // A result can win a race that is only built after it has arrived.
+      origin.hasWinner ||=
+        wasDecided && [...this.#tails.keys()].some(({ call, pending }) => call?.cause === origin && pending.size === 0);
       // A read can have a race of its own, as for a timeout, before or inside the one that is marked.
       if (marks.get('raced', id) && origin.hasCalled && !origin.hasWinner && !branches.hasPendingCombinator(origin)) {
         this.#earlyWinners.set(undefined, order.ahead);
       }
     } else if (winner.call) {
       marks.add('raced', id);
+      if (!this.mustRepeat) {
+        this.#pass.reordering.onWin(winner.call);
+      }
       origin.hasWinner = true;
       this.#winner = winner;
       this.#earlyWinners.set(winner.call, this.#passersOf(winner.call));
@@ -172,6 +188,23 @@ export class RaceGuard {
       this.#pass.order.claim(call);
       start();
     }
+  }
+
+  /** Starts the new calls, which may own permits that the missing calls need, unless a race has another winner. */
+  startHeld(): boolean {
+    const isContested = [...this.#earlyWinners.values()].some((each) => this.#missing(each).length > 0);
+    const held = [...this.#held].filter(([, { start }]) => start);
+    if (isContested || !held.some(([{ kind }]) => kind === 'step')) {
+      return false;
+    }
+    for (const [call, { start }] of held) {
+      this.#held.delete(call);
+      call.isHeld = call.isAdded = false;
+      this.#pass.marks.add('unordered', idOf(call));
+      this.#pass.order.mark(call);
+      start?.();
+    }
+    return true;
   }
 
   /** Handles a replay that can't continue. Unless a race has another winner, a deployment has added the held calls. */

@@ -149,6 +149,10 @@ export class ResultOrder {
       if (call.isAdded) {
         marks.add('added', id);
       }
+      const { interval } = call;
+      if (call.kind === 'step' && interval && (interval.id ? !interval.entry : call.since < interval.rank - 1)) {
+        marks.add('unordered', id);
+      }
       if (call.madeAt >= this.#freeFrom) {
         marks.add('free', id);
       }
@@ -239,13 +243,17 @@ export class ResultOrder {
     this.markPending();
     let rank = this.rankOf(call);
     if (call.isAdded && !call.failure?.stored) {
-      const distances = [...this.intervals.values()].map((each) => each.rank - this.#lastRank);
+      const previous = Math.max(this.#lastRank, call.cause.call?.hasOvertaken ? this.rankOf(call.cause.call) : 0);
+      const distances = [...this.intervals.values()].map((each) => each.rank - previous);
       const room = Math.min(EARLY_EVENT_OFFSET, ...distances.filter((distance) => distance > 0));
-      rank = this.#isReplaying(call) ? this.#lastRank + room * ADDED_STEP_SHARE : rank;
+      rank = this.#isReplaying(call) ? previous + room * ADDED_STEP_SHARE : rank;
       call.failure ? Object.assign(call.failure, { rank }) : this.#pass.marks.add('ranked', idOf(call), rank);
     }
-    this.#lastRank = rank;
     this.received = Math.max(this.received, rank);
+    if (call.hasOvertaken) {
+      return;
+    }
+    this.#lastRank = rank;
     for (const other of this.#unclaimed.size > 0 ? this.#pass.queue.pending : []) {
       other.passed = Math.max(other.passed, rank);
     }
