@@ -56,7 +56,7 @@ class MonitoringIT {
           "just " + MEANT, () -> {}, firing -> less(firing, OTHERS).equals(MEANT));
       everyPanelShowsSomething(monitored.prometheus);
       theAutoscalerGetsNumbers(monitored.prometheus);
-      fillADisk(monitored);
+      fillDisks(monitored);
       assertEveryAlertHasItsSeries(monitored.prometheus);
       loseNodeAfterNode(monitored);
     }
@@ -131,11 +131,12 @@ class MonitoringIT {
             it -> !it.isEmpty());
   }
 
-  private static void fillADisk(MonitoredCluster monitored) throws Exception {
+  private static void fillDisks(MonitoredCluster monitored) throws Exception {
     ServerProcess leader = monitored.leader();
-    ServerProcess follower = monitored.cluster.others(leader).getFirst();
-    follower.kill();
-    follower.set("QUEUE_STORAGE_LIMIT", "1MB").start();
+    List<ServerProcess> followers = monitored.cluster.others(leader);
+    restartWithoutRoom(followers.getFirst());
+    monitored.awaitFiring(() -> {}, "ScheduledDbNodeOutOfSpace");
+    restartWithoutRoom(followers.getLast());
     // Keep sending requests, because the first sample of a new series doesn't count as an increase.
     String job = "{" + Clusters.LATER + "}";
     monitored.awaitFiring(
@@ -144,6 +145,11 @@ class MonitoringIT {
         "ScheduledDbDiskNearLimit",
         "ScheduledDbCapacityRefusals",
         "ScheduledDbApiErrors");
+  }
+
+  private static void restartWithoutRoom(ServerProcess node) throws InterruptedException {
+    node.kill();
+    node.set("QUEUE_STORAGE_LIMIT", "1MB").start();
   }
 
   private static void loseNodeAfterNode(MonitoredCluster monitored) throws Exception {
