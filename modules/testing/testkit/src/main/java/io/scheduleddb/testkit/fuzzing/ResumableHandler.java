@@ -117,9 +117,10 @@ final class ResumableHandler {
           new LeaseReport.Sleep(
               name, millis(15_000).multipliedBy(ResumableHistory.pace(conditions)), null));
     } else if (name.startsWith("event")) {
+      // With its repetitions, it lasts no longer than a sleep.
       await(
           new LeaseReport.AwaitEvent(
-              name, millis(15_000).multipliedBy(ResumableHistory.pace(conditions))));
+              name, millis(5_000).multipliedBy(ResumableHistory.pace(conditions))));
     } else if (conditions.isEmpty() || (step != null && step.group().sealed())) {
       fanOut(name);
     } else {
