@@ -3769,8 +3769,9 @@ components:
       description: |
         If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9
         s and so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its
-        next scheduled time, and a job with a `concurrency_key` or a `fixed_delay` gets five attempts within seconds. If
-        any field other than `on` is set, the others take the defaults listed here
+        next scheduled time, and a job with a `concurrency_key` or a `fixed_delay` gets five attempts within seconds.
+        With `max_age` alone, any job keeps trying for that long. If you choose the attempts or the backoffs, the other
+        fields take the defaults listed here
       type: object
       additionalProperties: false
       properties:
@@ -3925,6 +3926,7 @@ components:
         job_id: {type: string}
         namespace: {type: string, description: Omitted in the default namespace}
         time_zone: {type: string, example: Europe/Berlin}
+        retry_summary: {type: string, description: 'The attempts that the next execution would get, as in a dry run'}
         next:
           type: array
           items: {$ref: '#/components/schemas/DueInstant'}
@@ -3942,7 +3944,7 @@ components:
       properties:
         job: {type: object, description: 'The job, without its status, timestamps and revision. For a replacement, it shows the current retry or sleep'}
         next: {type: array, items: {type: string, format: date-time}}
-        retry_summary: {type: string, description: 'The retry policy in words, such as `5 attempts over 15 seconds`'}
+        retry_summary: {type: string, description: 'The attempts that the next execution would get if each failed at once, such as `5 attempts over 15 seconds`'}
     JobReceipt:
       type: object
       additionalProperties: true

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.LeaseTerms;
@@ -12,6 +13,9 @@ import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
 import java.time.Duration;
 import java.util.List;
 
@@ -51,6 +55,20 @@ record LeaseFixture(Simulation simulation) {
 
   void create(QueuePlacement placement, JobCommand.CreateJob create) {
     simulation.apply(with(worker("run"), placement, create));
+  }
+
+  /// Creates a job as a request would, with the server's defaults. Without a schedule, it is due
+  /// now.
+  void request(String id, JobValues fields) {
+    JobValues job = fields.copy().set(JobSchema.ID, id);
+    if (JobSchema.SCHEDULES.stream().allMatch(field -> job.get(field) == null)) {
+      job.set(JobSchema.DELAY, Duration.ZERO);
+    }
+    if (job.get(JobSchema.WEBHOOK_URL) == null) {
+      job.complete(JobSchema.QUEUE, () -> "work");
+      job.complete(JobSchema.HANDLER, () -> "run");
+    }
+    simulation.ask(jobs -> jobs.create(new JobDraft(job, null, null, NamespaceName.DEFAULT)));
   }
 
   /// Creates one-time jobs that are due now, and lets the scheduler queue them.

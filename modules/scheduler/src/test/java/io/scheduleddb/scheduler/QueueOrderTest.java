@@ -524,4 +524,51 @@ class QueueOrderTest {
     workers.advance(1);
     assertEquals("z z", keys(2));
   }
+
+  private void createFor(String key, String... handlers) {
+    for (String handler : handlers) {
+      workers.request(
+          key + "-" + jobs++,
+          new JobValues().set(JobSchema.CONCURRENCY_KEY, key).set(JobSchema.HANDLER, handler));
+      workers.advance(1);
+    }
+  }
+
+  @Test
+  void anUnknownHandlerBlocksItsKeyOnlyUnderALimit() {
+    set(FAIR, 0, null);
+    createFor("a", "removed", "removed", "run", "run", "run");
+    createFor("b", "run");
+    assertEquals("a b a", keys(3));
+    set(FAIR, 1, null);
+    assertEquals("", keys(3));
+    set(FAIR, 0, new Queue.Rate(1, Duration.ofSeconds(1)));
+    assertEquals("a", keys(3));
+  }
+
+  @Test
+  void theHandlersOfAKeyShareItsTurnAndKeepTheirOrder() {
+    set(FAIR, 0, null);
+    createFor("a", "z", "z", "y", "x");
+    createFor("b", "x", "x");
+    createFor("c", "x", "x");
+    LeaseRequest request = new LeaseRequest("work", List.of("x", "y", "z"), "w", 4, null);
+    assertEquals(
+        "a-0 b-4 c-6 a-1 b-5 c-7 a-2 a-3",
+        Stream.of(workers.poll(request), workers.poll(request))
+            .flatMap(List::stream)
+            .map(lease -> lease.job().value())
+            .collect(Collectors.joining(" ")));
+  }
+
+  @Test
+  void anUnknownHandlerBlocksItsKeyDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_3;
+    set(FAIR, 0, null);
+    createFor("a", "removed", "run");
+    assertEquals("", keys(3));
+    simulation.format = LogFormat.NEWEST;
+    createFor("a", "run");
+    assertEquals("a a", keys(3));
+  }
 }

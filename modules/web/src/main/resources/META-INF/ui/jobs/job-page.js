@@ -30,7 +30,7 @@ const HISTORY_PAGE_SIZE = 10;
 /** @param {string} id */
 async function load(id) {
   /** @type {[import('./job-api.js').StoredJob, Api.DueInstants, Api.Job[], Api.SettledPage]} */
-  const [stored, { next }, undelivered, { executions: open }] = await Promise.all([
+  const [stored, { next, retry_summary: retries }, undelivered, { executions: open }] = await Promise.all([
     loadJob(id),
     get(`${jobPath(id)}/next?count=5`),
     loadUndeliveredOf(id),
@@ -38,7 +38,7 @@ async function load(id) {
   ]);
   const canLease = stored.settings.has('handler') || stored.settings.has('completion');
   const [failure, leases] = await Promise.all([loadLastFailure(stored.job), canLease ? loadLeases({ job: id }) : []]);
-  return { ...stored, open, failure, next, undelivered, leases };
+  return { ...stored, open, failure, next, retries, undelivered, leases };
 }
 
 /** @param {PageProps} props */
@@ -49,7 +49,7 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
     source.reload();
     history.source.reload();
   };
-  const content = loaded(source, ({ job, settings, schema, open, failure, next, undelivered, leases }) => {
+  const content = loaded(source, ({ job, settings, schema, open, failure, next, retries, undelivered, leases }) => {
     const zone = displayZone(job.time_zone);
     /** @type {Api.Execution[]} */
     const executions = history.source.data?.items ?? [];
@@ -84,7 +84,9 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
         ${history.pager}
       <//>
       <div class="columns">
-        <${Panel} title="Settings"><${JobSettings} job=${job} settings=${settings} schema=${schema} zone=${zone} /><//>
+        <${Panel} title="Settings">
+          <${JobSettings} job=${job} settings=${settings} schema=${schema} zone=${zone} retries=${retries} />
+        <//>
         <div class="stack">
           <${NextExecutions} job=${job} times=${times} zone=${zone} />
           <${Explain} id=${id} zone=${zone} />

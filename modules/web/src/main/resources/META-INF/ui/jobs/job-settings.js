@@ -8,7 +8,6 @@ import { count, dateTime, duration, humanize } from '../lib/format.js';
 import { indent, memberList } from '../lib/json-text.js';
 import { jobLink, query, queuePath } from '../lib/links.js';
 import { describeRule } from './notifications.js';
-import { describeRetries } from './retry-text.js';
 import { describeSchedule } from './schedule-text.js';
 
 /** @import { Field } from '../forms/field-values.js' */
@@ -64,15 +63,15 @@ function valueView(field, json, zone) {
   }
 }
 
-/** @param {import('./job-api.js').StoredJob & {zone: string}} props */
-export function JobSettings({ job, settings, schema, zone }) {
+/** @param {import('./job-api.js').StoredJob & {zone: string, retries: string|undefined}} props */
+export function JobSettings({ job, settings, schema, zone, retries }) {
   const names = [...new Set([...FIELD_ORDER.filter(name => settings.has(name)), ...settings.keys()])];
   /** @type {[string, View][]} */
   const rows = names.filter(name => !SHOWN_ELSEWHERE.includes(name)).map(name => {
     const json = settings.get(name) ?? 'null';
     const field = schema.fields.find(each => each.name === name);
     const view = VIEWS[name]?.(JSON.parse(json), job) ?? valueView(field, json, zone);
-    return [field?.label ?? humanize(name), name === 'retry' ? html`<div>${describeRetries(job)}</div>${view}` : view];
+    return [field?.label ?? humanize(name), name === 'retry' ? html`<div>${retries}</div>${view}` : view];
   });
   const schedule = describeSchedule(job);
   return facts([

@@ -35,14 +35,14 @@ class RetryWarningsTest {
   void aDryRunHasThePolicyInWords() {
     assertHas("5 attempts over 15 seconds", preview(ONCE, "'max_attempts':5").body());
     assertHas(
-        "up to 100 attempts within 1 hour, or until the next scheduled time",
+        "attempts within 1 hour, or until the next scheduled time",
         preview(HOURLY, "'max_attempts':100,'max_age':'1h','until_next_execution':true").body());
   }
 
   @Test
   void fieldsWithoutAnEffectWarn() {
     assertHas("max_age of 1 day isn", warnings(ONCE, "'max_attempts':3,'max_age':'24h'"));
-    assertHas("max_backoff of 1 day isn", warnings(ONCE, "'max_attempts':3,'max_backoff':'24h'"));
+    assertEquals("", warnings(ONCE, "'max_attempts':3,'max_backoff':'24h'"));
     assertHas("max_attempts is 1", warnings(ONCE, "'max_attempts':1,'initial_backoff':'1m'"));
     assertHas("never retried", warnings(ONCE, "'max_age':'0s'"));
     assertHas(
@@ -53,7 +53,10 @@ class RetryWarningsTest {
   @Test
   void followingTheAdviceEndsTheWarnings() {
     String week = "'max_age':'7d'";
-    assertHas("max_attempts to 100, multiplier to 2 and max_backoff to PT7H", warnings(ONCE, week));
+    assertHas(
+        "max_attempts to 100, multiplier to 2 and max_backoff to PT7H",
+        warnings(ONCE, week + ",'max_attempts':9"));
+    assertEquals("", warnings(ONCE, week));
     String advised = week + ",'max_attempts':100,'multiplier':2,'max_backoff':'PT7H'";
     assertEquals("", warnings(ONCE, advised));
     assertHas("within 7 days", preview(ONCE, advised).body());
@@ -101,5 +104,37 @@ class RetryWarningsTest {
           List.of(),
           server.admin.expect(200, "PATCH", "/jobs/patched", patch).headers().allValues("Warning"));
     }
+  }
+
+  private String summaryAfter(String method, String id, String body) {
+    server.admin.expect(200, method, "/jobs/" + id, body);
+    return server.admin.expect(200, "GET", "/jobs/" + id + "/next", "").body();
+  }
+
+  @Test
+  void aPatchOfMaxAgeDerivesTheAttemptsUnlessTheyWereChosen() {
+    server.create("keyed", ONCE + ",'concurrency_key':'k'");
+    assertHas("within 1 hour", summaryAfter("PATCH", "keyed", "{'retry':{'max_age':'1h'}}"));
+    assertHas("within 9 days", summaryAfter("PATCH", "keyed", "{'retry':{'max_age':'9d'}}"));
+    assertHas("5 attempts over", summaryAfter("PATCH", "keyed", "{'retry':{'max_age':null}}"));
+    server.create("chosen", ONCE + ",'retry':{'max_attempts':3}");
+    assertHas("3 attempts over", summaryAfter("PATCH", "chosen", "{'retry':{'max_age':'1h'}}"));
+  }
+
+  @Test
+  void aRepeatedDeclarationKeepsThePolicyOfRelease13AndWarns() {
+    String fields = HOURLY + ",'concurrency_key':'k','retry':{'max_age':";
+    server.create("old", fields + "'20m','max_attempts':5}");
+    String same = job("old", fields + "'20m'}");
+    assertHas("5 attempts over", summaryAfter("PUT", "old", same));
+    assertHas(
+        "reached",
+        server
+            .admin
+            .expect(200, "PUT", "/jobs/old", same)
+            .headers()
+            .allValues("Warning")
+            .toString());
+    assertHas("within 21 minutes", summaryAfter("PUT", "old", job("old", fields + "'21m'}")));
   }
 }

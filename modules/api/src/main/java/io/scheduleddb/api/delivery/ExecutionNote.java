@@ -71,6 +71,14 @@ public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) 
   public static final ExecutionNote<Integer> SHUTDOWNS =
       declare("!shutdowns", NoteType.INTEGER, Lifetime.DELIVERY);
 
+  /// How many of its last leases in a row have expired as they do if the worker crashes.
+  public static final ExecutionNote<Integer> CRASHES =
+      declare("!crashes", NoteType.INTEGER, Lifetime.DELIVERY);
+
+  /// It shares no worker with another execution that has [#CRASHES].
+  public static final ExecutionNote<Boolean> ISOLATED =
+      declare("!isolated", NoteType.FLAG, Lifetime.DELIVERY);
+
   /// The last checkpoint of an execution that has ended without completing.
   public static final ExecutionNote<String> CHECKPOINT =
       declare("!checkpoint", NoteType.TEXT, Lifetime.DELIVERY);

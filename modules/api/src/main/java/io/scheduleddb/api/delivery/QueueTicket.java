@@ -180,6 +180,11 @@ public record QueueTicket(
     return work == null ? null : work.deadline();
   }
 
+  /// Returns the handler that a worker must offer, or an empty text for a call.
+  public String handler() {
+    return work == null ? "" : work.handler();
+  }
+
   /// Returns a copy for the given work.
   public QueueTicket with(@Nullable Work work) {
     return new QueueTicket(job, due, placement, since, asked, stage, tried, work, level, turn);

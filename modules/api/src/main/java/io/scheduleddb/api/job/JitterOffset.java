@@ -9,14 +9,14 @@ import java.time.Duration;
 /// ID, taken as unsigned, modulo the span in milliseconds. The hash first passes through the
 /// MurmurHash3 finalizer (Appleby), so that IDs which differ only in the last digit get distant
 /// offsets. Applying the log depends on this function, so it must never change.
-final class JitterOffset {
+public final class JitterOffset {
   private static final long BASIS = 0xcbf29ce484222325L;
   private static final long PRIME = 0x100000001b3L;
 
   private JitterOffset() {}
 
   /// Returns an offset from zero (inclusive) to `span` (exclusive), in whole milliseconds.
-  static Duration of(JobId id, Duration span) {
+  public static Duration of(JobId id, Duration span) {
     return Duration.ofMillis(Long.remainderUnsigned(hash(id.value()), span.toMillis()));
   }
 

@@ -35,9 +35,13 @@ public record QueuePlacement(@Nullable String queue, int priority, @Nullable Str
     return SHARED_TURN + handler;
   }
 
+  public static boolean isSharedTurn(String key) {
+    return key.startsWith(SHARED_TURN);
+  }
+
   /// Returns the key, or null if it is a [#sharedTurn].
   public @Nullable String jobKey() {
-    return key != null && key.startsWith(SHARED_TURN) ? null : key;
+    return key != null && isSharedTurn(key) ? null : key;
   }
 
   /// Returns a copy with another key.

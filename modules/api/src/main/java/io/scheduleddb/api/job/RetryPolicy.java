@@ -1,10 +1,10 @@
 package io.scheduleddb.api.job;
 
-import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.Invariant;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Defines how failed attempts are retried. The backoff after attempt n is `initialBackoff *
@@ -28,6 +28,12 @@ public record RetryPolicy(
     RetryOn on,
     boolean untilNext,
     boolean afterShutdown) {
+
+  public static final int MOST_ATTEMPTS = 100;
+  public static final Duration LONGEST_BACKOFF = Duration.ofDays(30);
+
+  /// Most of 99 delays are at the limit, and jitter halves them on average.
+  public static final int LONGEST_BACKOFFS_PER_AGE = 25;
 
   /// The defaults for a client that sets only some retry fields: five attempts, a backoff that
   /// doubles from 1 s up to 5 min, and full jitter. A receiver outage of 20 s exhausts these
@@ -61,7 +67,7 @@ public record RetryPolicy(
   }
 
   public RetryPolicy {
-    Invariant.check(maxAttempts >= 1 && maxAttempts <= 100, "max_attempts", maxAttempts);
+    Invariant.check(maxAttempts >= 1 && maxAttempts <= MOST_ATTEMPTS, "max_attempts", maxAttempts);
     Invariant.check(multiplier >= 1 && multiplier <= 100, "multiplier", multiplier);
     Invariant.check(!initialBackoff.isNegative(), "initial_backoff negative", initialBackoff);
     Invariant.check(!maxBackoff.isNegative(), "max_backoff negative", maxBackoff);
@@ -129,50 +135,68 @@ public record RetryPolicy(
     return total;
   }
 
-  /// Returns the policy in words, such as `5 attempts over 15 seconds`. The dashboard has a copy of
-  /// this rule in `retry-text.js`.
+  /// Returns the shortest delay that jitter can leave of a backoff. [#stopsAtNextExecution] keeps
+  /// half, so that a few short delays can't use up the attempts while the receiver is still down.
+  public Duration shortestBackoff(int attempt) {
+    long millis = backoff(attempt).toMillis();
+    return Duration.ofMillis(!jitter ? millis : stopsAtNextExecution() ? millis / 2 : 0);
+  }
+
+  /// Returns the policy for `max_age` alone: the default backoffs, with enough attempts to last
+  /// that long under any jitter. It has no more than that, because a redelivery ignores the age.
   ///
-  /// @param hasNextExecution whether the job has further scheduled times that can end its retries
-  public String summary(boolean hasNextExecution) {
-    if (maxAttempts == 1 || on.causes().isEmpty()) {
-      return "1 attempt, without retries";
+  /// @param maxBackoff is raised if the attempts would otherwise run out
+  public static RetryPolicy lasting(Duration age, Duration maxBackoff, boolean untilNext) {
+    Duration needed = Duration.ofMinutes(age.dividedBy(LONGEST_BACKOFFS_PER_AGE).toMinutes() + 1);
+    Duration longest =
+        Collections.min(List.of(Collections.max(List.of(needed, maxBackoff)), LONGEST_BACKOFF));
+    IntFunction<RetryPolicy> withAttempts =
+        attempts ->
+            new RetryPolicy(
+                attempts,
+                DEFAULT.initialBackoff,
+                DEFAULT.multiplier,
+                longest,
+                true,
+                age,
+                RetryOn.DEFAULT,
+                untilNext,
+                false);
+    RetryPolicy unlimited = withAttempts.apply(MOST_ATTEMPTS);
+    int attempts = 1;
+    for (Duration left = age; left.isPositive() && attempts < MOST_ATTEMPTS; attempts++) {
+      left = left.minus(unlimited.shortestBackoff(attempts));
     }
-    Duration total = totalBackoff();
-    String attempts =
-        maxAge != null && maxAge.compareTo(total) < 0
-            ? "up to " + maxAttempts + " attempts within " + DurationText.approximate(maxAge)
-            : maxAttempts + " attempts over " + DurationText.approximate(total);
-    return attempts
-        + (hasNextExecution && stopsAtNextExecution() ? ", or until the next scheduled time" : "")
-        + (on.causes().contains(RetryOn.USUAL)
-            ? ""
-            : ", only on " + String.join(" or ", on.causes()));
+    return withAttempts.apply(Math.max(attempts, DEFAULT.maxAttempts));
   }
 
-  /// Returns [#summary(boolean)] for a job with this delivery guarantee.
-  public String summary(boolean hasNextExecution, Policies.Guarantee delivery) {
-    boolean isLimited =
-        delivery == Policies.Guarantee.AT_MOST_ONCE && maxAttempts > 1 && !on.causes().isEmpty();
-    return summary(hasNextExecution) + (isLimited ? ", but only while nothing has been sent" : "");
+  /// Returns whether this is a result of [#lasting], for the default or the short policy.
+  public boolean isLasting() {
+    return maxAge != null
+        && (hasTimingOf(lasting(maxAge, DEFAULT.maxBackoff, untilNext))
+            || hasTimingOf(lasting(maxAge, SHORT.maxBackoff, untilNext)));
   }
 
-  /// Returns whether this is [#DEFAULT], apart from `maxAge` and `maxBackoff`.
+  /// Returns whether `other` has the same attempts and backoffs.
+  public boolean hasTimingOf(RetryPolicy other) {
+    return hasTimingBelowLimitOf(other) && maxBackoff.equals(other.maxBackoff);
+  }
+
+  private boolean hasTimingBelowLimitOf(RetryPolicy other) {
+    return maxAttempts == other.maxAttempts
+        && multiplier == other.multiplier
+        && jitter == other.jitter
+        && initialBackoff.equals(other.initialBackoff);
+  }
+
+  /// Returns whether the user has chosen at most `maxAge` and `maxBackoff`.
   public boolean isBasedOnDefault() {
-    return stopsAtNextExecution()
-        && maxAttempts == DEFAULT.maxAttempts
-        && multiplier == DEFAULT.multiplier
-        && jitter == DEFAULT.jitter
-        && initialBackoff.equals(DEFAULT.initialBackoff);
+    return (stopsAtNextExecution() && hasTimingBelowLimitOf(DEFAULT))
+        || (multiplier == DEFAULT.multiplier && isLasting());
   }
 
   /// Returns whether the number and timing of attempts are those of [#DEFAULT].
   public boolean isDefault() {
-    // This runs before every call, so compare the fields instead of allocating a copy.
-    return maxAttempts == DEFAULT.maxAttempts
-        && multiplier == DEFAULT.multiplier
-        && jitter == DEFAULT.jitter
-        && maxAge == null
-        && initialBackoff.equals(DEFAULT.initialBackoff)
-        && maxBackoff.equals(DEFAULT.maxBackoff);
+    return maxAge == null && hasTimingOf(DEFAULT);
   }
 }

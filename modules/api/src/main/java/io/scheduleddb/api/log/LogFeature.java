@@ -137,6 +137,12 @@ public enum LogFeature {
   PASSES(VERSION_1_3),
   /// A lease counts the repeated polls that got it, so that it can end if no poll has delivered it.
   COUNTED_POLLS(VERSION_1_4),
+  /// A queued retry ends at `retry.max_age` if its job has a `misfire_max_age`.
+  EXPIRING_RETRIES(VERSION_1_4),
+  /// Executions whose worker keeps crashing are leased apart from each other.
+  CRASH_ISOLATION(VERSION_1_4),
+  /// A concurrency key without a limit offers its first execution for each handler.
+  HANDLER_TURNS(VERSION_1_4),
 
   /// Jobs have a health, which is reported until the destination has received it. Retries that the
   /// next scheduled time ends have failed, and a namespace has several overflow jobs.

@@ -682,8 +682,8 @@ public final class JobSchema {
               .from(spec -> spec.retry().maxAge())
               .optional(RETRY, 6, 1),
           """
-          No retry is due later than this after the scheduled time. If only this or `max_backoff` \
-          is set, beyond the reach of five quick attempts, the default policy supplies the rest\
+          No retry is due later than this after the scheduled time. Alone, it makes the job keep \
+          trying for that long. With `misfire_max_age`, no retry starts later either\
           """);
 
   public static final JobField<RetryOn> RETRY_ON =

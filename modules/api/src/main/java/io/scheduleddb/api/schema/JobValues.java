@@ -182,7 +182,8 @@ public final class JobValues {
         : new Target.Proof(secret, audience, oauth);
   }
 
-  private RetryPolicy retry() {
+  /// Returns the retry policy, whose fields must be complete.
+  public RetryPolicy retry() {
     Long attempts = get(JobSchema.MAX_ATTEMPTS);
     if (attempts == null) {
       return RetryPolicy.SHORT;

@@ -176,6 +176,11 @@ public interface JobService {
     }
   }
 
+  /// Returns the attempts that a job's next execution would get, in words.
+  ///
+  /// @param next at least two of the job's upcoming scheduled times, or all of them
+  String retrySummary(JobSpec spec, List<Instant> next);
+
   /// The job that a draft would create.
   record Preview(JobSpec spec, Outlook outlook) {}
 

@@ -70,6 +70,10 @@ public interface LeaseStore {
     /// Returns the latest leases of a job's executions, in order of scheduled time.
     List<StoredLease> ofJob(long job);
 
+    /// Returns the first open leases of a namespace's workers that aren't first attempts, in key
+    /// order.
+    List<StoredLease> retries(NamespaceName namespace, int limit);
+
     /// Removes the lease of an execution, if it has one.
     void remove(long job, Instant due);
 

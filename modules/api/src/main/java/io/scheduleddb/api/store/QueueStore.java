@@ -58,6 +58,10 @@ public interface QueueStore {
     /// Returns the key's first tickets at a stage, in [QueueTicket#KEY_ORDER].
     List<QueueTicket> first(String queue, String key, Stage stage, int limit);
 
+    /// Returns the first ticket of each [QueueTicket#handler] that waits for a job's key or for its
+    /// turn, ordered by handler.
+    List<QueueTicket> firstOfEachHandler(String queue, String key, int limit);
+
     /// Returns the queue's next tickets at the stage of `position`.
     List<QueueTicket> after(String queue, TurnStore.Position position, int limit);
 

@@ -95,10 +95,11 @@ final class JobDescription {
         JsonFields.text(job, "webhook_method") + " " + JsonFields.text(job, "webhook_url"));
     line("Handler", JsonFields.text(job, "handler"));
     line("Queue", JsonFields.text(job, "queue"));
-    line("Retries", RetryText.of(job));
+    JsonObject upcoming = upcoming(id, invocation);
+    line("Retries", JsonFields.text(upcoming, "retry_summary"));
     line("Labels", JsonFields.pairs(job, "labels"));
     line("Created", TimeText.local(JsonFields.instant(job, "created_at"), terminal.zone()));
-    next(id, suspended);
+    next(upcoming, suspended);
   }
 
   private static boolean hasLeases(JsonObject job) {
@@ -208,10 +209,17 @@ final class JobDescription {
     }
   }
 
-  private void next(String id, Set<String> suspended) {
-    RequestUrl url = RequestUrl.of("jobs", id, "next").with("count", EXECUTIONS_SHOWN);
+  /// Reads a job's next scheduled times, and the summary of their retries.
+  static JsonObject upcoming(String id, Invocation invocation) {
+    return invocation
+        .server()
+        .get(RequestUrl.of("jobs", id, "next").with("count", EXECUTIONS_SHOWN))
+        .body();
+  }
+
+  private void next(JsonObject upcoming, Set<String> suspended) {
     List<JsonObject> next =
-        JsonFields.objects(invocation.server().get(url).body(), "next").stream()
+        JsonFields.objects(upcoming, "next").stream()
             .filter(each -> !suspended.contains(JsonFields.text(each, "scheduled_at")))
             .toList();
     for (int i = 0; i < next.size(); i++) {

@@ -100,6 +100,20 @@ public final class JobWriteCommands {
             .build();
   }
 
+  private static void printRetries(JsonObject response, Terminal terminal) {
+    if (response.containsKey("retry_summary")) {
+      terminal.say("  retries: " + response.getString("retry_summary"));
+    }
+  }
+
+  private static void printStoredRetries(String id, Invocation invocation) {
+    try {
+      printRetries(JobDescription.upcoming(id, invocation), invocation.terminal());
+    } catch (RefusedException | CliException unreadable) {
+      // The job was created, so the command succeeds even if the API key can't read it.
+    }
+  }
+
   private static int create(JsonObject base, Invocation invocation) {
     JsonObject job = withId(JobFlags.over(base, invocation), invocation);
     Terminal terminal = invocation.terminal();
@@ -107,7 +121,7 @@ public final class JobWriteCommands {
       RequestUrl url = RequestUrl.of("jobs").with("dry_run", true);
       JsonObject preview = invocation.server().send("POST", url, job).body();
       printNextTimes(preview, zoneOf(job, terminal), terminal);
-      terminal.say("  retries: " + RetryText.of(preview.getJsonObject("job")));
+      printRetries(preview, terminal);
       return 0;
     }
     ServerResponse response = invocation.server().send("POST", RequestUrl.of("jobs"), job);
@@ -122,7 +136,7 @@ public final class JobWriteCommands {
         }
         printNextTimes(response.body(), zoneOf(job, terminal), terminal);
         if (job.containsKey("retry")) {
-          terminal.say("  retries: " + RetryText.of(response.body()));
+          printStoredRetries(id, invocation);
         }
       }
       case "name" -> terminal.out().println(id);

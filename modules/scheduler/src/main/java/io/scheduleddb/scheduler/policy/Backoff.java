@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.RetryPolicy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.LongUnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,9 +19,14 @@ public final class Backoff {
   /// faster and faster as the deadline approaches.
   private static final int MAX_SHORTENING_FACTOR = 16;
 
-  private final RandomGenerator random;
+  /// Chooses a number from zero to its argument.
+  private final LongUnaryOperator random;
 
   public Backoff(RandomGenerator random) {
+    this((long max) -> random.nextLong(max + 1));
+  }
+
+  Backoff(LongUnaryOperator random) {
     this.random = random;
   }
 
@@ -35,7 +41,7 @@ public final class Backoff {
 
   /// Returns the delay after the given attempt, extended to the receiver's `Retry-After`.
   Duration after(RetryPolicy policy, int attempt, Attempt.Result result) {
-    long millis = jittered(policy, policy.backoff(attempt).toMillis());
+    long millis = jittered(policy, attempt);
     Duration requestedDelay = result.retryAfter();
     if (requestedDelay == null) {
       return Duration.ofMillis(millis);
@@ -48,11 +54,11 @@ public final class Backoff {
     return Duration.ofMillis(Math.max(millis, Math.min(requestedDelay.toMillis(), max)));
   }
 
-  /// Applies jitter. [RetryPolicy#stopsAtNextExecution] keeps at least half of each delay, so that
-  /// a few short delays can't use up the attempts while the receiver is still down.
-  private long jittered(RetryPolicy policy, long millis) {
-    long min = least(policy, millis);
-    return policy.jitter() ? min + random.nextLong(millis - min + 1) : millis;
+  private long jittered(RetryPolicy policy, int attempt) {
+    long min = policy.shortestBackoff(attempt).toMillis();
+    return policy.jitter()
+        ? min + random.applyAsLong(policy.backoff(attempt).toMillis() - min)
+        : min;
   }
 
   /// Returns a time for one more attempt when the regular `delay` would end after `latest`. The
@@ -62,15 +68,6 @@ public final class Backoff {
     long left = Duration.between(now, latest).toMillis();
     return left * MAX_SHORTENING_FACTOR < delay.toMillis()
         ? null
-        : latest.minusMillis(random.nextLong(left / 4 + 1));
-  }
-
-  /// Returns the shortest delay that can follow a failed attempt.
-  static Duration shortest(RetryPolicy policy, int attempt) {
-    return Duration.ofMillis(least(policy, policy.backoff(attempt).toMillis()));
-  }
-
-  private static long least(RetryPolicy policy, long millis) {
-    return !policy.jitter() ? millis : policy.stopsAtNextExecution() ? millis / 2 : 0;
+        : latest.minusMillis(random.applyAsLong(left / 4));
   }
 }

@@ -189,6 +189,9 @@ public final class DispatchRules {
           ? skip(job, entry, Outcome.FAILED, OverlapRules.RETRIES_ENDED)
           : skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
     }
+    if (RetryRules.hasExpired(job.spec(), entry, now, reader.notes(), reader.leases())) {
+      return skip(job, entry, Outcome.FAILED, RetryRules.EXPIRED);
+    }
     String exclusion = uncertain ? null : exclusion(entry, job);
     if (exclusion != null && !wasTried(entry, job)) {
       return skip(

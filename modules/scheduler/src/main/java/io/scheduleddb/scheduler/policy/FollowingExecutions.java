@@ -5,13 +5,17 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.GraphNode;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.search.SearchDeferredException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +47,38 @@ public record FollowingExecutions(JobStore.Reader reader, DueTimes dueTimes) {
     Instant nominal = now.minus(job.spec().offset());
     Instant next = newest.isAfter(nominal) ? newest : dueTimes.after(job, nominal, 0);
     return next != null && next.isAfter(nominal) ? job.spec().startOf(next) : null;
+  }
+
+  /// Returns the time between a job's next two executions, or null if no scheduled time ends the
+  /// retries of the first.
+  ///
+  /// @param next the job's upcoming scheduled times, if it has any
+  public @Nullable Duration interval(JobSpec spec, List<Instant> next, Instant now) {
+    JobSpec root = spec;
+    if (spec.schedule() instanceof Schedule.After) {
+      Job job = spec.policies().overlap() == Overlap.ALLOW ? null : rootOf(spec);
+      if (job == null) {
+        return null;
+      }
+      root = job.spec();
+    }
+    if (!root.schedule().hasInstants() || root.schedule() instanceof Schedule.FixedDelay) {
+      return null;
+    }
+    List<Instant> times = next.isEmpty() ? dueTimes.next(root, now, 2) : next;
+    return times.size() < 2 ? null : Duration.between(times.get(0), times.get(1));
+  }
+
+  /// Finds the root through a predecessor, because a previewed job isn't stored.
+  private @Nullable Job rootOf(JobSpec dependent) {
+    for (String id : dependent.schedule().predecessors()) {
+      Job predecessor = reader.job(new JobId(id));
+      if (predecessor != null) {
+        GraphNode node = reader.dependencies().node(predecessor.number());
+        return node == null ? predecessor : reader.job(node.root());
+      }
+    }
+    return null;
   }
 
   /// Returns the earliest time at which the run after `due` can reach a dependent job. That run

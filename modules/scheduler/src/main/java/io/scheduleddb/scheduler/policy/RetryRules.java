@@ -11,12 +11,12 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.scheduler.step.StepRecords;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether an attempt ends its execution or is retried.
@@ -26,8 +26,10 @@ import org.jspecify.annotations.Nullable;
 public final class RetryRules {
   private static final int GONE = 410;
 
-  /// How long before its maximum age an execution's last retry is due, so that it starts in time.
-  private static final Duration LAST_RETRY_MARGIN = Duration.ofSeconds(1);
+  /// The reason of the outcome `failed` for a retry that [#hasExpired]. The state machine stores
+  /// it, so a change needs a new log format.
+  public static final String EXPIRED =
+      "not retried, because retry.max_age passed before the retry could start";
 
   private final Backoff backoff;
   private final RecurringRetryRules recurring;
@@ -41,7 +43,7 @@ public final class RetryRules {
       JobStore.Reader store) {
     this.store = store;
     this.backoff = backoff;
-    this.recurring = new RecurringRetryRules(backoff, followers);
+    this.recurring = new RecurringRetryRules(followers);
     this.throttling = throttling;
   }
 
@@ -65,39 +67,29 @@ public final class RetryRules {
       return end(error, null);
     }
     int failures = throttling.failures(entry, result);
-    SlotEntry run = recurring.boundingRun(spec, entry);
-    RecurringRetryRules.Next next =
-        run != null
-            ? recurring.next(spec, entry, run, failures, result)
-            : new RecurringRetryRules.Next(backoff.next(spec.retry(), failures, result), null);
-    Instant at = next.at();
-    if (at == null) {
-      return end(error, next.reason());
-    }
-    Instant last = lastRetry(spec.retry(), entry);
-    if (last == null ? !isTooOld(at, spec.retry(), entry, store.notes()) : at.isBefore(last)) {
-      return new Verdict.Retry(at);
-    }
-    Duration requested = Objects.requireNonNullElse(result.retryAfter(), Duration.ZERO);
-    // Without the margin, a node whose clock is slightly behind would repeat the last retry.
-    Instant earliest = result.endedAt().plus(requested).plus(LAST_RETRY_MARGIN);
-    return last != null && earliest.isBefore(last)
-        ? new Verdict.Retry(last)
-        : end(
-            error,
-            result.retryAfter() == null
-                ? null
-                : "not retried, because the requested delay ends after retry.max_age");
+    RetryPlanner.Successor successor = recurring.successor(spec, entry, result.endedAt());
+    return switch (planner(spec, entry).next(failures, result, successor)) {
+      case RetryPlanner.Next.Retry(Instant at) -> new Verdict.Retry(at);
+      case RetryPlanner.Next.Stop(var reason) ->
+          end(error, reason != null ? reason : shortDefaultRemedy(spec));
+    };
   }
 
-  /// Returns the time to which a backoff is shortened if it would exceed the maximum age. The
-  /// default backoffs triple, so giving up instead could leave most of that age unused. Returns
-  /// null if no maximum age applies, or if the user chose the backoffs.
-  private @Nullable Instant lastRetry(RetryPolicy policy, SlotEntry entry) {
-    return policy.maxAge() != null
-            && policy.isBasedOnDefault()
-            && !entry.cause().origin().isRedeliveryOrBackfill()
-        ? startOfAge(entry, store.notes()).plus(policy.maxAge()).minus(LAST_RETRY_MARGIN)
+  private RetryPlanner planner(JobSpec spec, SlotEntry entry) {
+    return new RetryPlanner(spec, expiry(spec.retry(), entry, store.notes()), backoff);
+  }
+
+  /// Explains why a job has given up within seconds, if it didn't ask for that.
+  private static @Nullable String shortDefaultRemedy(JobSpec spec) {
+    String field =
+        spec.placement().key() != null
+            ? "concurrency_key"
+            : spec.schedule() instanceof Schedule.FixedDelay ? "fixed_delay" : null;
+    return field != null
+            && spec.retry().hasTimingOf(RetryPolicy.SHORT)
+            && spec.retry().maxAge() == null
+        ? "a job with a %s gets only %d quick attempts by default; to keep trying, set retry.max_age"
+            .formatted(field, RetryPolicy.SHORT.maxAttempts())
         : null;
   }
 
@@ -109,8 +101,8 @@ public final class RetryRules {
             ? spec.retry().shortened()
             : spec.retry();
     int failures = failuresWith(entry, now);
-    Instant last = lastRetry(policy, entry);
-    Instant earliestRetry = yields ? now : now.plus(Backoff.shortest(policy, failures));
+    Instant last = planner(spec, entry).lastRetry();
+    Instant earliestRetry = yields ? now : now.plus(policy.shortestBackoff(failures));
     return spec.policies().delivery() == Guarantee.AT_MOST_ONCE
         || !spec.retry().on().includes(ErrorType.WORK_FAILED, 0)
         || failures >= policy.maxAttempts()
@@ -141,15 +133,39 @@ public final class RetryRules {
         : OAuthClient.of(job.spec().target(), store.queues().queue(queue)) != null;
   }
 
-  /// Returns whether an attempt at `at` exceeds the policy's maximum age. Backfills and
-  /// redeliveries are exempt, because the age is measured from the scheduled time, which for them
-  /// is already long past. After a suspension, the age is measured from its end.
+  /// Returns whether an attempt at `at` exceeds the policy's maximum age.
   public static boolean isTooOld(
       Instant at, RetryPolicy policy, SlotEntry entry, NoteStore.Reader notes) {
-    return policy.maxAge() != null
-        && !entry.cause().origin().isRedeliveryOrBackfill()
-        && at.isAfter(entry.due().plus(policy.maxAge()))
-        && at.isAfter(startOfAge(entry, notes).plus(policy.maxAge()));
+    Instant expiry = expiry(policy, entry, notes);
+    return expiry != null && at.isAfter(expiry);
+  }
+
+  /// Returns whether a pending retry must be dropped instead of starting at `now`.
+  public static boolean hasExpired(
+      JobSpec spec, SlotEntry entry, Instant now, NoteStore.Reader notes, LeaseStore.View leases) {
+    Instant deadline = startDeadline(spec, entry, notes, leases);
+    return deadline != null && now.isAfter(deadline);
+  }
+
+  /// Returns the last time at which a pending retry may start, or null if it may be late. Only
+  /// `misfire_max_age` shows that late work is unwanted. A resumed attempt is no retry.
+  public static @Nullable Instant startDeadline(
+      JobSpec spec, SlotEntry entry, NoteStore.Reader notes, LeaseStore.View leases) {
+    return spec.policies().misfireMaxAge() != null
+            && entry.attempt() > ShutdownReturns.beforeBudget(notes, entry) + 1
+            && !leases.isSuspended(entry)
+        ? expiry(spec.retry(), entry, notes)
+        : null;
+  }
+
+  /// Returns when the maximum age ends, or null. Backfills and redeliveries are exempt, because the
+  /// age is measured from the scheduled time, which for them is already long past. After a
+  /// suspension, the age is measured from its end.
+  private static @Nullable Instant expiry(
+      RetryPolicy policy, SlotEntry entry, NoteStore.Reader notes) {
+    return policy.maxAge() == null || entry.cause().origin().isRedeliveryOrBackfill()
+        ? null
+        : startOfAge(entry, notes).plus(policy.maxAge());
   }
 
   private static Instant startOfAge(SlotEntry entry, NoteStore.Reader notes) {

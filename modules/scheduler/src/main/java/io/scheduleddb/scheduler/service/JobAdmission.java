@@ -3,6 +3,8 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.CallSender;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
@@ -116,6 +118,11 @@ public final class JobAdmission {
     return spec;
   }
 
+  /// Like [#spec(JobDraft,Instant)], for a draft that replaces `stored`.
+  JobSpec spec(JobDraft draft, @Nullable Job stored, Instant now) {
+    return defaults.keepStoredRetry(draft, spec(draft, now), stored);
+  }
+
   /// Returns the warnings about a draft.
   List<String> warnings(JobDraft draft, Instant now) {
     List<String> warnings = new ArrayList<>(retryWarnings(draft, now));
@@ -154,7 +161,8 @@ public final class JobAdmission {
       return List.of();
     }
     try {
-      JobSpec spec = spec(draft, now);
+      JobId id = draft.get(JobSchema.MAX_AGE) == null ? null : draft.id();
+      JobSpec spec = spec(draft, id == null ? null : commandClient.reader().job(id), now);
       return new RetryWarnings(draft, spec).find(dueTimes.next(spec, now, WARNING_TIMES), now);
     } catch (ProblemException e) {
       return List.of(); // The request that stores the draft reports the problem.

@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -7,6 +9,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
@@ -94,13 +97,54 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
         && (backoff == null || backoff.compareTo(SHORT_LONGEST) > 0);
   }
 
-  /// Completes the retry policy. A job without retry settings retries long enough to outlast an
-  /// outage of the receiver. A job with a limited concurrency key or a fixed delay gets the short
-  /// default policy instead, because long retries would block the following executions for days.
+  private boolean holdsBackOthers(JobValues all) {
+    return hasLimitedKey(all) || all.get(JobSchema.FIXED_DELAY) != null;
+  }
+
+  /// Returns `max_age` if it is the only timing field, and otherwise null.
+  private static @Nullable Duration ageAlone(JobValues all) {
+    Duration age = all.get(JobSchema.MAX_AGE);
+    return age != null
+            && JobSchema.RETRY_TIMING.stream()
+                .allMatch(field -> field == JobSchema.MAX_AGE || all.get(field) == null)
+        ? age
+        : null;
+  }
+
+  /// Returns `spec` with the stored retry policy if release 1.3 derived that from the same fields,
+  /// so that repeating a declaration changes nothing.
+  JobSpec keepStoredRetry(JobDraft draft, JobSpec spec, @Nullable Job stored) {
+    if (stored == null || ageAlone(draft.values()) == null) {
+      return spec;
+    }
+    JobValues all = draft.values().copy();
+    completeAttempts(all);
+    return all.retry().equals(stored.spec().retry())
+        ? spec.copy(it -> it.retry = all.retry())
+        : spec;
+  }
+
   private void completeRetry(JobValues all) {
+    Duration age = ageAlone(all);
+    if (age == null) {
+      completeAttempts(all);
+      return;
+    }
+    // A long backoff would keep the other executions waiting after the outage has ended.
+    RetryPolicy standard = holdsBackOthers(all) ? RetryPolicy.SHORT : RetryPolicy.DEFAULT;
+    all.complete(JobSchema.UNTIL_NEXT_EXECUTION, () -> true);
+    all.complete(
+        RetryPolicy.lasting(
+            age, standard.maxBackoff(), all.get(JobSchema.UNTIL_NEXT_EXECUTION, true)));
+  }
+
+  /// Completes a policy with a fixed number of attempts. A job without retry settings retries long
+  /// enough to outlast an outage of the receiver. A job with a limited concurrency key or a fixed
+  /// delay gets the short policy, because long retries would block the following executions for
+  /// days.
+  private void completeAttempts(JobValues all) {
     Integer attempts = options.maxAttempts();
-    boolean longRetries =
-        attempts == null && !hasLimitedKey(all) && all.get(JobSchema.FIXED_DELAY) == null;
+    boolean longRetries = attempts == null && !holdsBackOthers(all);
     if (longRetries && suitsDefaultRetries(all)) {
       all.complete(RetryPolicy.DEFAULT);
       all.complete(JobSchema.UNTIL_NEXT_EXECUTION, () -> true);

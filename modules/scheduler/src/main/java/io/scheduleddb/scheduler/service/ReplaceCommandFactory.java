@@ -36,7 +36,7 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes, JobStore
   /// @throws ProblemException if a field is invalid
   JobCommand.ReplaceJob replacement(
       JobDraft draft, @Nullable Job stored, Instant from, @Nullable TraceContext trace) {
-    JobSpec spec = keepStoredSchedule(draft, admission.spec(draft, from), stored);
+    JobSpec spec = keepStoredSchedule(draft, admission.spec(draft, stored, from), stored);
     boolean dueAsBefore = stored != null && spec.isDueAs(stored.spec());
     MisfireRules.@Nullable Overdue overdue =
         stored == null || dueAsBefore

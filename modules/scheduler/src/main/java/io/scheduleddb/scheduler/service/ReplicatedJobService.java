@@ -43,7 +43,9 @@ import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.policy.DependencyRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.ExecutionTimes;
+import io.scheduleddb.scheduler.policy.FollowingExecutions;
 import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.policy.RetrySummary;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.statemachine.UniqueJobs;
 import java.time.Duration;
@@ -560,6 +562,12 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public Outlook outlook(Job job, int count) {
     return outlook(job.spec(), count == 0 ? List.of() : upcoming(job, count));
+  }
+
+  @Override
+  public String retrySummary(JobSpec spec, List<Instant> next) {
+    return RetrySummary.of(
+        spec, new FollowingExecutions(reader, dueTimes).interval(spec, next, clock.instant()));
   }
 
   private static Outlook outlook(JobSpec spec, List<Instant> next) {

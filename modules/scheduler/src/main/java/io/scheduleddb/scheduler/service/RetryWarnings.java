@@ -11,6 +11,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.scheduler.policy.RetrySummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the parts of a retry policy that won't do what the request suggests.
 final class RetryWarnings {
-  private static final Duration LONGEST_BACKOFF = Duration.ofDays(30);
 
   private final JobDraft draft;
   private final JobSpec spec;
@@ -85,9 +85,7 @@ final class RetryWarnings {
         IntStream.range(1, next.size())
             .mapToObj(i -> Duration.between(next.get(i - 1), next.get(i)))
             .toList();
-    return Stream.of(maxAge(gaps, now), maxBackoff(), skippedRuns(gaps))
-        .filter(Objects::nonNull)
-        .toList();
+    return Stream.of(maxAge(gaps, now), skippedRuns(gaps)).filter(Objects::nonNull).toList();
   }
 
   private boolean listsOnlyImpossibleFailures() {
@@ -132,43 +130,36 @@ final class RetryWarnings {
     }
     if (policy.stopsAtNextExecution()
         && !gaps.isEmpty()
+        && !(spec.schedule() instanceof Schedule.FixedDelay)
         && age.compareTo(Collections.max(gaps)) > 0) {
       return field
           + " isn't reached, because retries stop at the next scheduled time; to continue, set retry.until_next_execution to false and overlap_policy to allow";
     }
     Duration calls = spec.target().timeout().multipliedBy(policy.maxAttempts() - 1L);
-    return age.compareTo(policy.totalBackoff().plus(calls)) > 0
-        ? field + isNotReached() + remedy(age)
+    // Whoever leaves the attempts to the defaults expects them to last under any jitter.
+    Duration backoffs = policy.totalBackoff().dividedBy(policy.isBasedOnDefault() ? 2 : 1);
+    return age.compareTo(backoffs.plus(calls)) > 0
+        ? "%s isn't reached, because the policy gives %s%s; %s"
+            .formatted(
+                field,
+                RetrySummary.of(spec, null),
+                policy.isBasedOnDefault() ? ", of which jitter removes up to half" : "",
+                remedy(age))
         : null;
   }
 
   /// Returns settings that reach `age`. More attempts alone can shorten the retries, because
   /// setting `max_attempts` changes the defaults of the other fields.
   private String remedy(Duration age) {
-    // Most of 99 delays are at the limit, and jitter halves them on average.
-    Duration backoff = age.dividedBy(25);
+    Duration backoff = age.dividedBy(RetryPolicy.LONGEST_BACKOFFS_PER_AGE);
     Duration rounded =
         backoff.toHours() > 0
             ? Duration.ofHours(backoff.toHours() + 1)
             : Duration.ofMinutes(backoff.toMinutes() + 1);
     Duration longest = Collections.max(List.of(rounded, policy.initialBackoff()));
-    return longest.compareTo(LONGEST_BACKOFF) > 0
+    return longest.compareTo(RetryPolicy.LONGEST_BACKOFF) > 0
         ? "lower it"
         : "to reach it, set max_attempts to 100, multiplier to 2 and max_backoff to " + longest;
-  }
-
-  private @Nullable String maxBackoff() {
-    return isChosen(JobSchema.MAX_BACKOFF)
-            && policy.backoff(policy.maxAttempts() - 1).compareTo(policy.maxBackoff()) < 0
-        ? "retry.max_backoff of "
-            + DurationText.of(policy.maxBackoff())
-            + isNotReached()
-            + "raise retry.max_attempts and retry.multiplier"
-        : null;
-  }
-
-  private String isNotReached() {
-    return " isn't reached, because the policy gives %s; ".formatted(policy.summary(false));
   }
 
   private @Nullable String skippedRuns(List<Duration> gaps) {
@@ -189,7 +180,7 @@ final class RetryWarnings {
         };
     return skips
         ? "retries (%s) can make the job skip later runs, which are %s apart; set retry.until_next_execution, or overlap_policy allow"
-            .formatted(policy.summary(false), DurationText.approximate(gap))
+            .formatted(RetrySummary.of(spec, null), DurationText.approximate(gap))
         : null;
   }
 }

@@ -99,6 +99,7 @@ final class LeaseTransitions {
   static void recordPass(Job job, StoredLease lease, ApplyContext context) {
     Attempt pass = attempt(lease, null, null, null, null, context);
     context.counts().suspended(job, pass);
+    CrashIsolation.clear(lease, context);
     if (context.has(LogFeature.PASSES)) {
       Passes passes =
           context
@@ -132,7 +133,12 @@ final class LeaseTransitions {
     Verdict effective =
         stopped
             ? new Verdict.Final(Outcome.CANCELLED, Leases.stopReason(lease))
-            : atMostOnce(verdict, phase, entry, context);
+            : atMostOnce(
+                CrashIsolation.leaseEnded(
+                    job, entry, lease, phase == Phase.EXPIRED, verdict, context),
+                phase,
+                entry,
+                context);
     if (effective instanceof Verdict.Retry
         || (attempt.result().errorType() != null && lease.progress().checkpoint() != null)) {
       context.writer().leases().put(lease.in(phase));

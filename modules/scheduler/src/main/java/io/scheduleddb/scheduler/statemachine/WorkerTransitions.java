@@ -17,11 +17,9 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.step.ResumableHandlers;
-import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.scheduler.coordination.ExecutionInputs;
 import io.scheduleddb.scheduler.coordination.Inbox;
-import io.scheduleddb.scheduler.policy.HoldProbes;
 import io.scheduleddb.scheduler.policy.Reservations;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
@@ -33,12 +31,10 @@ import io.scheduleddb.scheduler.step.StepState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -92,15 +88,13 @@ public final class WorkerTransitions {
     int allowed = Math.min(request.max(), limits.allowed(context.now()));
     long characters = 0;
     KeyPromoter promoter = new KeyPromoter(request.queue(), context);
-    PriorityQueue<QueueTicket> ready = new PriorityQueue<>(QueueTicket.ORDER);
-    if (allowed > 0) {
-      ready.addAll(candidates(request, allowed, context));
-    }
+    CrashIsolation isolation = new CrashIsolation(request, context);
+    ReadyTickets ready = new ReadyTickets(request, context);
     Reservations reservations = Reservations.in(context.writer());
     WriteBudget budget = context.writer().writeBudget();
     long reserved = 0;
-    for (int left = allowed; left > 0 && !ready.isEmpty(); left--) {
-      QueueTicket ticket = ready.remove();
+    for (int left = allowed; left > 0 && ready.hasNext(left); left--) {
+      QueueTicket ticket = ready.next();
       Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
       if (budget.isLimited()
           && !budget.minus(reserved).allowsStart(reservations.isPreferred(job, ticket))) {
@@ -112,7 +106,8 @@ public final class WorkerTransitions {
       if (entry == null
           || entry.state() != QUEUED
           || ChildStarts.stop(job, entry, context)
-          || !promoter.canStart(ticket)) {
+          || !promoter.canStart(ticket)
+          || !isolation.admits(job, entry, ticket)) {
         continue;
       }
       boolean hasSteps =
@@ -133,13 +128,7 @@ public final class WorkerTransitions {
       }
       StoredLease lease = lease(job, entry, ticket, command, context);
       if (lease != null) {
-        for (QueueTicket next : promoter.started(ticket, context.now())) {
-          if (next.work() == null) {
-            context.free(next.placement());
-          } else if (request.handlers().contains(next.work().handler())) {
-            ready.add(next);
-          }
-        }
+        ready.update(promoter.started(ticket, context.now()));
         if (!mayHaveInputs || !RefusedSteps.snoozeAgain(lease, context)) {
           reserved += budget.isLimited() ? reservations.of(job) : 0;
           characters += size + Objects.toString(lease.progress().checkpoint(), "").length();
@@ -152,26 +141,6 @@ public final class WorkerTransitions {
     QuotaLine.polled(limits, taken.size(), context);
     context.offer(request.queue());
     return new Reply.LeasesTaken(taken);
-  }
-
-  /// Returns the front of the queue and, if the budget may not last for it, the preferred tickets.
-  private static Collection<QueueTicket> candidates(
-      LeaseRequest request, int limit, ApplyContext context) {
-    JobStore.Writer writer = context.writer();
-    WriteBudget budget = writer.writeBudget();
-    List<QueueTicket> front =
-        budget.isHeld()
-            ? new HoldProbes(writer.leases(), writer.statistics())
-                .front(request, limit, context.now())
-            : writer.leases().ready(request.queue(), request.handlers(), limit);
-    if (!budget.isHeld()
-        && budget.minus((long) limit * Reservations.ATTEMPT_BYTES).allowsStart(false)) {
-      return front;
-    }
-    Stream<QueueTicket> preferred =
-        Reservations.in(writer)
-            .preferred(request, LeaseRequest.MAX_LEASES, writer.leases(), writer::job);
-    return Stream.concat(front.stream(), preferred).distinct().toList();
   }
 
   private static int stepBytes(SlotEntry entry, ApplyContext context) {
@@ -191,7 +160,7 @@ public final class WorkerTransitions {
       LeaseCommand.TakeLeases command,
       ApplyContext context) {
     if (!(job.spec().target() instanceof Target.Worker target)
-        || QueuePromoter.missIfTooOld(job, entry, ticket, context)) {
+        || QueuePromoter.endIfTooOld(job, entry, ticket, context)) {
       return null;
     }
     LeaseRequest request = command.request();

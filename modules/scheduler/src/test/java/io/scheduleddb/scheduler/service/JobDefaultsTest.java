@@ -1,6 +1,8 @@
 package io.scheduleddb.scheduler.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.RetryPolicy;
@@ -16,7 +18,6 @@ import org.junit.jupiter.api.Test;
 /// A retry policy that sets only limits takes the rest from the job's default policy.
 class JobDefaultsTest {
   private static final Duration DAY = Duration.ofDays(1);
-  private static final String SHORT = "5 attempts over 15 seconds";
 
   private static RetryPolicy policy(JobValues values) {
     var notifications =
@@ -38,28 +39,25 @@ class JobDefaultsTest {
 
   @Test
   void longLimitsKeepTheDefaultPolicy() {
-    assertEquals(
-        "up to 14 attempts within 1 day, or until the next scheduled time",
-        policy(age(DAY)).summary(true));
-    assertEquals("14 attempts over 6 hours", policy(backoff(Duration.ofHours(1))).summary(false));
+    assertTrue(policy(age(DAY)).hasTimingOf(RetryPolicy.DEFAULT));
+    assertTrue(policy(age(DAY)).stopsAtNextExecution());
+    assertTrue(policy(backoff(Duration.ofHours(1))).isBasedOnDefault());
     assertEquals(RetryPolicy.DEFAULT, policy(backoff(DAY)));
     assertEquals(RetryPolicy.DEFAULT, policy(new JobValues()));
   }
 
   @Test
   void retriesCanStillContinuePastTheNextExecution() {
-    assertEquals(
-        "up to 14 attempts within 1 day",
-        policy(age(DAY).set(JobSchema.UNTIL_NEXT_EXECUTION, false)).summary(true));
-    assertEquals(
-        SHORT, policy(backoff(DAY).set(JobSchema.UNTIL_NEXT_EXECUTION, false)).summary(true));
+    RetryPolicy policy = policy(age(DAY).set(JobSchema.UNTIL_NEXT_EXECUTION, false));
+    assertTrue(policy.isLasting());
+    assertFalse(policy.stopsAtNextExecution());
+    assertEquals(5, policy(backoff(DAY).set(JobSchema.UNTIL_NEXT_EXECUTION, false)).maxAttempts());
   }
 
   @Test
-  void shortLimitsOtherFieldsAndLimitedKeysKeepFiveAttempts() {
-    assertEquals(SHORT, policy(age(Duration.ofSeconds(15))).summary(true));
-    assertEquals(SHORT, policy(backoff(Duration.ofSeconds(8))).summary(true));
-    assertEquals(SHORT, policy(age(DAY).set(JobSchema.MULTIPLIER, 2.0)).summary(true));
-    assertEquals(SHORT, policy(age(DAY).set(JobSchema.CONCURRENCY_KEY, "k")).summary(true));
+  void aShortBackoffOtherFieldsAndLimitedKeysKeepFiveAttempts() {
+    assertEquals(5, policy(backoff(Duration.ofSeconds(8))).maxAttempts());
+    assertTrue(policy(age(DAY).set(JobSchema.MULTIPLIER, 2.0)).hasTimingOf(RetryPolicy.SHORT));
+    assertEquals(RetryPolicy.SHORT, policy(new JobValues().set(JobSchema.CONCURRENCY_KEY, "k")));
   }
 }

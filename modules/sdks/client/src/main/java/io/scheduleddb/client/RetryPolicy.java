@@ -21,9 +21,10 @@ public final class RetryPolicy {
   private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
   /**
-   * Creates a policy of five attempts, with a backoff that starts at one second and doubles. If you
-   * set only a {@link #maxAge} or {@link #maxBackoff} that these attempts can't reach, the other
-   * values are those of a job without a policy.
+   * Creates a policy of five attempts, with a backoff that starts at one second and doubles. With
+   * only a {@link #maxAge}, the job instead keeps trying for that long. With only a {@link
+   * #maxBackoff} that these attempts can't reach, the other values are those of a job without a
+   * policy.
    */
   public RetryPolicy() {}
 
@@ -47,7 +48,7 @@ public final class RetryPolicy {
     return set("max_backoff", pause.toString());
   }
 
-  /** Sets how long after the scheduled time a retry may still start. */
+  /** Sets how long after the scheduled time a retry may still be due. */
   public RetryPolicy maxAge(Duration age) {
     return set("max_age", age.toString());
   }

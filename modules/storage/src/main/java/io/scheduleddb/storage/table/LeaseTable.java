@@ -34,6 +34,10 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
           + "INDEXED BY lease_by_kind WHERE (job, due) > (?1, ?2) AND job <= ?3 AND lease_kind = ";
   private static final String OPEN =
       OF_KIND + "0 UNION ALL " + OF_KIND + "1 ORDER BY job, due LIMIT ?4";
+  private static final String RETRIES =
+      SELECT
+          + "INDEXED BY lease_by_kind WHERE lease_kind = 1 AND job BETWEEN ? AND ? AND attempt > 1"
+          + " ORDER BY job, due LIMIT ?";
   private static final String COUNT_OF_WORKERS =
       """
       SELECT count(*) FROM (SELECT 1 FROM slot_entry INDEXED BY lease_by_kind
@@ -111,6 +115,12 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
   @Override
   public List<StoredLease> ofJob(long job) {
     return all(session.sql(BY_JOB).number(job));
+  }
+
+  @Override
+  public List<StoredLease> retries(NamespaceName namespace, int limit) {
+    JobNumbers jobs = JobNumbers.of(namespace, session);
+    return all(session.sql(RETRIES).number(jobs.first()).number(jobs.last()).number(limit));
   }
 
   private List<StoredLease> all(SqlStatement query) {

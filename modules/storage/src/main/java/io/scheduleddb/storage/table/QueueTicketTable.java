@@ -47,6 +47,10 @@ public final class QueueTicketTable implements QueueStore.Writer {
           + "INDEXED BY ticket_ready WHERE stage = 5 AND queue = ? AND handler = ?"
           + " AND (level, rank, job, due) <= (?, ?, ?, ?) ORDER BY level, rank, job, due LIMIT ?";
 
+  private static final String NEXT_HANDLER =
+      ExecutionRows.SELECT
+          + "INDEXED BY ticket_by_handler WHERE stage IN (1, 7) AND key >= char(1) AND queue = ? AND key = ?"
+          + " AND ifnull(handler, '') >= ? ORDER BY ifnull(handler, ''), level, since, job, due LIMIT 1";
   private static final String DEADLINES =
       ExecutionRows.SELECT
           + "WHERE deadline <= ? AND "
@@ -141,6 +145,17 @@ public final class QueueTicketTable implements QueueStore.Writer {
     List<QueueTicket> last =
         all(session.sql(LAST_WITH_KEY).text(queue).text(key).number(EnumCodes.STAGE.of(stage)));
     return last.isEmpty() ? null : last.getFirst();
+  }
+
+  @Override
+  public List<QueueTicket> firstOfEachHandler(String queue, String key, int limit) {
+    List<QueueTicket> found = new ArrayList<>();
+    String from = "";
+    while (found.size() < limit
+        && found.addAll(all(session.sql(NEXT_HANDLER).text(queue).text(key).text(from)))) {
+      from = found.getLast().handler() + '\1';
+    }
+    return found;
   }
 
   /// Merges the handlers' tickets. Once `limit` are found, only tickets ahead of the last are read.

@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.IdempotencyKey;
@@ -217,6 +218,11 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   @Override
   public Outlook outlook(Job job, int count) {
     return jobs.all().outlook(job, count);
+  }
+
+  @Override
+  public String retrySummary(JobSpec spec, List<Instant> next) {
+    return jobs.all().retrySummary(spec, next);
   }
 
   @Override

@@ -3,18 +3,24 @@ package io.scheduleddb.web.job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.web.json.MergePatch;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Handles the policies whose defaults depend on other fields. A job's representation shows them
 /// resolved, so a patch would otherwise take them for the user's choice.
 public final class PolicyPatch {
   /// The fields that give a job the short retry policy by default.
   private static final List<String> SHORTEN_RETRIES = List.of("concurrency_key", "fixed_delay");
+
+  private static final String MAX_AGE = JobSchema.MAX_AGE.name();
+  private static final String UNTIL_NEXT = JobSchema.UNTIL_NEXT_EXECUTION.name();
 
   private PolicyPatch() {}
 
@@ -29,6 +35,46 @@ public final class PolicyPatch {
     if (shortensRetries(patch, spec) && job.get(JobSchema.RETRIES) instanceof Map<?, ?> retry) {
       JobSchema.RETRY_TIMING.forEach(field -> retry.remove(field.name()));
     }
+    if (patch.get(JobSchema.RETRIES) instanceof Map<?, ?> changes
+        && changesOnlyAge(changes, spec.retry())
+        && hasDefaultAttempts(spec)
+        && job.get(JobSchema.RETRIES) instanceof Map<?, ?> stored) {
+      Map<Object, Object> retry = new LinkedHashMap<>(stored);
+      attemptFields().forEach(retry::remove);
+      if (JobPatch.JSON_NULL.equals(changes.get(MAX_AGE))) {
+        retry.remove(UNTIL_NEXT);
+      } else if (spec.retry().isLasting()) {
+        retry.putIfAbsent(UNTIL_NEXT, "false");
+      }
+      job.put(JobSchema.RETRIES, retry);
+    }
+  }
+
+  /// Returns whether a patch changes how long a job keeps trying, but not its attempts or backoffs.
+  private static boolean changesOnlyAge(Map<?, ?> changes, RetryPolicy before) {
+    boolean setsAge =
+        changes.containsKey(MAX_AGE) && !JobPatch.JSON_NULL.equals(changes.get(MAX_AGE));
+    return attemptFields().noneMatch(changes::containsKey)
+        && (setsAge
+            || (before.isLasting()
+                && (changes.containsKey(MAX_AGE) || changes.containsKey(UNTIL_NEXT))));
+  }
+
+  private static Stream<String> attemptFields() {
+    return JobSchema.RETRY_TIMING.stream()
+        .map(JobField::name)
+        .filter(name -> !name.equals(MAX_AGE));
+  }
+
+  private static boolean hasDefaultAttempts(JobSpec spec) {
+    RetryPolicy policy = spec.retry();
+    return policy.isLasting()
+        || (policy.hasTimingOf(RetryPolicy.DEFAULT) && policy.stopsAtNextExecution())
+        || (policy.hasTimingOf(RetryPolicy.SHORT) && hasShortDefault(spec));
+  }
+
+  private static boolean hasShortDefault(JobSpec spec) {
+    return JobSchema.CONCURRENCY_KEY.of(spec) != null || JobSchema.FIXED_DELAY.of(spec) != null;
   }
 
   /// Returns `draft` with the rule of the default retry policy that its values no longer imply
@@ -57,8 +103,7 @@ public final class PolicyPatch {
 
   private static boolean shortensRetries(Map<String, Object> patch, JobSpec spec) {
     return spec.retry().isDefault()
-        && JobSchema.CONCURRENCY_KEY.of(spec) == null
-        && JobSchema.FIXED_DELAY.of(spec) == null
+        && !hasShortDefault(spec)
         && SHORTEN_RETRIES.stream().anyMatch(name -> SchedulePatch.isSet(patch, name));
   }
 }

@@ -7,11 +7,14 @@ import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -25,9 +28,23 @@ import org.jspecify.annotations.Nullable;
 /// turns][Queue#takesTurns], it promotes one at a time, and none while its rate limit is exhausted.
 /// The front of a queue therefore has only tickets that can start, and is read without scanning the
 /// keys. In a fair queue, a promoted ticket joins the back of the round.
+///
+/// A key without a limit promises no order, so it promotes one ticket for each handler, and a
+/// handler without a worker blocks no other. These tickets share the key's turn: when one starts,
+/// those behind it return to the back of the round.
 public final class KeyPromoter {
   /// The maximum number of earlier executions with the same key that [#hasEarlierExecution] checks.
   private static final int MAX_EARLIER_CHECKED = 16;
+
+  /// The most handlers that one key offers at a time. Each start moves all of their tickets.
+  private static final int MAX_HANDLERS = 16;
+
+  /// How a start has changed the other tickets of its key.
+  ///
+  /// @param demoted the tickets as they were before. They may have been promoted again
+  public record Succession(List<QueueTicket> demoted, List<QueueTicket> promoted) {
+    static final Succession NONE = new Succession(List.of(), List.of());
+  }
 
   private final Queue queue;
   private final ApplyContext context;
@@ -47,7 +64,7 @@ public final class KeyPromoter {
     String jobKey = waiting.placement().jobKey();
     String key =
         jobKey == null && queue.order().fair()
-            ? QueuePlacement.sharedTurn(waiting.work() == null ? "" : waiting.work().handler())
+            ? QueuePlacement.sharedTurn(waiting.handler())
             : jobKey;
     int level =
         queue.order().strictPriority()
@@ -65,7 +82,7 @@ public final class KeyPromoter {
 
   /// Promotes what the key allows, and returns those tickets.
   List<QueueTicket> promote(String key) {
-    if (queue.order().strictPriority()) {
+    if (queue.order().strictPriority() && !offersEachHandler(key)) {
       yieldToHigherPriority(key);
     }
     List<QueueTicket> promoted = settleLoans(key);
@@ -141,15 +158,67 @@ public final class KeyPromoter {
     return !isExhausted;
   }
 
-  /// Called after a promoted ticket was admitted or leased. Returns the tickets that succeed it.
-  public List<QueueTicket> started(QueueTicket ticket, Instant start) {
+  /// Called after a promoted ticket was admitted or leased.
+  public Succession started(QueueTicket ticket, Instant start) {
     String key = ticket.placement().key();
     if (key == null || !queue.takesTurns()) {
-      return List.of();
+      return Succession.NONE;
     }
     KeyRates.charge(queue, ticket, start, context);
     var _ = settleLoans(key);
-    return promoteOne(key, false);
+    if (!offersEachHandler(key)) {
+      return new Succession(List.of(), promoteOne(key, false));
+    }
+    // A ticket that this start has passed waits for other workers, and keeps its position.
+    List<QueueTicket> behind =
+        promoted(key).stream()
+            .filter(other -> QueueTicket.ORDER.compare(ticket, other) < 0)
+            .toList();
+    behind.forEach(this::demote);
+    return new Succession(behind, promoteOne(key, false));
+  }
+
+  private boolean offersEachHandler(String key) {
+    return queue.keyConcurrency() == 0 && !QueuePlacement.isSharedTurn(key) && hasHandlerTurns();
+  }
+
+  private boolean hasHandlerTurns() {
+    return context.has(LogFeature.HANDLER_TURNS);
+  }
+
+  private List<QueueTicket> promoted(String key) {
+    return Stage.PROMOTED.stream()
+        .flatMap(stage -> queues.first(queue.name(), key, stage, MAX_HANDLERS + 1).stream())
+        .sorted(QueueTicket.KEY_ORDER)
+        .toList();
+  }
+
+  private List<QueueTicket> promoteEachHandler(String key, boolean joins) {
+    Map<String, QueueTicket> offered = new HashMap<>();
+    for (QueueTicket ticket : promoted(key)) {
+      if (offered.putIfAbsent(ticket.handler(), ticket) != null) {
+        demote(ticket);
+      }
+    }
+    List<QueueTicket> waiting =
+        new ArrayList<>(queues.firstOfEachHandler(queue.name(), key, MAX_HANDLERS));
+    if (waiting.size() == MAX_HANDLERS) {
+      Optional.ofNullable(nextInTurn(key)).ifPresent(waiting::add);
+    }
+    waiting.sort(QueueTicket.KEY_ORDER);
+    List<QueueTicket> promoted = new ArrayList<>();
+    for (QueueTicket next : waiting) {
+      QueueTicket rival = offered.get(next.handler());
+      if ((rival == null
+              ? offered.size() < MAX_HANDLERS
+              : rival.level() > KeyLoans.priorityLevel(next))
+          && (next.stage() == Stage.TURN || !hasEarlierExecution(next, key))) {
+        Optional.ofNullable(rival).ifPresent(this::demote);
+        promoted.add(promoteInTurn(next, joins && offered.isEmpty()));
+        offered.put(next.handler(), promoted.getLast());
+      }
+    }
+    return promoted;
   }
 
   private List<QueueTicket> promoteAll(String key) {
@@ -166,17 +235,27 @@ public final class KeyPromoter {
 
   /// @param joins false if the key has just had its turn
   private List<QueueTicket> promoteOne(String key, boolean joins) {
-    if (KeyRates.isExhausted(queue, key, context)) {
+    boolean isExhausted = KeyRates.isExhausted(queue, key, context);
+    if (!isExhausted && offersEachHandler(key)) {
+      return promoteEachHandler(key, joins);
+    }
+    int count = queues.count(queue.name(), key, Stage.PROMOTED, 2);
+    if (count > 1 && (isExhausted || joins) && hasHandlerTurns()) {
+      promoted(key).stream().skip(1).forEach(this::demote);
+    }
+    if (isExhausted) {
       last(key, Stage.PROMOTED).ifPresent(this::demote);
       return List.of();
     }
-    if (queues.count(queue.name(), key, Stage.PROMOTED, 1) > 0) {
+    if (count > 0) {
       return List.of();
     }
     QueueTicket next = nextInTurn(key);
-    return next == null
-        ? List.of()
-        : List.of(promote(next, queue.order().fair() ? nextTurn() - headStart(next, joins) : 0));
+    return next == null ? List.of() : List.of(promoteInTurn(next, joins));
+  }
+
+  private QueueTicket promoteInTurn(QueueTicket next, boolean joins) {
+    return promote(next, queue.order().fair() ? nextTurn() - headStart(next, joins) : 0);
   }
 
   private QueueTicket promote(QueueTicket waiting, long turn) {
@@ -222,12 +301,15 @@ public final class KeyPromoter {
 
   /// Gives a ticket the turn of its key's promoted ticket, if that belongs behind it.
   void overtakePromoted(QueueTicket ticket) {
-    last(Objects.requireNonNull(ticket.placement().key()), Stage.PROMOTED)
-        .filter(later -> QueueTicket.KEY_ORDER.compare(ticket, later) < 0)
-        .ifPresent(later -> {
-          demote(later);
-          var _ = promote(ticket, later.turn());
-        });
+    String key = Objects.requireNonNull(ticket.placement().key());
+    List<QueueTicket> later =
+        (offersEachHandler(key) ? promoted(key).stream() : last(key, Stage.PROMOTED).stream())
+            .filter(other -> QueueTicket.KEY_ORDER.compare(ticket, other) < 0)
+            .toList();
+    if (!later.isEmpty()) {
+      later.forEach(this::demote);
+      var _ = promote(ticket, later.getFirst().turn());
+    }
   }
 
   private void demote(QueueTicket ticket) {

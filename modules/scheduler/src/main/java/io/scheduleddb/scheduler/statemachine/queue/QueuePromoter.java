@@ -16,6 +16,7 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.coordination.RateLimiter;
 import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import java.time.Duration;
@@ -177,7 +178,7 @@ public final class QueuePromoter {
     Job job = Objects.requireNonNull(context.writer().job(ticket.job()), "a turn without its job");
     SlotEntry entry = Objects.requireNonNull(context.writer().entry(ticket.job(), ticket.due()));
     KeyPromoter promoter = new KeyPromoter(queue.name(), context);
-    if (missIfTooOld(job, entry, ticket, context) || !promoter.canStart(ticket)) {
+    if (endIfTooOld(job, entry, ticket, context) || !promoter.canStart(ticket)) {
       return;
     }
     context.executions().remove(entry);
@@ -203,10 +204,16 @@ public final class QueuePromoter {
     promoter.started(ticket, at);
   }
 
-  /// Ends a queued execution as missed if it has exceeded `misfire_max_age`; returns whether it
+  /// Ends a queued execution that has waited for longer than its job allows; returns whether it
   /// did.
-  public static boolean missIfTooOld(
+  public static boolean endIfTooOld(
       Job job, SlotEntry entry, QueueTicket ticket, ApplyContext context) {
+    Instant deadline = retryDeadline(job, entry, context);
+    if (deadline != null && context.now().isAfter(deadline)) {
+      remove(entry, ticket, context);
+      ExecutionTransitions.end(job, entry, Outcome.FAILED, RetryRules.EXPIRED, context);
+      return true;
+    }
     if (!isTooOld(job, entry, ticket, context)) {
       return false;
     }
@@ -225,14 +232,29 @@ public final class QueuePromoter {
   /// Ends a queued execution as missed.
   static void miss(
       Job job, SlotEntry entry, QueueTicket ticket, String reason, ApplyContext context) {
-    context.executions().remove(entry);
-    context.writer().queues().remove(ticket);
-    context.free(ticket.placement());
+    remove(entry, ticket, context);
     Job after =
         context.has(LogFeature.MISSED_NOT_COUNTED)
             ? ExecutionTransitions.decrementCount(job, context)
             : job;
     ExecutionTransitions.end(after, entry, Outcome.MISSED, reason, context);
+  }
+
+  private static void remove(SlotEntry entry, QueueTicket ticket, ApplyContext context) {
+    context.executions().remove(entry);
+    context.writer().queues().remove(ticket);
+    context.free(ticket.placement());
+  }
+
+  /// Returns the last time at which a queued retry may start, or null.
+  static @Nullable Instant retryDeadline(Job job, SlotEntry entry, ApplyContext context) {
+    Instant deadline =
+        RetryRules.startDeadline(job.spec(), entry, context.notes(), context.writer().leases());
+    return deadline != null && expiresRetries(context) ? deadline : null;
+  }
+
+  static boolean expiresRetries(ApplyContext context) {
+    return context.has(LogFeature.EXPIRING_RETRIES);
   }
 
   /// Returns the earliest start time for an admitted execution. It is later than the start time of

@@ -54,8 +54,11 @@ public final class WaitingWork {
             ? StepRecords.stateOf(context.notes(), entry)
             : null;
     return state != null && state.hasProgress()
-        ? new QueueTicket.Work(
-            state.hasSteps() ? ResumableHandlers.marked(state.handler) : state.handler, null)
+        ? withDeadline(
+            state.hasSteps() ? ResumableHandlers.marked(state.handler) : state.handler,
+            retryExpiry(job, entry, context),
+            null,
+            context)
         : newWork(job, entry, context);
   }
 
@@ -85,12 +88,17 @@ public final class WaitingWork {
     if (maxAge == null
         || !entry.isFirst()
         || entry.cause().origin() != SlotEntry.Origin.SCHEDULED) {
-      return null;
+      return retryExpiry(job, entry, context);
     }
     Duration allowed = maxAge.compareTo(MisfireRules.GRACE) < 0 ? MisfireRules.GRACE : maxAge;
     QueueTicket ticket = entry.state() == QUEUED ? context.ticket(entry) : null;
     Instant planned = ticket == null ? entry.at() : ticket.asked();
     return QueuePromoter.startOfAge(job, entry, planned).plus(allowed).plusMillis(1);
+  }
+
+  private static @Nullable Instant retryExpiry(Job job, SlotEntry entry, ApplyContext context) {
+    Instant deadline = QueuePromoter.retryDeadline(job, entry, context);
+    return deadline == null ? null : deadline.plusMillis(1);
   }
 
   private static boolean misfiresWithoutWorker(Job job, SlotEntry entry, ApplyContext context) {
@@ -114,7 +122,12 @@ public final class WaitingWork {
         && !(after.spec().target() instanceof Target.Worker)) {
       return;
     }
-    if (hasSameWork(before.spec(), after.spec()) && context.has(LogFeature.EXECUTION_PHASES)) {
+    boolean movesExpiry =
+        !Objects.equals(before.spec().retry().maxAge(), after.spec().retry().maxAge())
+            && QueuePromoter.expiresRetries(context);
+    if (hasSameWork(before.spec(), after.spec())
+        && !movesExpiry
+        && context.has(LogFeature.EXECUTION_PHASES)) {
       return;
     }
     for (SlotEntry entry : context.entries(after)) {
@@ -160,8 +173,7 @@ public final class WaitingWork {
       if (entry != null && context.isSuspended(entry)) {
         wake.accept(job, entry);
       } else if (entry != null
-          && !(entry.state() == QUEUED
-              && QueuePromoter.missIfTooOld(job, entry, ticket, context))) {
+          && !(entry.state() == QUEUED && QueuePromoter.endIfTooOld(job, entry, ticket, context))) {
         check(job, entry, ticket, command.absent(), context);
       }
     }

@@ -47,6 +47,8 @@ public enum HistoryKind {
   LATE_WAKES(160, 122, setup -> new LateWakesHistory(setup).play()),
   FAILING_PIPELINE(160, 138, setup -> new FailingPipelineHistory(setup).play()),
   MAX_AGE(160, 154, setup -> new MaxAgeHistory(setup).play()),
+  RETRY_DEADLINES(160, 58, setup -> new RetryDeadlinesHistory(setup).play()),
+  BAD_JOBS(80, 66, setup -> new BadJobsHistory(setup).play()),
   HEALTH(160, 26, setup -> new HealthHistory(setup).play()),
   UNQUEUED_WORK(160, 106, setup -> new UnqueuedWorkHistory(setup).play());
 

@@ -43,6 +43,7 @@ final class MaxAgeHistory {
               .set(JobSchema.DELAY, Duration.ofSeconds(1))
               .set(JobSchema.QUEUE, QUEUE)
               .set(JobSchema.HANDLER, HANDLER)
+              .set(JobSchema.CONCURRENCY_KEY, i % 2 == 0 ? null : "key-" + i)
               .set(JobSchema.MAX_AGE, maxAge);
       client.ask(services -> services.jobs().create(ResumableClient.draft(job)));
       cluster.advance(Duration.ofSeconds(5));

@@ -34,7 +34,7 @@ final class QueueOrderHistory implements SimulationObserver {
   private static final String CALLS = LeaseUsers.TEAM.qualify("calls");
   private static final List<String> QUEUES =
       Stream.concat(LeaseUsers.QUEUES.stream(), Stream.of(CALLS)).toList();
-  private static final String HANDLER = "sync";
+  private static final List<String> HANDLERS = List.of("sync", "mail");
   private static final int STEPS = 24;
   private static final int MAX_DRAIN_ROUNDS = 300;
 
@@ -93,8 +93,7 @@ final class QueueOrderHistory implements SimulationObserver {
     QUEUES.forEach(name ->
         LeaseUsers.insist(cluster, new QueueCommand.PutQueue(settings(name, random), true)));
     for (int i = 0; i < 4; i++) {
-      LeaseRequest template =
-          new LeaseRequest(QUEUES.get(i % 2), List.of(HANDLER), "w" + i, 1, null);
+      LeaseRequest template = new LeaseRequest(QUEUES.get(i % 2), HANDLERS, "w" + i, 1, null);
       workers.add(new SimulatedWorker(cluster, template, calm, this::begin));
     }
     NodeFaults faults = new NodeFaults(cluster);
@@ -181,7 +180,9 @@ final class QueueOrderHistory implements SimulationObserver {
     if (queue.equals(CALLS)) {
       job.set(JobSchema.WEBHOOK_URL, "http://calls.test/");
     } else {
-      job.set(JobSchema.HANDLER, HANDLER).set(JobSchema.WORK_TIMEOUT, Duration.ofSeconds(4));
+      // Jobs without a key have a turn for each handler, which the promises don't expect.
+      job.set(JobSchema.HANDLER, HANDLERS.get(key == null ? 0 : jobs % HANDLERS.size()))
+          .set(JobSchema.WORK_TIMEOUT, Duration.ofSeconds(4));
     }
     return new JobDraft(setup.conditions.place(job), null, null, LeaseUsers.TEAM);
   }

@@ -94,6 +94,15 @@ record MemoryLeases(Tables tables, @Nullable MemoryWriter writer)
             new MemoryTurns(tables, null).line(namespace)));
   }
 
+  @Override
+  public List<StoredLease> retries(NamespaceName namespace, int limit) {
+    return open()
+        .filter(lease -> lease.isOfWorker() && lease.attempt() > 1)
+        .filter(lease -> NamespaceName.of(lease.holder().queue()).equals(namespace))
+        .limit(limit)
+        .toList();
+  }
+
   private static int room(int limit, long used) {
     return limit == 0 ? Integer.MAX_VALUE : (int) Math.max(0, limit - used);
   }

@@ -9,7 +9,9 @@ import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +111,18 @@ final class MemoryQueues implements QueueStore.Writer, QueueStore.Settings {
   @Override
   public List<QueueTicket> first(String queue, String key, Stage stage, int limit) {
     return first(tables, with(queue, key, stage), QueueTicket.KEY_ORDER, limit);
+  }
+
+  @Override
+  public List<QueueTicket> firstOfEachHandler(String queue, String key, int limit) {
+    Map<String, QueueTicket> first = new TreeMap<>();
+    first(
+            tables,
+            with(queue, key, Stage.KEY).or(with(queue, key, Stage.TURN)),
+            QueueTicket.KEY_ORDER,
+            Integer.MAX_VALUE)
+        .forEach(ticket -> first.putIfAbsent(ticket.handler(), ticket));
+    return first.values().stream().limit(limit).toList();
   }
 
   private static List<QueueTicket> first(

@@ -117,7 +117,9 @@ public final class JobReadEndpoints {
     LocalTimeWriter local = LocalTimeWriter.of(job.spec().schedule());
     String zone = job.spec().schedule().zone();
     out.name("time_zone").text(zone == null ? local.zone().getId() : zone);
-    local.write(scheduling.next(id, count, Consistency.LOCAL), out);
+    List<Instant> next = scheduling.next(id, Math.max(count, 2), Consistency.LOCAL);
+    local.write(next.subList(0, Math.min(count, next.size())), out);
+    out.name("retry_summary").text(scheduling.retrySummary(job.spec(), next));
     return ApiResponse.ok(out.close('}'));
   }
 

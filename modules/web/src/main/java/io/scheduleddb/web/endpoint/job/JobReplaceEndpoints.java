@@ -64,7 +64,9 @@ public final class JobReplaceEndpoints {
         review.previewedReplacement(current, preview.spec());
       }
       return review
-          .warned(JobWriteEndpoints.preview(preview, out -> writeProgress(current, exchange, out)))
+          .warned(
+              JobWriteEndpoints.preview(
+                  scheduling, preview, out -> writeProgress(current, exchange, out)))
           .warning(JobWarnings.ofIgnoredPause(body, current));
     }
     IdempotencyKey key = exchange.key(body);

@@ -10,7 +10,6 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
@@ -56,6 +55,7 @@ public final class JobWriteEndpoints {
       review.previewed(draft, scheduling);
       return review.warned(
           preview(
+              scheduling,
               scheduling.preview(draft, PREVIEWED),
               out -> writeStandInHealth(draft, scheduling, out)));
     }
@@ -122,19 +122,17 @@ public final class JobWriteEndpoints {
   /// Builds the response of a dry run.
   ///
   /// @param progress writes further members of the job
-  static ApiResponse preview(Preview preview, Consumer<JsonBuffer> progress) {
+  static ApiResponse preview(
+      JobService scheduling, Preview preview, Consumer<JsonBuffer> progress) {
     JsonBuffer out = new JsonBuffer().open('{').name("job").open('{');
     JobWriter.writeSpec(preview.spec(), out);
     JobWriter.writeOutlook(preview.spec(), preview.outlook(), out);
     progress.accept(out);
     out.close('}').name("next").open('[');
     preview.outlook().next().forEach(out::instant);
-    Schedule schedule = preview.spec().schedule();
-    boolean hasNext =
-        schedule.recurring()
-            && !(schedule instanceof Schedule.FixedDelay || schedule instanceof Schedule.Manual);
-    Guarantee delivery = preview.spec().policies().delivery();
-    out.close(']').name("retry_summary").text(preview.spec().retry().summary(hasNext, delivery));
+    out.close(']')
+        .name("retry_summary")
+        .text(scheduling.retrySummary(preview.spec(), preview.outlook().next()));
     return ApiResponse.ok(out.close('}'));
   }
 

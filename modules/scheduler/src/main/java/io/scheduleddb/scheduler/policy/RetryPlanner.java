@@ -1,0 +1,150 @@
+package io.scheduleddb.scheduler.policy;
+
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.LeaseTerms;
+import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.schedule.Schedule;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Plans the next attempt of an execution. It reads nothing, so [RetryRules] can schedule attempts
+/// with it, and [RetrySummary] can predict them.
+///
+/// Retries end at the first of three limits: `max_attempts`, `max_age` and the next execution.
+///
+/// @param expiry when `max_age` ends; null if none applies
+record RetryPlanner(JobSpec spec, @Nullable Instant expiry, Backoff backoff) {
+
+  /// How long before its maximum age an execution's last retry is due, so that it starts in time.
+  private static final Duration LAST_RETRY_MARGIN = Duration.ofSeconds(1);
+
+  /// The margin is at most this fraction of a short maximum age.
+  private static final int MARGIN_DIVISOR = 10;
+
+  /// The execution for which the retries must make way.
+  sealed interface Successor {
+    record None() implements Successor {}
+
+    /// It is waiting already, or may be due at any moment.
+    ///
+    /// @param attempts all attempts so far, even throttled ones, which bounds its wait
+    record Waiting(int attempts) implements Successor {}
+
+    /// @param interval the time between the two executions
+    record At(Instant start, Duration interval) implements Successor {}
+  }
+
+  /// The decision after a failed attempt.
+  sealed interface Next {
+    record Retry(Instant at) implements Next {}
+
+    /// @param reason null if the policy's own limits need no explanation
+    record Stop(@Nullable String reason) implements Next {}
+  }
+
+  /// Returns the decision after an attempt, given the number of `failures` so far.
+  Next next(int failures, Attempt.Result result, Successor successor) {
+    return switch (successor) {
+      case Successor.None _ -> withinAge(backoff.next(spec.retry(), failures, result), result);
+      case Successor.Waiting(int attempts) ->
+          withinAge(backoff.next(spec.retry().shortened(), attempts, result), result);
+      case Successor.At following -> before(following, failures, result);
+    };
+  }
+
+  /// Returns the time to which a backoff is shortened if it would exceed the maximum age. The
+  /// default backoffs triple, so giving up instead could leave most of that age unused. Returns
+  /// null if no maximum age applies, or if the user chose the backoffs.
+  @Nullable Instant lastRetry() {
+    return expiry != null && spec.retry().isBasedOnDefault() ? expiry.minus(margin()) : null;
+  }
+
+  private Duration margin() {
+    Duration age = Objects.requireNonNull(spec.retry().maxAge());
+    return Collections.min(
+        List.of(LAST_RETRY_MARGIN, Duration.ofMillis(age.toMillis() / MARGIN_DIVISOR)));
+  }
+
+  /// @param at null if the attempts are used up
+  private Next withinAge(@Nullable Instant at, Attempt.Result result) {
+    if (at == null) {
+      return new Next.Stop(null);
+    }
+    Instant last = lastRetry();
+    if (expiry == null || (last == null ? !at.isAfter(expiry) : at.isBefore(last))) {
+      return new Next.Retry(at);
+    }
+    Duration requested = Objects.requireNonNullElse(result.retryAfter(), Duration.ZERO);
+    // Without the margin, a node whose clock is slightly behind would repeat the last retry.
+    Instant earliest = result.endedAt().plus(requested).plus(margin());
+    return last != null && earliest.isBefore(last)
+        ? new Next.Retry(last)
+        : new Next.Stop(
+            result.retryAfter() == null
+                ? null
+                : "not retried, because the requested delay ends after retry.max_age");
+  }
+
+  private Next before(Successor.At following, int failures, Attempt.Result result) {
+    Instant at = backoff.next(spec.retry(), failures, result);
+    boolean expiresFirst = expiry != null && expiry.isBefore(following.start);
+    if (at == null || (expiresFirst && spec.retry().isLasting())) {
+      return withinAge(at, result);
+    }
+    Instant fitting = notAfter(following.start.minus(reserve(following)), at, result);
+    // A policy that the user chose keeps its attempts, even if one could outlast the time that is
+    // left.
+    boolean keeps = spec.retry().untilNext() && at.isBefore(following.start);
+    Instant chosen =
+        fitting != null ? fitting : keeps ? at : soon(following.start, failures, result);
+    return chosen != null
+        ? withinAge(chosen, result)
+        : new Next.Stop(
+            "not retried, because the %snext execution starts at %s"
+                .formatted(spec.schedule().recurring() ? "" : "parent's ", following.start));
+  }
+
+  /// Returns the time that the last attempt gets before the next execution starts. The default
+  /// `work_timeout` is no estimate of a job's duration, so it takes at most half of the interval.
+  private Duration reserve(Successor.At following) {
+    LeaseTerms lease = spec.target().lease();
+    Duration limit = spec.target().attemptLimit();
+    return lease != null
+            && lease.workTimeout().equals(LeaseTerms.DEFAULT_WORK_TIMEOUT)
+            && spec.retry().isBasedOnDefault()
+        ? Collections.min(
+            List.of(limit, Duration.ofMillis(Math.max(0, following.interval.toMillis() / 2))))
+        : limit;
+  }
+
+  /// Returns `at` or an earlier time that isn't after `latest`, or null if there is none.
+  private @Nullable Instant notAfter(Instant latest, Instant at, Attempt.Result result) {
+    Instant now = result.endedAt();
+    if (!at.isAfter(latest)) {
+      return at;
+    }
+    // A delay that the receiver requested is never shortened.
+    return result.retryAfter() == null && latest.isAfter(now)
+        ? backoff.shortened(Duration.between(now, at), now, latest)
+        : null;
+  }
+
+  /// Returns the time of the next attempt if it is one of the first five, or null otherwise. Such
+  /// an attempt must start before `following` unless overlap is allowed, but it may still be
+  /// running then.
+  private @Nullable Instant soon(Instant following, int failures, Attempt.Result result) {
+    Instant at = backoff.next(spec.retry().shortened(), failures, result);
+    // A group or a run can outlast many periods, so a child or a dependent job that fails just
+    // before one ends keeps these attempts.
+    boolean mayOverlap =
+        spec.schedule().recurring() && !(spec.schedule() instanceof Schedule.After)
+            ? spec.policies().overlap() == Overlap.ALLOW
+            : result.retryAfter() == null;
+    return at != null && (mayOverlap || at.isBefore(following)) ? at : null;
+  }
+}
