@@ -1937,6 +1937,11 @@ paths:
       description: |
         Responds as soon as at least one execution can be leased, or with an empty list after `wait`. Needs the scope
         `work`. A key that is restricted must cover all jobs of the queue.
+      parameters:
+        - name: Scheduled-Db-Prefetch
+          in: header
+          description: The most leases to add after the first `max`. They may wait briefly in the worker
+          schema: {type: integer, format: int32, minimum: 0, maximum: 100, default: 0}
       requestBody:
         required: true
         content:

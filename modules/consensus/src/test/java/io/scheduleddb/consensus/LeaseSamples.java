@@ -40,6 +40,10 @@ final class LeaseSamples {
         new LeaseCommand.TakeLeases(
             new LeaseRequest("images", List.of("crop", "resize"), "host-1", 10, "r-1"), "n1"));
     all.put(
+        "take-leases-ahead",
+        new LeaseCommand.TakeLeases(
+            new LeaseRequest("images", List.of("crop"), null, 1, null, 16), "n1"));
+    all.put(
         "report-leases",
         new LeaseCommand.ReportLeases(
             List.of(

@@ -122,7 +122,11 @@ public sealed interface LeaseCommand extends Command {
             define(100, SetLeaseKey.class)
                 .write((out, it) -> out.text(1, it.key()))
                 .read(in -> new SetLeaseKey(in.text(1))),
-            define(101, TakeLeases.class).write(Types::writeTake).read(Types::readTake),
+            define(101, TakeLeases.class)
+                .since(it ->
+                    it.request().prefetch() == 0 ? LogFormat.VERSION_1_1 : LogFormat.VERSION_1_4)
+                .write(Types::writeTake)
+                .read(Types::readTake),
             define(102, ReportLeases.class)
                 .since(it ->
                     it.reports().stream()
@@ -211,6 +215,7 @@ public sealed interface LeaseCommand extends Command {
       out.number(4, request.max());
       out.maybeText(5, request.requestId());
       out.text(6, take.node());
+      out.number(7, request.prefetch());
     }
 
     private static TakeLeases readTake(ProtoFields in) {
@@ -220,7 +225,8 @@ public sealed interface LeaseCommand extends Command {
               in.all(2, ProtoReader::text),
               in.maybeText(3),
               in.small(4),
-              in.maybeText(5));
+              in.maybeText(5),
+              in.small(7));
       return new TakeLeases(request, in.text(6));
     }
   }

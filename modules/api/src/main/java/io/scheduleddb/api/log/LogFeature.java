@@ -143,6 +143,8 @@ public enum LogFeature {
   CRASH_ISOLATION(VERSION_1_4),
   /// A concurrency key without a limit offers its first execution for each handler.
   HANDLER_TURNS(VERSION_1_4),
+  /// A poll can lease executions ahead.
+  PREFETCH(VERSION_1_4),
 
   /// Jobs have a health, which is reported until the destination has received it. Retries that the
   /// next scheduled time ends have failed, and a namespace has several overflow jobs.

@@ -27,9 +27,9 @@ public interface LeaseService {
   ///   returns true, the poll is chosen
   StandbyPoll standBy(LeaseRequest request, BooleanSupplier isOpen);
 
-  /// Leases up to `request.max()` executions, or fewer if their payloads are large. Writes nothing
-  /// to the log unless this node's store has an execution that the request could lease now, so a
-  /// call that finds nothing is cheap.
+  /// Leases up to `request.total()` executions, or fewer if their payloads are large. Writes
+  /// nothing to the log unless this node's store has an execution that the request could lease now,
+  /// so a call that finds nothing is cheap.
   List<GrantedLease> lease(LeaseRequest request);
 
   /// Like [#lease], but need not look for work first. Call it right after [#hasWork] has returned

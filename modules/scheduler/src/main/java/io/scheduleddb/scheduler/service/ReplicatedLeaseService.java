@@ -99,7 +99,7 @@ public final class ReplicatedLeaseService implements LeaseService {
     // The first ordinary poll creates the key.
     boolean hasKey = tokens.hasKey();
     return polls.add(
-        request, () -> hasKey && isOpen.getAsBoolean(), reply -> granted(request, reply));
+        loggable(request), () -> hasKey && isOpen.getAsBoolean(), reply -> granted(request, reply));
   }
 
   @Override
@@ -116,7 +116,14 @@ public final class ReplicatedLeaseService implements LeaseService {
       commandClient.submit(LeaseTokens.newKey());
       Invariant.check(tokens.hasKey(), "the key was applied", node);
     }
-    return granted(request, commandClient.submit(new LeaseCommand.TakeLeases(request, node)));
+    return granted(
+        request, commandClient.submit(new LeaseCommand.TakeLeases(loggable(request), node)));
+  }
+
+  private LeaseRequest loggable(LeaseRequest request) {
+    return request.prefetch() == 0 || log.has(LogFeature.PREFETCH)
+        ? request
+        : request.withPrefetch(0);
   }
 
   private List<GrantedLease> granted(LeaseRequest request, Reply.LeasesTaken reply) {

@@ -81,11 +81,14 @@ public final class WorkerTransitions {
         .forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null, true)));
     if (!taken.isEmpty()) {
       taken.forEach(each -> UndeliveredLeases.repeated(each.lease(), context));
+      if (request.prefetch() > 0) {
+        PrefetchRules.order(taken, context);
+      }
       return new Reply.LeasesTaken(taken);
     }
     LeaseLimits limits =
         leases.limits(request.queue(), context.quota(NamespaceName.of(request.queue())));
-    int allowed = Math.min(request.max(), limits.allowed(context.now()));
+    int allowed = Math.min(request.total(), limits.allowed(context.now()));
     long characters = 0;
     KeyPromoter promoter = new KeyPromoter(request.queue(), context);
     CrashIsolation isolation = new CrashIsolation(request, context);
@@ -102,6 +105,11 @@ public final class WorkerTransitions {
         continue;
       }
       SlotEntry entry = context.entry(job, ticket.due());
+      if (entry != null
+          && taken.size() >= request.max()
+          && !PrefetchRules.allows(job, entry, context)) {
+        break;
+      }
       // Missing an earlier execution of this batch may have ended or moved this one.
       if (entry == null
           || entry.state() != QUEUED

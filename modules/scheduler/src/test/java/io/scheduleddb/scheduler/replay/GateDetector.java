@@ -33,6 +33,7 @@ public final class GateDetector implements Predicate<String> {
           "QueueOrderTest#anUnknownHandlerBlocksItsKeyDuringARollingUpgrade",
           "CrashingJobsTest#retriesShareAWorkerDuringARollingUpgrade",
           "ExpiringRetriesTest#aQueuedRetryIsKeptDuringARollingUpgrade",
+          "PrefetchTest#nothingIsLeasedAheadDuringARollingUpgrade",
           "RepairRulesTest#repairedJobsAreLeftOutAndHandlersAreCountedAfterARollingUpgrade",
           "UpgradedWaitsTest#aSleepOfRelease12ContinuesWithOrdersAndEvents",
           "SnoozedKeyTest#aSnoozeKeepsItsKeyDuringARollingUpgrade",

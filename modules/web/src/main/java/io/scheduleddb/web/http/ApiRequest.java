@@ -276,7 +276,7 @@ public record ApiRequest(
   }
 
   /// Returns the value of a single-valued header, or null if it is absent.
-  private @Nullable String header(HeaderName name) {
+  public @Nullable String header(HeaderName name) {
     if (!request.headers().contains(name)) {
       return null;
     }

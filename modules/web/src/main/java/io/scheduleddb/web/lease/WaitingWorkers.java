@@ -113,7 +113,7 @@ public final class WaitingWorkers {
     group.remove(poll);
     // A poll that got all that it asked for wakes two others, so a backlog reaches all workers
     // after a few log entries instead of one entry for each worker.
-    int successors = poll.leased == request.max() ? 2 : poll.leased > 0 ? 1 : 0;
+    int successors = poll.leased >= request.max() ? 2 : poll.leased > 0 ? 1 : 0;
     for (int i = poll.signal.isDone() ? -1 : 0; i < successors; i++) {
       wakeOne(group);
     }

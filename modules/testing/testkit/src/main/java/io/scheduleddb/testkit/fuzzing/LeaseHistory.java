@@ -102,7 +102,9 @@ final class LeaseHistory implements SimulationObserver {
     for (String queue : LeaseUsers.QUEUES) {
       for (List<String> handlers :
           List.of(LeaseUsers.HANDLERS, LeaseUsers.HANDLERS.subList(0, 1))) {
-        start.accept(new LeaseRequest(queue, handlers, "w" + listeners.size(), 1, null));
+        start.accept(
+            new LeaseRequest(
+                queue, handlers, "w" + listeners.size(), 1, null, listeners.size() % 3));
       }
     }
   }

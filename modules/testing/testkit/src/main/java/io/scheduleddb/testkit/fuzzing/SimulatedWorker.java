@@ -76,6 +76,11 @@ final class SimulatedWorker {
   private LeaseRequest nextRequest() {
     String id = random.nextInt(8) == 0 ? null : "r" + requests++;
     return new LeaseRequest(
-        template.queue(), template.handlers(), template.worker(), 1 + random.nextInt(3), id);
+        template.queue(),
+        template.handlers(),
+        template.worker(),
+        1 + random.nextInt(3),
+        id,
+        template.prefetch());
   }
 }

@@ -66,6 +66,7 @@ public final class LeaseRecorder {
             new RepeatsChangeNothing(model),
             new LeasesSurvive(model, outages, calm),
             new LeasesFollowPolicies(model),
+            new OnlySafeJobsAreLeasedAhead(model),
             new PausedJobsGetNoLease(model, calm),
             new PostponedWorkRunsOnce(model),
             new CancelIsFinal(model),

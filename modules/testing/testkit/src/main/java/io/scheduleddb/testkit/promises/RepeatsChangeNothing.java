@@ -24,7 +24,7 @@ final class RepeatsChangeNothing extends LeasePromise {
             .collect(Collectors.toSet());
     Set<LeaseId> given = response.stream().map(StoredLease::id).collect(Collectors.toSet());
     if (held.isEmpty()) {
-      check(given.size() <= request.max(), "a poll got more than its maximum", request, given);
+      check(given.size() <= request.total(), "a poll got more than its maximum", request, given);
       check(
           given.stream().allMatch(id -> id.fence() == index),
           "a poll got the lease of another request",

@@ -1,7 +1,11 @@
 package io.scheduleddb.web.endpoint.execution;
 
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.NameSyntax;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.lease.GrantedLease;
@@ -25,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// The endpoints that open and list leases.
 public record LeaseEndpoints(
@@ -32,15 +37,32 @@ public record LeaseEndpoints(
   public static final Set<String> QUERY =
       Set.of("queue", "job", "cursor", "limit", QueryParameters.CONSISTENCY);
 
+  /// A header instead of a field, because earlier releases ignore only unknown headers.
+  private static final HeaderName PREFETCH = HeaderNames.create("Scheduled-Db-Prefetch");
+
+  private static final Pattern LEASE_COUNT = Pattern.compile("\\d{1,2}|100");
+
   /// `POST /queues/{name}/leases`.
   public ApiResponse poll(ApiRequest exchange) {
     String queue = exchange.name("queue");
     PollForm form = PollForm.read(exchange.content().requiredText());
-    List<GrantedLease> leases = poll(exchange, form.request(queue), form.maxWait());
+    List<GrantedLease> leases =
+        poll(exchange, form.request(queue).withPrefetch(prefetch(exchange)), form.maxWait());
     LeaseWriter writer = new LeaseWriter(exchange.parts().scheduling());
     JsonBuffer out = new JsonBuffer().open('{').name("leases").open('[');
     leases.forEach(lease -> writer.write(lease, out));
     return ApiResponse.ok(out.close(']').close('}'));
+  }
+
+  private static int prefetch(ApiRequest exchange) {
+    String text = exchange.header(PREFETCH);
+    if (text != null && !LEASE_COUNT.matcher(text).matches()) {
+      throw new ProblemException(
+          Problem.Kind.INVALID_REQUEST,
+          "the header Scheduled-Db-Prefetch is \"%.20s\", but must be a whole number from 0 to 100"
+              .formatted(text));
+    }
+    return text == null ? 0 : Integer.parseInt(text);
   }
 
   private List<GrantedLease> poll(ApiRequest exchange, LeaseRequest request, Duration wait) {

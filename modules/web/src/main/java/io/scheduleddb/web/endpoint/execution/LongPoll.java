@@ -165,6 +165,6 @@ final class LongPoll {
   private long responseBytes() {
     return request.isResumable()
         ? RequestMemory.READING
-        : Math.min(request.max() * LEASE_BYTES, RequestMemory.READING);
+        : Math.min(request.total() * LEASE_BYTES, RequestMemory.READING);
   }
 }

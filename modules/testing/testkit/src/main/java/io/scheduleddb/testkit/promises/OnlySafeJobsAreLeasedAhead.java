@@ -1,0 +1,63 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.LeaseId;
+import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.testkit.model.LeaseModel;
+import io.scheduleddb.testkit.model.SeenLease;
+import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// A lease beyond the `max` of its poll isn't at-most-once, isn't a last attempt, follows no
+/// expired lease, and counts toward no limit.
+final class OnlySafeJobsAreLeasedAhead extends LeasePromise {
+
+  private final Set<LeaseId> ahead = new HashSet<>();
+
+  OnlySafeJobsAreLeasedAhead(LeaseModel model) {
+    super(model);
+  }
+
+  @Override
+  void polled(LeaseRequest request, List<StoredLease> response, long index) {
+    ahead.clear();
+    response.stream().skip(request.max()).map(StoredLease::id).forEach(ahead::add);
+  }
+
+  @Override
+  void leased(SeenLease lease, @Nullable SeenLease previous) {
+    if (!ahead.contains(lease.id)) {
+      return;
+    }
+    Queue queue = model.queue(lease.spec.placement().name());
+    boolean isKeyLimited =
+        lease.spec.placement().key() != null
+            && (queue.keyConcurrency() > 0 || queue.keyRate() != null);
+    check(
+        queue.concurrency() == 0
+            && queue.rate() == null
+            && !isKeyLimited
+            && !model.quota.limitsCalls(),
+        "a limited job was leased ahead",
+        lease);
+    check(
+        lease.spec.policies().delivery() != Guarantee.AT_MOST_ONCE,
+        "at-most-once work was leased ahead",
+        lease);
+    check(
+        previous == null || previous.state != SeenLease.State.EXPIRED,
+        "the retry of an expired lease was leased ahead",
+        lease);
+    check(
+        model.redelivered.contains(ExecutionKey.of(lease.id))
+            || lease.id.attempt() - (previous == null ? 0 : previous.shutdowns)
+                < lease.spec.retry().maxAttempts(),
+        "a last attempt was leased ahead",
+        lease);
+  }
+}
