@@ -8,7 +8,7 @@ PRAGMA writable_schema = RESET;
 CREATE INDEX job_unhealthy ON job (number) WHERE failures > 0 OR stall IS NOT NULL;
 
 -- The tickets that wait for a job's concurrency key or for its turn. Shared turns begin with a NUL.
-CREATE INDEX ticket_by_handler ON slot_entry (queue, key, ifnull(handler, ''), level, since, job, due)
+CREATE INDEX ticket_by_handler ON slot_entry (queue, key, handler, level, since, job, due)
   WHERE stage IN (1, 7) AND key >= char(1);
 
 -- See IncidentTable. A pending notification has its log index in queued, and its job in number.

@@ -47,10 +47,14 @@ public final class QueueTicketTable implements QueueStore.Writer {
           + "INDEXED BY ticket_ready WHERE stage = 5 AND queue = ? AND handler = ?"
           + " AND (level, rank, job, due) <= (?, ?, ?, ?) ORDER BY level, rank, job, due LIMIT ?";
 
-  private static final String NEXT_HANDLER =
+  private static final String BY_HANDLER =
       ExecutionRows.SELECT
-          + "INDEXED BY ticket_by_handler WHERE stage IN (1, 7) AND key >= char(1) AND queue = ? AND key = ?"
-          + " AND ifnull(handler, '') >= ? ORDER BY ifnull(handler, ''), level, since, job, due LIMIT 1";
+          + "INDEXED BY ticket_by_handler WHERE stage IN (1, 7) AND key >= char(1)"
+          + " AND queue = ? AND key = ? AND handler ";
+  private static final String FIRST_CALL =
+      BY_HANDLER + "IS NULL ORDER BY level, since, job, due LIMIT 1";
+  private static final String NEXT_HANDLER =
+      BY_HANDLER + "> ? ORDER BY handler, level, since, job, due LIMIT 1";
   private static final String DEADLINES =
       ExecutionRows.SELECT
           + "WHERE deadline <= ? AND "
@@ -149,11 +153,11 @@ public final class QueueTicketTable implements QueueStore.Writer {
 
   @Override
   public List<QueueTicket> firstOfEachHandler(String queue, String key, int limit) {
-    List<QueueTicket> found = new ArrayList<>();
+    List<QueueTicket> found = new ArrayList<>(all(session.sql(FIRST_CALL).text(queue).text(key)));
     String from = "";
     while (found.size() < limit
         && found.addAll(all(session.sql(NEXT_HANDLER).text(queue).text(key).text(from)))) {
-      from = found.getLast().handler() + '\1';
+      from = found.getLast().handler();
     }
     return found;
   }
