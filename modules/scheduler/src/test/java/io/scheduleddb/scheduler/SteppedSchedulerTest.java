@@ -179,6 +179,16 @@ class SteppedSchedulerTest {
   }
 
   @Test
+  void theClockWaitsForTheCallThatReplacesASlowOne() {
+    scheduler.callsTake("http://receiver.test/slow", Duration.ofSeconds(25));
+    var policies =
+        new Policies(Misfire.SKIP, Policies.Overlap.REPLACE, Policies.Guarantee.AT_LEAST_ONCE);
+    apply(JobSamples.every("slow", Duration.ofSeconds(10), START, policies, Bounds.NONE));
+    assertEquals(60, advance(Duration.ofMinutes(10)).calls());
+    assertEquals(List.of("slow PT10S", "slow PT20S", "slow PT30S"), calls.subList(0, 3));
+  }
+
+  @Test
   void aCallThatTakesLongerThanTheIntervalIsOverlapped() {
     scheduler.callsTake("http://receiver.test/slow", Duration.ofSeconds(25));
     apply(JobSamples.every("slow", Duration.ofSeconds(10), START));

@@ -221,11 +221,11 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
       // Read `isBusy` before the step. If no call is in flight at this point, the step is certain
       // to see the results of all calls.
       boolean busy = calls.isBusy();
-      long before = calls.count();
+      long before = calls.actions();
       boolean responded = calls.respond();
       Instant wake = scheduler.step(now);
       boolean worked = log.work(node) || responded || !wake.isAfter(now);
-      if (!worked && !busy && calls.count() == before && !advanceInternalClock()) {
+      if (!worked && !busy && calls.actions() == before && !advanceInternalClock()) {
         return true;
       }
       if (!worked && calls.isBusy()) {

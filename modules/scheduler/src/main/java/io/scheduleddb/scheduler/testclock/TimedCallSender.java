@@ -25,6 +25,7 @@ final class TimedCallSender implements CallSender {
   private final List<Call> early = new ArrayList<>();
   private int inFlight;
   private long count;
+  private long aborts;
 
   /// Creates a call sender.
   ///
@@ -65,6 +66,7 @@ final class TimedCallSender implements CallSender {
   private void abort(Call call, Ongoing ongoing) {
     boolean responded;
     synchronized (this) {
+      aborts++;
       responded = early.remove(call);
     }
     if (responded) {
@@ -99,6 +101,12 @@ final class TimedCallSender implements CallSender {
   /// Returns the number of calls so far.
   synchronized long count() {
     return count;
+  }
+
+  /// Returns how often calls have been started or aborted. Either can end a call during a step of
+  /// the scheduler, which then sees the result only in its next step.
+  synchronized long actions() {
+    return count + aborts;
   }
 
   private void over() {
