@@ -45,6 +45,15 @@ class ImportCommandTest extends CommandLineTest {
   }
 
   @Test
+  void onlyWarningsAboutImportedJobsAreShown() throws IOException {
+    warnings.add("299 - \"the job has no webhook_url or handler\"");
+    warnings.add("299 - \"job good is paused\"");
+    assertEquals(0, run("import", "crontab", write("crontab", GOOD)));
+    assertFalse(err().contains("no webhook_url"), err());
+    assertTrue(err().contains("Warning: job good is paused"), err());
+  }
+
+  @Test
   void completeOutputIsNotMarked() throws IOException {
     assertEquals(0, run("import", "crontab", write("crontab", GOOD)));
     assertFalse(out().contains("partial"), out());

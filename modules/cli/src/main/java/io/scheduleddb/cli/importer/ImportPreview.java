@@ -66,6 +66,8 @@ final class ImportPreview {
   /// missing permission from being reported as an error in the imported jobs.
   private boolean acceptsJobs() {
     JsonObject valid = JsonDocuments.JSON.createObjectBuilder().add("interval", "1h").build();
+    // Warnings about imported jobs name their IDs, so this hides only the one about `valid`.
+    server.ignoreWarnings("the job has no webhook_url");
     try {
       ServerResponse response =
           server.send("POST", RequestUrl.of("jobs").with("dry_run", true), valid);
