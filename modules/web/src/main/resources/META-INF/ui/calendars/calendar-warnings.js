@@ -17,7 +17,8 @@ export function CalendarWarnings({ calendars }) {
       ${ending.slice(0, MAX_LISTED).map(each => html`
         <div>
           The calendar <a href=${linkOf(each, `#/calendars/${encodeURIComponent(each.name)}`)}>${each.name}</a> has no${' '}
-          dates after ${each.dates_end_on}. Add later ones, or its jobs will run on those days.
+          dates after ${each.dates_end_on}. Add later ones, or its jobs will run on those days.${' '}
+          If no more are needed, remove the dates once they have passed.
         </div>`)}
       ${more > 0 && html`<div>The same applies to ${plural(more, 'other calendar')}.</div>`}
     </div>`;

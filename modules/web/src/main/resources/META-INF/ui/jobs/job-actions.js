@@ -2,11 +2,12 @@
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { confirmAction, toast } from '../components/dialogs.js';
+import { loadSteps } from '../executions/execution-api.js';
 import { confirmRedelivery } from '../executions/redelivery.js';
 import { validJson } from '../forms/field-values.js';
 import { get, post, request } from '../lib/api.js';
 import { dateTime, plural } from '../lib/format.js';
-import { jobLink, jobPath, query } from '../lib/links.js';
+import { executionPath, jobLink, jobPath, query } from '../lib/links.js';
 import { BROWSER_ZONE, localTime } from '../lib/time.js';
 
 const FINAL_STATUSES = ['completed', 'failed', 'timeout', 'cancelled'];
@@ -49,8 +50,11 @@ async function backfill(job, onChange) {
   }
 }
 
-/** @type {(job: Api.Job) => Promise<{warning: string, action: string}|undefined>} the risk of running a job now */
-async function triggerRisk(job) {
+/**
+ * Returns the risk of running a job now.
+ * @type {(job: Api.Job, failure?: Api.ExecutionDetails) => Promise<{warning: string, action: string}|undefined>}
+ */
+async function triggerRisk(job, failure) {
   // The page's data can be several seconds old.
   const [{ executions: [open] }, { status }] = await Promise.all([
     get(`/executions${query({ job: job.id, status: 'open', limit: 1 })}`),
@@ -61,6 +65,20 @@ async function triggerRisk(job) {
     return {
       warning: `An execution of this job is already ${open.state}. This adds a second one, with another ID.`,
       action: 'Run a second copy',
+    };
+  }
+  const steps = job.handler && failure ? await loadSteps(executionPath(job.id, failure.scheduled_at)) : [];
+  if (steps.length > 0) {
+    return {
+      warning: `The last execution failed after storing ${plural(steps.length, 'step')}. A new one starts from the`
+        + ' first step, with other idempotency keys. To continue the failed execution, redeliver it instead.',
+      action: 'Run from the start',
+    };
+  }
+  if (job.type === 'one_time' && ['failed', 'timeout'].includes(status)) {
+    return {
+      warning: 'This one-time job has failed. It runs again, with another ID. To keep the ID, redeliver it instead.',
+      action: 'Run again',
     };
   }
   if (job.type === 'one_time' && FINAL_STATUSES.includes(status)) {
@@ -88,7 +106,7 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
   /** @type {(label: string, run: () => Promise<void>) => View} */
   const button = (label, run) => html`<${ActionButton} run=${run}>${label}<//>`;
   const trigger = async () => {
-    const risk = await triggerRisk(job);
+    const risk = await triggerRisk(job, failure);
     const payloadInput = { label: 'Payload for this run (JSON, optional)', multiline: true, rows: 5, class: 'mono' };
     return !job.manual && !risk ? send('trigger', 'triggered') : confirmAction({
       title: `Run ${name}?`,
