@@ -13,6 +13,13 @@ import { PACKAGE } from './openapi.js';
 const END_OF_BLOCK = '<end of block>\n';
 const BLOCK_TIMEOUT_MS = 60_000;
 
+/** Makes curl print its `Warning` headers, as the CLI does. */
+const SHOW_WARNINGS = `curl() (
+  headers=$(mktemp "$HOME/headers.XXXXXX")
+  command curl -D "$headers" "$@" || exit
+  grep '^Warning: ' "$headers" >&2 || :
+)`;
+
 /** Commands, and the output that the page shows for them, in which `…` matches any text. */
 export interface Recipe {
   commands: string;
@@ -39,8 +46,12 @@ export function recipes(page: string): Recipe[] {
   });
 }
 
-/** Ignores the amount of whitespace, because pages wrap long lines. Without shown output, no request may be rejected. */
+/**
+ * Ignores the amount of whitespace, because pages wrap long lines. Without shown output, no request may be rejected.
+ * No request may warn unless the page shows that.
+ */
 export function matches(shown: string | undefined, printed: string): boolean {
+  if (printed.includes('Warning: ') && !shown?.includes('Warning: ')) return false;
   if (shown === undefined) return !printed.includes('/problems/');
   const pattern = shown.replace(/\s/g, '').replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
   return new RegExp(`^${pattern.replaceAll('…', '.*')}$`).test(printed.replace(/\s/g, ''));
@@ -78,7 +89,7 @@ export class ManualShell {
     this.#shell.stdout.setEncoding('utf8').on('data', (text) => {
       this.#output += text;
     });
-    this.#shell.stdin.write('exec 2>&1\n');
+    this.#shell.stdin.write(`exec 2>&1\n${SHOW_WARNINGS}\n`);
   }
 
   /** Returns the output since the last commands began, including that of background processes. */

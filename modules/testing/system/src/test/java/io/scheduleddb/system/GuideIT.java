@@ -30,6 +30,16 @@ class GuideIT {
 
   private static final Set<String> REPLIES = Set.of("json", "text");
 
+  /// Makes curl print its `Warning` headers, as the CLI does.
+  private static final String SHOW_WARNINGS =
+      """
+      curl() (
+        headers=$(mktemp ./headers.XXXXXX)
+        command curl -D "$headers" "$@" || exit
+        grep '^Warning: ' "$headers" >&2 || :
+      )
+      """;
+
   @TempDir private static Path folder;
   private static NodeUnderTest node;
 
@@ -112,7 +122,10 @@ class GuideIT {
   private static String printed(String place, String commands) throws Exception {
     Path output = folder.resolve("output");
     ProcessBuilder shell =
-        UserShell.of("trap '[ -z \"$!\" ] || kill $!' EXIT\n" + commands, folder, node.node.url())
+        UserShell.of(
+                "trap '[ -z \"$!\" ] || kill $!' EXIT\n" + SHOW_WARNINGS + commands,
+                folder,
+                node.node.url())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
     // Hide curl's progress meter, which a terminal doesn't show either.
@@ -121,6 +134,7 @@ class GuideIT {
     int status = shell.start().waitFor();
     String printed = Files.readString(output);
     assertEquals(0, status, () -> place + " failed: " + printed);
+    assertFalse(printed.contains("Warning: "), () -> place + " warned: " + printed);
     return printed;
   }
 }
