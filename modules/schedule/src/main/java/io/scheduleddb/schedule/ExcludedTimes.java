@@ -14,11 +14,11 @@ public final class ExcludedTimes {
   private final ExclusionIndex index;
   private final ZoneId zone;
   private final boolean followsJob;
-  private final @Nullable LocalDate lastDate;
+  private final @Nullable LocalDate seriesEnd;
 
   private ExcludedTimes(
-      ExclusionIndex index, ZoneId zone, boolean followsJob, @Nullable LocalDate lastDate) {
-    this.lastDate = lastDate;
+      ExclusionIndex index, ZoneId zone, boolean followsJob, @Nullable LocalDate seriesEnd) {
+    this.seriesEnd = seriesEnd;
     this.index = index;
     this.zone = zone;
     this.followsJob = followsJob;
@@ -32,14 +32,14 @@ public final class ExcludedTimes {
     boolean followsJob = exclusions.isInJobZone();
     ZoneId zone = followsJob ? ZoneOffset.UTC : ZoneId.of(exclusions.zone());
     return new ExcludedTimes(
-        new ExclusionIndex(exclusions), zone, followsJob, exclusions.lastDate());
+        new ExclusionIndex(exclusions), zone, followsJob, exclusions.seriesEnd());
   }
 
   /// Returns the same exclusions for a job in `jobZone`. All zones share one copy of the data.
   ///
   /// @throws java.time.zone.ZoneRulesException when this machine doesn't know the zone
   public ExcludedTimes forJobIn(String jobZone) {
-    return followsJob ? new ExcludedTimes(index, ZoneId.of(jobZone), true, lastDate) : this;
+    return followsJob ? new ExcludedTimes(index, ZoneId.of(jobZone), true, seriesEnd) : this;
   }
 
   /// Returns the end of a span that excludes `at`, or null if `at` isn't excluded. The returned
@@ -48,9 +48,9 @@ public final class ExcludedTimes {
     return cursor().end(at);
   }
 
-  /// Returns [Exclusions#lastDate].
-  public @Nullable LocalDate lastDate() {
-    return lastDate;
+  /// Returns [Exclusions#seriesEnd].
+  public @Nullable LocalDate seriesEnd() {
+    return seriesEnd;
   }
 
   /// Returns an estimate of the memory that the shared data takes.

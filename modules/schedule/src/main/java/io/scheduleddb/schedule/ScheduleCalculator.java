@@ -10,6 +10,7 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.schedule.cron.CronDialect;
 import io.scheduleddb.schedule.cron.CronExpressionCache;
+import io.scheduleddb.schedule.cron.CronMistakes;
 import io.scheduleddb.schedule.cron.CronNormalizer;
 import io.scheduleddb.schedule.cron.CronTimes;
 import io.scheduleddb.schedule.icalendar.CalendarFile;
@@ -64,6 +65,11 @@ public final class ScheduleCalculator {
   /// equivalent to the original expression in the same dialect.
   public static String canonical(Schedule.Cron cron, JobId job) {
     return CronDialect.of(cron.dialect()).write(CronExpressionCache.read(cron, job));
+  }
+
+  /// Returns warnings about a valid cron expression that probably doesn't mean what it should.
+  public static List<String> warnings(Schedule.Cron cron, JobId job) {
+    return CronMistakes.find(cron, job);
   }
 
   /// Returns the DST rules that apply to a recurrence rule. They aren't configurable.

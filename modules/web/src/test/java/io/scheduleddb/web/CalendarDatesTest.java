@@ -48,7 +48,8 @@ class CalendarDatesTest {
     assertHas("ran out on 2025-12-25", previewCalendar("{'dates':['2025-12-25']}"));
     assertHas(
         "run out on 2026-03-03",
-        previewCalendar("{'periods':[{'from':'2026-03-01','to':'2026-03-03'}]}"));
+        previewCalendar(
+            "{'dates':['2025-12-25'],'periods':[{'from':'2026-03-01','to':'2026-03-03'}]}"));
     assertHas(
         "ran out on 2025-06-01",
         previewCalendar(
@@ -59,7 +60,7 @@ class CalendarDatesTest {
 
   @Test
   void aStoredCalendarWarnsLater() {
-    assertEquals("", warnings(201, "PUT", "/calendars/c", "{'dates':['2026-03-04']}"));
+    assertEquals("", warnings(201, "PUT", "/calendars/c", "{'dates':['2025-12-25','2026-03-04']}"));
     assertFalse(server.get("/calendars").contains("dates_end_on"));
     assertHas("calendars_expiring 0", metrics());
     server.advanceHours(24);

@@ -44,6 +44,12 @@ record KeyedClient(RunningServer server, String key) implements AutoCloseable {
 
   /// Sends a request and asserts its status.
   HttpResponse<String> expect(int status, String method, String path, String body) {
+    HttpResponse<String> response = send(method, path, body);
+    assertEquals(status, response.statusCode(), method + " " + path + ": " + response.body());
+    return response;
+  }
+
+  HttpResponse<String> send(String method, String path, String body) {
     HttpRequest.Builder request = server.request(path).header("Authorization", "Bearer " + key);
     if (!body.isEmpty()) {
       request.header(
@@ -51,12 +57,9 @@ record KeyedClient(RunningServer server, String key) implements AutoCloseable {
           method.equals("PATCH") ? "application/merge-patch+json" : "application/json");
     }
     String json = body.replace('\'', '"').replace("`", "\\\"");
-    HttpResponse<String> response =
-        server.send(
-            request.method(
-                method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json)));
-    assertEquals(status, response.statusCode(), method + " " + path + ": " + response.body());
-    return response;
+    return server.send(
+        request.method(
+            method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(json)));
   }
 
   /// Sends a request and asserts its status and a part of its body.

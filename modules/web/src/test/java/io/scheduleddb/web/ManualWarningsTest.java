@@ -54,8 +54,8 @@ final class ManualWarningsTest {
         }
       }
     }
-    assertEquals(List.of(), warnings);
     assertTrue(valid >= MIN_VALID_JOBS, "valid jobs: " + valid);
+    assertEquals(List.of(), warnings);
   }
 
   private static List<String> jobs(String page) {

@@ -53,7 +53,7 @@ final class SecretWarningsTest {
     assertEquals(MISSING, warnings(200, "POST", "/jobs?dry_run", job));
     assertEquals(MISSING, warnings(201, "POST", "/jobs", job));
     assertEquals(MISSING, warnings(200, "POST", "/jobs/batch", "[" + job + "," + job + "]"));
-    assertEquals(MISSING, warnings(200, "PATCH", "/jobs/j", "{'name':'x'}"));
+    assertEquals(List.of(), warnings(200, "PATCH", "/jobs/j", "{'name':'x'}"));
     assertEquals(MISSING, warnings(200, "PUT", "/jobs/j", job));
     assertEquals(
         List.of(),

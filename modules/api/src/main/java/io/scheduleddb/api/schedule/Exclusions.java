@@ -44,6 +44,9 @@ public record Exclusions(
   /// The approximate length of a date, time range or period as text.
   private static final int ITEM_LENGTH = 40;
 
+  /// Dates and periods that end within this many days of each other count as one occasion.
+  private static final int OCCASION_DAYS = 60;
+
   private static final Pattern UNTIL = Pattern.compile("UNTIL=(\\d{8})");
 
   /// A daily time range.
@@ -137,6 +140,19 @@ public record Exclusions(
         .flatMap(each -> each)
         .max(Comparator.naturalOrder())
         .orElse(null);
+  }
+
+  /// Returns [#lastDate] if the entries are a series that must be continued, such as a year's
+  /// holidays. Returns null for one occasion, such as a maintenance period.
+  public @Nullable LocalDate seriesEnd() {
+    LocalDate last = lastDate();
+    if (last == null || rules.stream().anyMatch(rule -> rule.lastDate() != null)) {
+      return last;
+    }
+    return Stream.concat(dates.stream(), periods.stream().map(Exclusions::lastDateOf))
+            .anyMatch(last.minusDays(OCCASION_DAYS)::isAfter)
+        ? last
+        : null;
   }
 
   private static LocalDate lastDateOf(Period period) {

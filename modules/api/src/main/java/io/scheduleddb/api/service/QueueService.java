@@ -51,6 +51,9 @@ public interface QueueService {
   /// Returns the settings of a namespace's queues from this node's store.
   List<Queue> settings(NamespaceName namespace);
 
+  /// Returns the qualified names of a namespace's first queues from this node's store.
+  List<String> names(NamespaceName namespace, int limit);
+
   /// Returns the queues after `after`, ordered by name.
   Page<Details> queues(String after, int limit, Consistency consistency);
 

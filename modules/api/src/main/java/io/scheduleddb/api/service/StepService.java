@@ -1,6 +1,7 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Precondition;
@@ -57,6 +58,13 @@ public interface StepService {
 
   /// Returns such executions of a job that the caller may read, oldest first.
   List<Resumable> resumableExecutions(Job job);
+
+  /// Returns the latest attempted execution of a job that the caller may read, if it was
+  /// unsuccessful and a retry or redelivery would continue after its steps. Otherwise returns null.
+  ///
+  /// @param payload a trigger's payload, or null for the job's. The executions of a recurring or
+  ///   manual job that have another one do other work, and are ignored
+  @Nullable Execution failureWithSteps(Job job, @Nullable String payload);
 
   /// Returns the key that a job has in its parent's group, or null if it isn't a child.
   @Nullable String childKey(Job job);

@@ -116,11 +116,11 @@ public final class CalendarCache {
     }
   }
 
-  /// Returns [Exclusions#lastDate] of a calendar, or null if it has none or can't be used here.
-  public @Nullable LocalDate lastDate(String name) {
+  /// Returns [Exclusions#seriesEnd] of a calendar, or null if it has none or can't be used here.
+  public @Nullable LocalDate seriesEnd(String name) {
     try {
       ExcludedTimes times = find(name);
-      return times == null ? null : times.lastDate();
+      return times == null ? null : times.seriesEnd();
     } catch (ZoneRulesException e) {
       return null;
     }

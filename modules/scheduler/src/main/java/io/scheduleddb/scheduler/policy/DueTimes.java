@@ -79,9 +79,9 @@ public final class DueTimes {
         && at.equals(next(spec, before));
   }
 
-  /// Returns [io.scheduleddb.api.schedule.Exclusions#lastDate] of a calendar, or null.
-  public @Nullable LocalDate lastDate(String calendar) {
-    return calendars.lastDate(calendar);
+  /// Returns [io.scheduleddb.api.schedule.Exclusions#seriesEnd] of a calendar, or null.
+  public @Nullable LocalDate seriesEnd(String calendar) {
+    return calendars.seriesEnd(calendar);
   }
 
   /// Returns whether `at` is a user-specified first run at a time that the schedule doesn't match.

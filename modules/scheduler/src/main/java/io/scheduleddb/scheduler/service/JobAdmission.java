@@ -22,6 +22,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
@@ -127,7 +128,7 @@ public final class JobAdmission {
   List<String> warnings(JobDraft draft, Instant now) {
     List<String> warnings = new ArrayList<>(retryWarnings(draft, now));
     for (String name : draft.get(JobSchema.EXCLUDE_CALENDARS, List.of())) {
-      LocalDate last = dueTimes.lastDate(name);
+      LocalDate last = dueTimes.seriesEnd(name);
       if (last != null && Calendar.runsOut(last, now)) {
         warnings.add(Calendar.warning(name, last, now));
       }
@@ -140,17 +141,24 @@ public final class JobAdmission {
       warnings.add(
           "the dates in exclude ran out on " + ownLast + "; add later ones, or remove them");
     }
-    warnings.addAll(moveWarnings(draft, now));
+    warnings.addAll(scheduleWarnings(draft, now));
     warnings.addAll(PredecessorWarnings.of(draft, commandClient.reader().dependencies()));
     return warnings;
   }
 
-  private List<String> moveWarnings(JobDraft draft, Instant now) {
-    if (draft.get(JobSchema.EXCLUDE_POLICY) != JobExclusions.Policy.NEXT_DAY) {
+  private List<String> scheduleWarnings(JobDraft draft, Instant now) {
+    if (draft.get(JobSchema.EXCLUDE_POLICY) != JobExclusions.Policy.NEXT_DAY
+        && draft.get(JobSchema.CRON_EXPRESSION) == null) {
       return List.of();
     }
     try {
-      return WeekendMoves.warnings(spec(draft, now), dueTimes, now);
+      // Checking the jitter is expensive, and it affects none of these warnings.
+      JobSpec spec = spec(draft.with(JobSchema.JITTER, null), now);
+      List<String> warnings = new ArrayList<>(WeekendMoves.warnings(spec, dueTimes, now));
+      if (spec.schedule() instanceof Schedule.Cron cron) {
+        warnings.addAll(ScheduleCalculator.warnings(cron, spec.id()));
+      }
+      return warnings;
     } catch (ProblemException e) {
       return List.of(); // The request that stores the draft reports the problem.
     }

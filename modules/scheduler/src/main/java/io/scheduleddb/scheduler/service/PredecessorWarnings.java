@@ -26,8 +26,13 @@ final class PredecessorWarnings {
           && node.status() != JobStatus.COMPLETED
           && (node.recurring() || needsSuccess)) {
         return List.of(
-            "the job won't run unless its predecessor %s runs again, which has the status %s"
-                .formatted(name, node.status().text()));
+            "the job won't run unless its predecessor %s runs again, which has the status %s%s"
+                .formatted(
+                    name,
+                    node.status().text(),
+                    node.recurring() || node.status() == JobStatus.CANCELLED
+                        ? ""
+                        : "; redeliver that job"));
       }
     }
     return List.of();

@@ -124,6 +124,14 @@ public final class ReplicatedQueueService implements QueueService {
   }
 
   @Override
+  public List<String> names(NamespaceName namespace, int limit) {
+    return commandClient.reader().queues().queues(namespace.qualify(""), limit).stream()
+        .map(Queue::name)
+        .filter(namespace::has)
+        .toList();
+  }
+
+  @Override
   public List<Queue> settings(NamespaceName namespace) {
     return commandClient.reader().queues().queues(namespace.qualify(""), MAX_SCANNED).stream()
         .filter(queue -> namespace.has(queue.name()))

@@ -226,9 +226,15 @@ public record ReplicatedRedeliveryService(
           Problem.Kind.CONFLICT, "job \"" + id + "\" has no schedule of its own: " + instead);
     }
     if (!job.spec().schedule().recurring()) {
+      String instead =
+          switch (job.status()) {
+            case FAILED, TIMEOUT -> ": redeliver its execution";
+            case PENDING, COMPLETED -> ": trigger it";
+            case IN_PROGRESS, PAUSED, CANCELLED -> "";
+          };
       throw new ProblemException(
           Problem.Kind.CONFLICT,
-          "job \"" + id + "\" is a one-time job: trigger it, or redeliver its execution");
+          "job \"" + id + "\" is a one-time job, so it has no past times to backfill" + instead);
     }
     if (job.spec().schedule() instanceof Schedule.FixedDelay) {
       throw new ProblemException(

@@ -9,14 +9,17 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.Utf8Text;
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.ReportResult;
 import io.scheduleddb.api.lease.StoredLease;
@@ -49,6 +52,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -63,6 +67,7 @@ public record ReplicatedStepService(
     AttemptTraces traces)
     implements StepService {
   private static final int MAX_PAGE_RESULT_BYTES = 512 << 10;
+  private static final int MAX_EXAMINED_EXECUTIONS = 20;
 
   @Override
   public StepList steps(ExecutionService.Snapshot execution) {
@@ -196,6 +201,43 @@ public record ReplicatedStepService(
       }
     }
     return found;
+  }
+
+  @Override
+  public @Nullable Execution failureWithSteps(Job job, @Nullable String payload) {
+    if (!(job.spec().target() instanceof Target.Worker worker)
+        || job.spec().policies().delivery() == Policies.Guarantee.AT_MOST_ONCE) {
+      return null;
+    }
+    Execution last = lastAttempted(job, payload);
+    StepRecords records = last == null ? null : records(job.number(), last.due());
+    if (last == null || records == null) {
+      return null;
+    }
+    SlotEntry retry = commandClient.reader().nextRetry(job.number());
+    boolean hasFailed =
+        last.outcome() == null
+            ? retry != null && retry.due().equals(last.due()) && retry.state() != LEASED
+            : last.outcome() == Outcome.FAILED || last.outcome() == Outcome.TIMEOUT;
+    return hasFailed
+            && records.state().hasSteps()
+            && records.state().handler.equals(worker.handler())
+        ? last
+        : null;
+  }
+
+  private @Nullable Execution lastAttempted(Job job, @Nullable String payload) {
+    JobStore.Reader reader = commandClient.reader();
+    return reader
+        .executions(job.number(), null, MAX_EXAMINED_EXECUTIONS, PageBuilder.FIRST_READ_BYTES)
+        .items()
+        .stream()
+        .filter(each -> !each.attempts().isEmpty())
+        .filter(each ->
+            !job.spec().schedule().recurring()
+                || Objects.equals(payload, reader.notes().payload(job.number(), each.due())))
+        .findFirst()
+        .orElse(null);
   }
 
   @Override

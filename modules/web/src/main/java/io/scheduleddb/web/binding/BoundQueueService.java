@@ -93,6 +93,11 @@ record BoundQueueService(QueueService all, SortedSet<String> names) implements Q
   }
 
   @Override
+  public List<String> names(NamespaceName namespace, int limit) {
+    return names.stream().filter(namespace::has).limit(limit).toList();
+  }
+
+  @Override
   public List<Queue> settings(NamespaceName namespace) {
     return names.stream().filter(namespace::has).map(all::settings).toList();
   }

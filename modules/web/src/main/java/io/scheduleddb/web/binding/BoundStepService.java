@@ -2,6 +2,7 @@ package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Precondition;
@@ -64,6 +65,11 @@ record BoundStepService(BoundJobs jobs, StepService all) implements StepService 
   @Override
   public List<Resumable> resumableExecutions(Job job) {
     return all.resumableExecutions(job);
+  }
+
+  @Override
+  public @Nullable Execution failureWithSteps(Job job, @Nullable String payload) {
+    return all.failureWithSteps(job, payload);
   }
 
   @Override

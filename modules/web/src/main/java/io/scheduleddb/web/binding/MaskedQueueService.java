@@ -68,6 +68,11 @@ record MaskedQueueService(QueueService all) implements QueueService {
   }
 
   @Override
+  public List<String> names(NamespaceName namespace, int limit) {
+    return all.names(namespace, limit);
+  }
+
+  @Override
   public List<Queue> settings(NamespaceName namespace) {
     return all.settings(namespace).stream().map(NotificationMask::of).toList();
   }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -14,6 +15,7 @@ import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.web.body.CalendarMediaType;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.endpoint.common.NamespacePages;
+import io.scheduleddb.web.endpoint.common.ZoneWarnings;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -56,6 +58,8 @@ public final class CalendarEndpoints {
                     calendars.preview(name, exclusions, description, now), false)
             : (exclusions, description) -> calendars.put(name, exclusions, description);
     String zone = exchange.query().zone("time_zone");
+    Exclusions before = storedExclusions(calendars, name);
+    String requestedZone = zone;
     Reply.CalendarStored stored;
     CalendarMediaType type = CalendarMediaType.of(exchange.content().type());
     if (type != null) {
@@ -63,14 +67,16 @@ public final class CalendarEndpoints {
           store(calendars.readFile(exchange.content().bytes(), type.charset(), zone, now), sink);
     } else {
       CalendarForm form = CalendarForm.read(json(exchange), exchange.rawId());
-      stored = sink.store(form.exclusions(zone), form.description);
+      Exclusions requested = form.exclusions(zone);
+      requestedZone = requested.zone();
+      stored = sink.store(requested, form.description);
     }
     Status status = stored.created() ? Status.CREATED_201 : Status.OK_200;
     JsonBuffer out = new JsonBuffer();
     write(stored.calendar(), now, out);
-    LocalDate last = stored.calendar().datesEndOn(now);
     return ApiResponse.json(status, out)
-        .warning(last == null ? List.of() : List.of(Calendar.warning(name, last, now)))
+        .warning(endingDates(stored.calendar(), before, now))
+        .warning(ZoneWarnings.of(requestedZone))
         .warning(
             stored.calendar().exclusions().size() > 0
                 ? List.of()
@@ -78,6 +84,29 @@ public final class CalendarEndpoints {
                     "calendar " + exchange.rawId() + " has no entries, so it excludes nothing"))
         .warning(neverDue(calendars.fullyExcludedJobs(stored.calendar(), now)))
         .with(exchange.location("/calendars/" + exchange.rawId()));
+  }
+
+  private static @Nullable Exclusions storedExclusions(CalendarService calendars, String name) {
+    try {
+      return calendars.calendar(name, Consistency.LOCAL).exclusions();
+    } catch (ProblemException e) {
+      return null; // The write reports any problem other than a new name.
+    }
+  }
+
+  /// Warns about a series of dates that runs out, and about new dates that have all passed.
+  private static List<String> endingDates(
+      Calendar calendar, @Nullable Exclusions before, Instant now) {
+    LocalDate last = calendar.datesEndOn(now);
+    if (last == null) {
+      return List.of();
+    }
+    // The day's margin covers all time zones.
+    boolean hasPassed = last.plusDays(1).isBefore(LocalDate.ofInstant(now, ZoneOffset.UTC));
+    boolean isNew = before == null || !last.equals(before.lastDate());
+    return calendar.exclusions().seriesEnd() != null || (hasPassed && isNew)
+        ? List.of(Calendar.warning(calendar.name(), last, now))
+        : List.of();
   }
 
   private static List<String> neverDue(List<JobId> jobs) {

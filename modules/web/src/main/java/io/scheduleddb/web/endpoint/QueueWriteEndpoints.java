@@ -30,7 +30,7 @@ public final class QueueWriteEndpoints {
 
   private static final String LIMITED_KEYS =
       "with key_concurrency, a failing job holds its key, so new jobs with a concurrency_key"
-          + " get the short retry policy (5 attempts within 15 s) unless they set retry";
+          + " get the short retry policy (5 attempts within 15 s) unless they set retry, such as retry.max_age";
 
   private QueueWriteEndpoints() {}
 
@@ -38,7 +38,8 @@ public final class QueueWriteEndpoints {
     String name = exchange.name("queue");
     QueueFields fields = QueueFields.read(exchange.content().requiredText(), exchange.rawId());
     Queue wanted = fields.queue(name);
-    List<String> warnings = review(exchange, Queue.unlimited(name), wanted);
+    List<String> warnings = review(exchange, queues(exchange).settings(name), wanted);
+    warnings.addAll(secretWarnings(exchange, wanted));
     if (exchange.query().bool("dry_run")) {
       queues(exchange).check(wanted);
       return ApiResponse.ok(settings(wanted)).warning(warnings);
@@ -73,7 +74,8 @@ public final class QueueWriteEndpoints {
       MaskedPatchCheck.require(shown.notifications(), patch, wanted.notifications());
     }
     List<String> warnings = review(exchange, before, wanted);
-    warnings.addAll(UnknownNames.ofMisspelledQueue(exchange, name));
+    warnings.addAll(secretWarnings(exchange, wanted));
+    warnings.removeAll(secretWarnings(exchange, before));
     if (before.order().fair() != wanted.order().fair()
         && !MergePatch.sets(patch, List.of("key_concurrency"))
         && wanted.keyConcurrency() > 0) {
@@ -90,10 +92,8 @@ public final class QueueWriteEndpoints {
   /// Checks new settings, and returns the warnings about them.
   private static List<String> review(ApiRequest exchange, Queue before, Queue wanted) {
     exchange.parts().services().notifications().check(wanted.notifications());
-    SecretWarnings secrets =
-        new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
-    secrets.check(wanted);
-    List<String> warnings = new ArrayList<>(secrets.warnings());
+    List<String> warnings =
+        new ArrayList<>(UnknownNames.ofMisspelledQueue(exchange, wanted.name()));
     if (!wanted.notifications().equals(before.notifications())) {
       warnings.addAll(
           new OverdueWarnings(exchange).ofDefaults(wanted.notifications(), exchange.namespace()));
@@ -102,6 +102,13 @@ public final class QueueWriteEndpoints {
       warnings.add(LIMITED_KEYS);
     }
     return warnings;
+  }
+
+  private static List<String> secretWarnings(ApiRequest exchange, Queue queue) {
+    SecretWarnings secrets =
+        new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
+    secrets.check(queue);
+    return secrets.warnings();
   }
 
   private static boolean limitsFairKeys(Queue queue) {

@@ -1,7 +1,9 @@
 package io.scheduleddb.web.json;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the name that a user has probably misspelled.
@@ -11,6 +13,11 @@ public final class NearNames {
 
   /// From this length on, a name may have two mistakes.
   private static final int LONG_CHARS = 9;
+
+  /// Shorter words, such as `eu` and `gpu`, often differ by one letter on purpose.
+  private static final int MIN_WORD_CHARS = 4;
+
+  private static final Pattern SEPARATOR = Pattern.compile("[^a-z0-9]");
 
   private NearNames() {}
 
@@ -28,6 +35,27 @@ public final class NearNames {
       }
     }
     return null;
+  }
+
+  /// Returns whether a new name is probably a misspelling of another one. This is stricter than
+  /// [#nearest], because nothing else suggests a mistake: the names must differ only in case and
+  /// separators, or by one edit in a word.
+  public static boolean isMisspelling(String name, String other) {
+    String[] words = SEPARATOR.split(name.toLowerCase(Locale.ROOT), -1);
+    String[] otherWords = SEPARATOR.split(other.toLowerCase(Locale.ROOT), -1);
+    String joined = String.join("", words);
+    String otherJoined = String.join("", otherWords);
+    if (!isWithin(1, joined, 0, otherJoined, 0)
+        || withoutDigits(name).equals(withoutDigits(other))) {
+      return false;
+    }
+    if (joined.equals(otherJoined)) {
+      return true;
+    }
+    int index = Arrays.mismatch(words, otherWords);
+    return words.length == otherWords.length
+        && Math.max(words[index].length(), otherWords[index].length()) >= MIN_WORD_CHARS
+        && (words[index] + otherWords[index]).chars().noneMatch(Character::isDigit);
   }
 
   private static String withoutDigits(String name) {

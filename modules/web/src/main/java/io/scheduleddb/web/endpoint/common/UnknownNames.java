@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// Recognizes requests for a queue that nothing else refers to. Every valid name is a queue, so a
 /// typo would otherwise look like success.
 public final class UnknownNames {
+  /// Bounds the work for a new queue, which some applications create for each customer.
+  private static final int MAX_COMPARED_QUEUES = 200;
+
   private UnknownNames() {}
 
   /// Returns the warning for an unknown queue, or null if it has jobs or settings.
@@ -49,10 +52,18 @@ public final class UnknownNames {
 
   /// Returns a warning if a queue is unknown and another has nearly the same name.
   public static List<String> ofMisspelledQueue(ApiRequest exchange, String name) {
-    String near = exists(exchange, name) ? null : nearest(exchange, name);
-    return near == null
-        ? List.of()
-        : List.of("queue %s is new; did you mean %s?".formatted(NamespaceName.local(name), near));
+    QueueService queues = exchange.parts().services().queues();
+    // A key that is bound to jobs may not be allowed to read their queues.
+    if (exchange.rights().binding().isBound() || queues.exists(name)) {
+      return List.of();
+    }
+    String local = NamespaceName.local(name);
+    return queues.names(NamespaceName.of(name), MAX_COMPARED_QUEUES).stream()
+        .map(NamespaceName::local)
+        .filter(other -> NearNames.isMisspelling(local, other))
+        .limit(1)
+        .map(near -> "queue %s is new; did you mean %s?".formatted(local, near))
+        .toList();
   }
 
   /// Returns a warning if a bulk action filters by an unknown queue. Call it before deleting jobs.

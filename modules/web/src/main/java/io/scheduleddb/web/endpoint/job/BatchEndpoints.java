@@ -102,7 +102,9 @@ public final class BatchEndpoints {
     for (int i = 0; i < body.count(); i++) {
       try {
         JobDraft draft = draft(i);
-        response.previewed(i, draft.id(), scheduling.preview(draft, 1), isDuplicate(draft));
+        JobService.Preview preview = scheduling.preview(draft, 1);
+        review.previewedCreation(preview);
+        response.previewed(i, draft.id(), preview, isDuplicate(draft));
       } catch (ProblemException refusal) {
         if (atomic) {
           throw new ProblemException(refusal.problem().of(i));
@@ -132,6 +134,7 @@ public final class BatchEndpoints {
     List<JobDraft> drafts = drafts();
     List<JobService.Preview> previews = scheduling.previewAll(drafts);
     for (int i = 0; i < previews.size(); i++) {
+      review.previewedCreation(previews.get(i));
       response.previewed(i, drafts.get(i).id(), previews.get(i), isDuplicate(drafts.get(i)));
     }
     return response.respond(Status.OK_200);

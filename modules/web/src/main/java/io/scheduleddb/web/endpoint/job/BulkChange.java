@@ -49,7 +49,7 @@ record BulkChange(
       case CANCEL -> jobs.cancel(id, form.reason(), expected);
       case DELETE -> jobs.delete(id, expected);
       case MOVE ->
-          JobReplaceEndpoints.patched(request, id, null, expected, this::movePatch, _ -> {});
+          JobReplaceEndpoints.patched(request, id, null, expected, this::movePatch, (_, _) -> {});
     }
   }
 

@@ -91,6 +91,10 @@ public final class BulkEndpoints {
     }
     Selection selection = form.ids() == null ? matching(request) : listed(form.ids(), request);
     List<String> warnings = UnknownNames.ofFilter(request);
+    Map<JobId, List<String>> repeatedSteps =
+        form.action() == BulkForm.Action.TRIGGER
+            ? new StepWarnings(request).ofTriggers(selection.ids)
+            : Map.of();
     NodeServices node = request.parts();
     BulkChange change =
         new BulkChange(
@@ -137,6 +141,7 @@ public final class BulkEndpoints {
     affected.write(out);
     return ApiResponse.ok(out.close('}'))
         .warning(warnings)
+        .warning(StepWarnings.except(repeatedSteps, refusals.keySet()))
         .warning(JobWarnings.ofDeletion(ended, refusals.keySet()));
   }
 

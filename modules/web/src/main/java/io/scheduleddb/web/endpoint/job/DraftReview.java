@@ -1,8 +1,9 @@
 package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
@@ -15,15 +16,23 @@ import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.web.binding.CallerIdentityCheck;
 import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.endpoint.common.OverdueWarnings;
+import io.scheduleddb.web.endpoint.common.UnknownNames;
+import io.scheduleddb.web.endpoint.common.ZoneWarnings;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Checks the jobs of one request against the caller's rights, and collects warnings about them.
+///
+/// Warnings judge the request. A change therefore doesn't get those that the stored job's settings
+/// already had, and gets one about the job's status only if it expects the job to run.
 public final class DraftReview {
   /// Warnings are headers, so a large batch gets only this many.
   private static final int MAX_WARNINGS = 5;
@@ -31,22 +40,57 @@ public final class DraftReview {
   /// Reviewing a job's settings repeats its validation, which counts toward the request's work.
   private static final int MAX_REVIEWED_JOBS = 100;
 
+  /// Comparing a new queue's name with the others takes many queries.
+  private static final int MAX_REVIEWED_QUEUES = 5;
+
+  private final ApiRequest exchange;
   private final CallerIdentityCheck identity;
   private final SecretWarnings secrets;
   private final QueueService queues;
   private final JobService scheduling;
   private final DuplicateWarnings duplicates;
   private final OverdueWarnings overdue;
+  private final PastTimestamps timestamps;
+  private final Set<String> reviewedQueues = new HashSet<>();
+  private final Set<String> inherited = new HashSet<>();
+  private @Nullable Job before;
+  private boolean isPatch;
   private int reviewed;
   private final List<String> warnings = new ArrayList<>();
 
   public DraftReview(ApiRequest exchange) {
-    secrets = new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
-    duplicates = new DuplicateWarnings(exchange.parts().clock());
+    this.exchange = exchange;
+    secrets = newSecretWarnings();
+    duplicates = new DuplicateWarnings(exchange.parts().clock(), exchange.parts().scheduling());
+    timestamps = new PastTimestamps(exchange.parts().clock().instant());
     overdue = new OverdueWarnings(exchange);
     identity = exchange.identityCheck();
     scheduling = exchange.parts().scheduling();
     queues = Objects.requireNonNull(exchange.node()).services().queues();
+  }
+
+  private SecretWarnings newSecretWarnings() {
+    return new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
+  }
+
+  /// Notes the job that a `PUT` is about to replace, if it exists.
+  void replacing(JobId id) {
+    before = find(id);
+  }
+
+  private @Nullable Job find(JobId id) {
+    try {
+      return scheduling.job(id, Consistency.LOCAL);
+    } catch (ProblemException e) {
+      return null; // A warning must not fail the request.
+    }
+  }
+
+  /// Checks the result of patching `stored`, like [#check].
+  void checkPatched(Job stored, JobDraft draft) {
+    before = stored;
+    isPatch = true;
+    check(draft);
   }
 
   /// Checks that the caller may store the job.
@@ -57,23 +101,34 @@ public final class DraftReview {
     identity.require(draft);
     secrets.check(draft);
     duplicates.requested(draft);
+    timestamps.requested(draft);
     if (reviewed++ < MAX_REVIEWED_JOBS) {
       warnings.addAll(scheduling.warnings(draft));
     }
-    JobWarnings.of(draft).forEach(this::warn);
-    overdue.ofJob(draft).forEach(this::warn);
-    warnIfKeyIsUnlimited(draft);
+    fieldWarnings(draft).forEach(this::warn);
+    String queue = draft.get(JobSchema.QUEUE);
+    if (queue != null && reviewedQueues.size() < MAX_REVIEWED_QUEUES && reviewedQueues.add(queue)) {
+      UnknownNames.ofMisspelledQueue(exchange, queue).forEach(this::warn);
+    }
   }
 
-  private void warnIfKeyIsUnlimited(JobDraft draft) {
+  private List<String> fieldWarnings(JobDraft draft) {
+    List<String> found = new ArrayList<>(JobWarnings.of(draft));
+    found.addAll(ZoneWarnings.ofJob(draft));
+    found.addAll(overdue.ofJob(draft));
+    found.addAll(unlimitedKey(draft));
+    return found;
+  }
+
+  private List<String> unlimitedKey(JobDraft draft) {
     String queue = draft.get(JobSchema.QUEUE);
     if (queue == null
         || !draft.get(JobSchema.HOLD_KEY, false)
         || draft.get(JobSchema.CONCURRENCY_KEY) == null
         || queues.settings(queue).keyConcurrency() > 0) {
-      return;
+      return List.of();
     }
-    warn(
+    return List.of(
         "hold_key has no effect, because queue %s runs any number of jobs with one key; set its key_concurrency"
             .formatted(NamespaceName.local(queue)));
   }
@@ -95,16 +150,51 @@ public final class DraftReview {
     if (duplicate != null) {
       warn(duplicate);
     }
+    if (stored.created() && !stored.job().status().isFinal()) {
+      timestamps.about(stored.job().spec()).forEach(this::warn);
+    }
     if (stored.match() == Reply.Match.ID) {
       JobWarnings.ofStatus(stored.job()).forEach(this::warn);
     }
     return stored;
   }
 
-  /// Warns if replacing `stored` with `spec` would leave a job that won't run.
-  void previewedReplacement(Job stored, JobSpec spec) {
-    if (!stored.status().isFinal() || spec.isDueAs(stored.spec())) {
+  /// Warns about the result that the dry run of a create predicts.
+  void previewedCreation(JobService.Preview preview) {
+    List<String> past = timestamps.about(preview.spec());
+    if (!past.isEmpty()
+        && !preview.outlook().next().isEmpty()
+        && find(preview.spec().id()) == null) {
+      past.forEach(this::warn);
+    }
+  }
+
+  /// Warns about the result of replacing `stored` in a dry run, as [#replaced] would.
+  void previewedReplacement(Job stored, JobService.Preview preview) {
+    JobChange change = new JobChange(stored, preview.spec(), false);
+    review(change, !preview.outlook().next().isEmpty());
+    if (change.expectsRun() && !(stored.status().isFinal() && change.reschedules())) {
       JobWarnings.ofStatus(stored).forEach(this::warn);
+    }
+  }
+
+  private void review(JobChange change, boolean isScheduled) {
+    if (!warnings.isEmpty()) {
+      JobDraft baseline = change.baseline();
+      warnings.removeAll(scheduling.warnings(baseline));
+      warnings.removeAll(fieldWarnings(baseline));
+    }
+    // A declaration asks for a job that works, so it always learns of a missing secret.
+    if (isPatch && !secrets.warnings().isEmpty()) {
+      SecretWarnings stored = newSecretWarnings();
+      stored.check(change.baseline());
+      inherited.addAll(stored.warnings());
+    }
+    if (isScheduled && change.reschedules() && !change.after().schedule().recurring()) {
+      timestamps.about(change.after()).forEach(this::warn);
+    }
+    if (isScheduled && change.repeatsWork()) {
+      new StepWarnings(exchange).ofFailure(change.before(), null).forEach(this::warn);
     }
   }
 
@@ -121,14 +211,30 @@ public final class DraftReview {
   /// unless it asks to queue its runs.
   void replaced(Reply.Stored stored, JobService jobs) {
     Job job = stored.job();
+    if (stored.created() && !job.status().isFinal()) {
+      timestamps.about(job.spec()).forEach(this::warn);
+    }
+    JobChange change =
+        before == null || stored.created()
+            ? null
+            : new JobChange(before, jobs.withWholeJob(stored).job().spec(), isPatch);
+    if (change != null) {
+      review(change, !job.status().isFinal());
+    }
     // A repeated request finds the job as its first try has left it, which may have run since.
-    if (stored.match() != Reply.Match.IDEMPOTENCY_KEY) {
+    if (stored.match() != Reply.Match.IDEMPOTENCY_KEY && (change == null || change.expectsRun())) {
       JobWarnings.ofStatus(job).forEach(this::warn);
     }
+    if (!stored.created() && (change == null || change.reschedules())) {
+      warnIfRunsTwice(job, jobs);
+    }
+  }
+
+  private void warnIfRunsTwice(Job job, JobService jobs) {
     boolean runsAgain = job.nextDue() != null || !job.spec().schedule().hasInstants();
     boolean queuesRuns = job.spec().policies().overlap() == Policies.Overlap.QUEUE;
     Instant earlier =
-        stored.created() || queuesRuns || job.spec().schedule().recurring() || !runsAgain
+        queuesRuns || job.spec().schedule().recurring() || !runsAgain
             ? null
             : jobs.earlierExecution(job);
     if (earlier != null) {
@@ -141,6 +247,8 @@ public final class DraftReview {
 
   /// Adds the warnings about all checked jobs to `response`.
   public ApiResponse warned(ApiResponse response) {
-    return response.warning(Stream.concat(secrets.warnings().stream(), warnings.stream()).toList());
+    Stream<String> aboutSecrets =
+        secrets.warnings().stream().filter(text -> !inherited.contains(text));
+    return response.warning(Stream.concat(aboutSecrets, warnings.stream()).toList());
   }
 }

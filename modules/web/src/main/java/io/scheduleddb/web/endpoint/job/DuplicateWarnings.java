@@ -1,11 +1,13 @@
 package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.service.JobService;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,7 +23,7 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Detects the duplicates of one request whose unique key is held by a job that won't do their
-/// work: one of a different kind, a paused or failed one, or one that is due much later.
+/// work: one of a different kind, a paused or failed one, or one whose next attempt is much later.
 final class DuplicateWarnings {
   /// A holder that is due this much later than requested still counts as on time.
   private static final Duration TOLERANCE = Duration.ofMinutes(1);
@@ -36,9 +38,11 @@ final class DuplicateWarnings {
   private final Map<String, Set<Kind>> requestedByKey = new HashMap<>();
   private final Map<String, Instant> earliestByKey = new HashMap<>();
   private final InstantSource clock;
+  private final JobService jobs;
 
-  DuplicateWarnings(InstantSource clock) {
+  DuplicateWarnings(InstantSource clock, JobService jobs) {
     this.clock = clock;
+    this.jobs = jobs;
   }
 
   /// Notes a job of the request.
@@ -72,16 +76,25 @@ final class DuplicateWarnings {
         .orElse(obstacle(holder, Objects.requireNonNull(earliestByKey.get(key))));
   }
 
-  private static @Nullable String obstacle(Job holder, Instant requested) {
+  private @Nullable String obstacle(Job holder, Instant requested) {
     if (holder.status() == JobStatus.PAUSED) {
       return "the job was not created, because paused job %s holds its unique_key; resume or cancel that job"
           .formatted(holder.id().name());
     }
     if (holder.status().isFinal() && holder.status() != JobStatus.COMPLETED) {
-      return "the job was not created, because job %s still holds its unique_key with the status %s; delete that job, and set unique_release to failed for new ones"
-          .formatted(holder.id().name(), holder.status().text());
+      return "the job was not created, because job %s still holds its unique_key with the status %s; %s that job, and set unique_release to failed for new ones"
+          .formatted(
+              holder.id().name(),
+              holder.status().text(),
+              holder.status() == JobStatus.CANCELLED ? "delete" : "redeliver");
     }
     Instant due = holder.nextDue();
+    // A duplicate doesn't end the backoff, because frequent ones would use up the attempts.
+    PendingRetry retry = jobs.pendingRetry(holder);
+    if (retry != null && retry.nextAttemptAt().isAfter(requested.plus(TOLERANCE))) {
+      return "the job was not created, and job %s, which holds its unique_key, isn't retried until %s; if the cause of its failure is fixed, retry that job now"
+          .formatted(holder.id().name(), retry.nextAttemptAt());
+    }
     return due != null && due.isAfter(requested.plus(TOLERANCE))
         ? "the job was not created, and job %s, which holds its unique_key, isn't due until %s; trigger or reschedule that job"
             .formatted(holder.id().name(), due)

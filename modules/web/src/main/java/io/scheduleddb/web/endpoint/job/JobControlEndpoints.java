@@ -41,6 +41,8 @@ public final class JobControlEndpoints {
       }
       exchange.identityCheck().requireForTrigger(spec, form.payload);
     }
+    StepWarnings steps = new StepWarnings(exchange);
+    List<String> repeated = steps.ofTrigger(exchange.id(), form.payload);
     Reply.Placed placed =
         scheduling.trigger(
             exchange.id(),
@@ -52,16 +54,11 @@ public final class JobControlEndpoints {
     Job job = placed.job();
     boolean retryPending =
         !job.spec().schedule().recurring() && scheduling.pendingRetry(job) != null;
+    // With its own payload, the trigger asks for other work than that of a suspended execution.
     return placed(placed, scheduling, retryPending)
         .warning(PauseWarnings.of(exchange, job))
-        .warning(
-            exchange.parts().services().steps().resumableExecutions(job).stream()
-                .filter(each -> each.isSuspended() && !each.due().equals(placed.due()))
-                .limit(1)
-                .map(each ->
-                    "the execution at %s is suspended, and a trigger doesn't wake it: unless overlap_policy skips the new execution, that starts from the first step; to end a sleep, retry the job instead"
-                        .formatted(each.due()))
-                .toList());
+        .warning(repeated)
+        .warning(form.payload == null ? steps.ofSuspension(job, placed.due()) : List.of());
   }
 
   public static ApiResponse pause(ApiRequest exchange) {

@@ -27,7 +27,7 @@ import io.scheduleddb.web.job.PolicyPatch;
 import io.scheduleddb.web.json.Fingerprint;
 import io.scheduleddb.web.json.ObjectReader;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,9 @@ public final class JobReplaceEndpoints {
           scheduling.previewReplacement(kept, expected, JobWriteEndpoints.PREVIEWED);
       Job current = find(id, scheduling, Consistency.LOCAL);
       if (current != null) {
-        review.previewedReplacement(current, preview.spec());
+        review.previewedReplacement(current, preview);
+      } else {
+        review.previewedCreation(preview);
       }
       return review
           .warned(
@@ -70,6 +72,7 @@ public final class JobReplaceEndpoints {
           .warning(JobWarnings.ofIgnoredPause(body, current));
     }
     IdempotencyKey key = exchange.key(body);
+    review.replacing(id);
     Reply.Stored stored =
         TakeoverBarrier.replace(
             exchange,
@@ -150,8 +153,8 @@ public final class JobReplaceEndpoints {
                 once(
                     exchange.unmaskedJobs(),
                     key,
-                    () -> patched(exchange, id, key, expected, _ -> patch, review::check)));
-    review.replaced(stored, scheduling);
+                    () -> patched(exchange, id, key, expected, _ -> patch, review::checkPatched)));
+    review.replaced(stored, exchange.unmaskedJobs());
     Job job = exchange.unmaskedJobs().withWholeJob(stored).job();
     return review
         .warned(JobWriteEndpoints.job(scheduling, exchange.shown(job)))
@@ -170,14 +173,14 @@ public final class JobReplaceEndpoints {
   /// Applies the merge patch that `patch` computes from the current job, and returns the unmasked
   /// result.
   ///
-  /// @param check inspects the patched job before it is stored
+  /// @param check inspects the current job and the patched one, before that is stored
   static Reply.Stored patched(
       ApiRequest exchange,
       JobId id,
       @Nullable IdempotencyKey key,
       Precondition expected,
       Function<Job, String> patch,
-      Consumer<JobDraft> check) {
+      BiConsumer<Job, JobDraft> check) {
     JobService scheduling = exchange.unmaskedJobs();
     for (int tries = 1; ; tries++) {
       Job job = scheduling.job(id, Consistency.LINEARIZABLE);
@@ -191,7 +194,7 @@ public final class JobReplaceEndpoints {
         MaskedPatchCheck.require(exchange.shown(job).spec(), changes, draft);
       }
       JobDraft kept = PolicyPatch.keepRetryRule(draft, changes, job.spec());
-      check.accept(kept);
+      check.accept(job, kept);
       try {
         Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
         return replace(kept, draft, each -> scheduling.replace(each, key, unchanged));

@@ -3,7 +3,9 @@ package io.scheduleddb.web.endpoint.job;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.schedule.JobExclusions;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.ParentLink;
@@ -11,6 +13,7 @@ import io.scheduleddb.web.json.FieldErrors;
 import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
 import jakarta.json.stream.JsonParser.Event;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +31,10 @@ final class JobWarnings {
   /// Returns the warnings that follow from a job's fields.
   static List<String> of(JobDraft draft) {
     List<String> warnings = new ArrayList<>();
-    // A manual job may exist only to start its dependents.
+
     if (draft.get(JobSchema.WEBHOOK_URL, "").isEmpty()
         && draft.get(JobSchema.HANDLER) == null
-        && !draft.get(JobSchema.MANUAL, false)
+        && !coordinatesOthers(draft)
         && draft.get(JobSchema.ON_SUCCESS) == null) {
       warnings.add(
           subject(draft)
@@ -48,6 +51,14 @@ final class JobWarnings {
               .formatted(ParentLink.LABEL, subject(draft)));
     }
     return warnings;
+  }
+
+  /// Returns whether a job is useful without a target, because it starts, joins or delays others.
+  private static boolean coordinatesOthers(JobDraft draft) {
+    int predecessors = draft.get(JobSchema.AFTER, List.of()).size();
+    return draft.get(JobSchema.MANUAL, false)
+        || predecessors > 1
+        || (predecessors == 1 && draft.get(JobSchema.DELAY, Duration.ZERO).isPositive());
   }
 
   /// Returns a warning if the valid body of a `PUT` describes a paused job, which this one isn't.
@@ -93,14 +104,30 @@ final class JobWarnings {
           List.of(subject + " is cancelled and won't run again; delete it, then create it again");
       case COMPLETED, FAILED, TIMEOUT ->
           List.of(
-              "%s has already finished as %s and won't run again; trigger it%s"
-                  .formatted(
-                      subject,
-                      job.status().text(),
-                      job.spec().schedule().recurring()
-                          ? " to run it once, or extend its schedule"
-                          : ", change its time, or use unique_key instead of an ID"));
+              "%s has already finished as %s and won't run again; %s"
+                  .formatted(subject, job.status().text(), remedyForFinished(job)));
     };
+  }
+
+  /// A trigger or a new time would repeat a failed execution's finished work under another ID.
+  private static String remedyForFinished(Job job) {
+    Schedule schedule = job.spec().schedule();
+    boolean hasFailed =
+        job.status() != JobStatus.COMPLETED
+            || job.lastOutcome() == Outcome.FAILED
+            || job.lastOutcome() == Outcome.TIMEOUT;
+    if (schedule instanceof Schedule.After) {
+      return hasFailed
+          ? "redeliver it, or the predecessor whose failure kept it from running"
+          : "trigger it to run it once";
+    }
+    if (schedule.recurring()) {
+      return (hasFailed ? "redeliver its failed execution" : "trigger it to run it once")
+          + ", or extend its schedule";
+    }
+    return hasFailed
+        ? "redeliver it, which keeps its execution ID"
+        : "trigger it, change its time, or use unique_key instead of an ID";
   }
 
   /// Returns a warning for each schedule that a deletion ends. The CLI recognizes them by their

@@ -53,11 +53,10 @@ public final class JobWriteEndpoints {
     review.check(draft);
     if (dryRun) {
       review.previewed(draft, scheduling);
+      Preview preview = scheduling.preview(draft, PREVIEWED);
+      review.previewedCreation(preview);
       return review.warned(
-          preview(
-              scheduling,
-              scheduling.preview(draft, PREVIEWED),
-              out -> writeStandInHealth(draft, scheduling, out)));
+          preview(scheduling, preview, out -> writeStandInHealth(draft, scheduling, out)));
     }
     Reply.Stored stored =
         review.created(scheduling.create(GeneratedIds.of(exchange, 1).mark(0, draft)));

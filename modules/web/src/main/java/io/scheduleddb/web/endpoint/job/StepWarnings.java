@@ -1,0 +1,99 @@
+package io.scheduleddb.web.endpoint.job;
+
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.ExecutionProgress;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.Services;
+import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.web.http.ApiRequest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Warns if a new execution starts from the first step, although an earlier one could continue.
+record StepWarnings(Services services, JobService jobs) {
+  private static final int MAX_NAMED_JOBS = 5;
+
+  StepWarnings(ApiRequest exchange) {
+    this(exchange.parts().services(), exchange.parts().scheduling());
+  }
+
+  /// Returns [#ofFailure] for a job that is about to be triggered. Afterward, the new execution
+  /// could already be the latest one.
+  List<String> ofTrigger(JobId id, @Nullable String payload) {
+    try {
+      Job job = jobs.job(id, Consistency.LOCAL);
+      return job.status() == JobStatus.CANCELLED ? List.of() : ofFailure(job, payload);
+    } catch (ProblemException e) {
+      return List.of(); // The trigger reports the problem.
+    }
+  }
+
+  /// Returns [#ofTrigger] for the first few jobs that have warnings.
+  Map<JobId, List<String>> ofTriggers(List<JobId> ids) {
+    return ids.stream()
+        .map(id -> Map.entry(id, ofTrigger(id, null)))
+        .filter(each -> !each.getValue().isEmpty())
+        .limit(MAX_NAMED_JOBS)
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /// Returns the warnings of [#ofTriggers] without those about the jobs that were refused.
+  static List<String> except(Map<JobId, List<String>> warnings, Set<JobId> refused) {
+    return warnings.entrySet().stream()
+        .filter(each -> !refused.contains(each.getKey()))
+        .flatMap(each -> each.getValue().stream())
+        .sorted()
+        .toList();
+  }
+
+  /// Returns a warning if a new execution repeats the steps of a failed one.
+  ///
+  /// @param payload that of the new execution, or null for the job's
+  List<String> ofFailure(Job job, @Nullable String payload) {
+    Execution failed = services.steps().failureWithSteps(job, payload);
+    if (failed == null) {
+      return List.of();
+    }
+    return List.of(
+        "a new execution of job %s repeats the stored steps of its unsuccessful execution at %s, with other idempotency keys; to continue after those steps, %s instead"
+            .formatted(
+                job.id().name(),
+                failed.due(),
+                failed.outcome() == null ? "retry the job" : "redeliver that execution"));
+  }
+
+  /// Returns a warning if an execution other than the triggered one is suspended.
+  List<String> ofSuspension(Job job, Instant triggered) {
+    return services.steps().resumableExecutions(job).stream()
+        .filter(each -> each.isSuspended() && !each.due().equals(triggered))
+        .limit(1)
+        .map(each ->
+            "the execution at %s is suspended, and a trigger doesn't wake it: unless overlap_policy skips the new execution, that starts from the first step%s"
+                .formatted(
+                    each.due(),
+                    each.isHeld() ? "; to continue, resume the job instead" : remedyForWait(job)))
+        .toList();
+  }
+
+  private String remedyForWait(Job job) {
+    ExecutionProgress.Suspended wait = services.executions().sleep(job);
+    if (wait == null) {
+      return "";
+    }
+    if (wait.awaited() == StoredStep.Kind.EVENT) {
+      return "; to continue, send the event that it waits for";
+    }
+    return wait.awaited() == StoredStep.Kind.CHILDREN
+        ? "; the suspended one continues when its children have ended"
+        : "; to end a sleep, retry the job instead";
+  }
+}
