@@ -9,10 +9,14 @@ import { Queue, QueueEvents, Worker } from 'bullmq';
  * @typedef {{ sentAt: number, email: string, template: string }} Payload
  * @typedef {(payload: Payload) => void} Handler
  * @typedef {(index: number, payload: Payload) => Promise<unknown>} Enqueue
+ * @typedef {() => Promise<unknown>} Stop stops workers, and waits until their completions are acknowledged
  * @typedef {object} System
  * @property {Record<string, Enqueue>} enqueue creates a job of each kind that the system supports
- * @property {(concurrency: number) => () => Promise<unknown>} work starts a worker for each node, and returns a
- *   function that stops them and waits for their reports
+ * @property {(concurrency: number) => Stop | Promise<Stop>} work starts a worker for each node, which handles all kinds
+ *   except `backlog`
+ * @property {(concurrency: number, prefetch: number) => Stop | Promise<Stop>} [drain] starts one worker for `backlog`
+ * @property {() => Promise<unknown>} [vacuum] removes the rows of deleted jobs
+ * @property {() => Promise<unknown>} [analyze] refreshes the query planner's statistics
  */
 
 /**
@@ -33,6 +37,8 @@ export async function scheduledDb(urls, handle, sdk, apiKey) {
   const plain = defineTask({ name: 'plain', queue: 'bench' });
   /** @type {typeof plain} */
   const steps = defineTask({ name: 'steps', queue: 'bench' });
+  /** @type {typeof plain} */
+  const backlog = defineTask({ name: 'backlog', queue: 'backlog' });
   const handlers = [
     plain.handler(async (job) => handle(job.data)),
     steps.handler(async (job) => {
@@ -47,12 +53,19 @@ export async function scheduledDb(urls, handle, sdk, apiKey) {
     enqueue: {
       plain: (index, payload) => client(index).enqueue(plain, payload),
       steps: (index, payload) => client(index).enqueue(steps, payload),
+      backlog: (index, payload) => client(index).enqueue(backlog, payload),
       webhook: (index, payload) => client(index).jobs.enqueue({ webhook_url: webhook, payload }),
       result: async (index, payload) => (await client(index).enqueue(plain, payload)).result(),
     },
     work(concurrency) {
       const workers = clients.map((db) => db.work(handlers, { concurrency }));
       return () => Promise.all(workers.map((worker) => worker.stop()));
+    },
+    drain(concurrency, prefetch) {
+      // SDKs up to 1.3 ignore `prefetch`.
+      const options = { concurrency, ...(prefetch > 0 && { prefetch }) };
+      const worker = clients[0].work([backlog.handler(async (job) => handle(job.data))], options);
+      return () => worker.stop();
     },
   };
 }
@@ -80,11 +93,13 @@ export function bullMq(urls, handle) {
   const { hostname, port } = new URL(urls[0]);
   const connection = { host: hostname, port: Number(port) };
   const queue = new Queue('bench', { connection });
+  const backlog = new Queue('backlog', { connection });
   /** @type {QueueEvents | undefined} Subscribing costs Redis time for every job, so only `result` does it. */
   let events;
   return {
     enqueue: {
       plain: (_, payload) => queue.add('plain', payload),
+      backlog: (_, payload) => backlog.add('backlog', payload),
       async result(_, payload) {
         events ??= new QueueEvents('bench', { connection });
         await events.waitUntilReady();
@@ -97,6 +112,10 @@ export function bullMq(urls, handle) {
         await Promise.all([events, ...workers].map((each) => each?.close()));
         events = undefined;
       };
+    },
+    drain(concurrency) {
+      const worker = new Worker('backlog', async (job) => handle(job.data), { connection, concurrency });
+      return () => worker.close();
     },
   };
 }

@@ -1,11 +1,14 @@
 // Runs the commands that EverydayWorkload describes, one for each line of input.
-// Arguments: scheduled-db|bullmq|etcd URL,URL,... [SDK_DIRECTORY API_KEY]
+// Arguments: scheduled-db|bullmq|graphile|graphile-batched|etcd URL,URL,... [SDK_DIRECTORY API_KEY]
 import { createHash } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { batchedGraphileWorker, defaultGraphileWorker } from './everyday-graphile.mjs';
 import { bullMq, etcd, scheduledDb } from './everyday-systems.mjs';
 
 const HANDLING_TIMEOUT_MS = 120_000;
+const CALLERS = 64;
+const JOBS_BEFORE_ANALYSIS = 200;
 
 const [name, urls, sdk, apiKey] = process.argv.slice(2);
 /** @type {number[]} The microseconds from enqueue to handler, for each job of the current command. */
@@ -13,9 +16,16 @@ let delays = [];
 let onHandled = () => {};
 let stopWorkers = async () => /** @type {unknown} */ (undefined);
 
-const connect = { 'scheduled-db': scheduledDb, bullmq: bullMq, etcd }[name];
+const systems = {
+  'scheduled-db': scheduledDb,
+  bullmq: bullMq,
+  graphile: defaultGraphileWorker,
+  'graphile-batched': batchedGraphileWorker,
+  etcd,
+};
+const connect = new Map(Object.entries(systems)).get(name);
 if (!connect) {
-  throw new Error(`The system is ${name}; expected scheduled-db, bullmq or etcd`);
+  throw new Error(`The system is ${name}; expected one of ${Object.keys(systems).join(', ')}`);
 }
 const system = await connect(urls.split(','), handle, sdk, apiKey);
 
@@ -67,39 +77,94 @@ const arrivals = (kind) => async (jobs, rate, seed) => {
   return allHandled(jobs);
 };
 
+/** Enqueues plain jobs at random until the returned function is called, which waits for their handlers. */
+function startBackground(/** @type {number} */ rate, /** @type {number} */ seed) {
+  /** @type {Promise<unknown>[]} */
+  const enqueued = [];
+  let due = performance.now();
+  /** @type {NodeJS.Timeout | undefined} */
+  let timer;
+  const enqueueDue = () => {
+    while (due <= performance.now()) {
+      enqueued.push(enqueue('plain', enqueued.length));
+      due += (-1000 / rate) * Math.log1p(-uniform(seed, enqueued.length));
+    }
+    timer = setTimeout(enqueueDue, Math.max(0, due - performance.now()));
+  };
+  enqueueDue();
+  return () => {
+    clearTimeout(timer);
+    return Promise.all([...enqueued, allHandled(enqueued.length)]);
+  };
+}
+
+/** Awaits each enqueue before the next, and returns the microseconds of each. */
+async function oneAtATime(/** @type {string} */ kind, /** @type {number} */ jobs) {
+  const waits = [];
+  for (let index = 0; index < jobs; index++) {
+    const start = performance.now();
+    await enqueue(kind, index);
+    waits.push(microsSince(start));
+  }
+  return waits;
+}
+
+/** @type {(jobs: number) => Promise<undefined>} */
+async function fill(jobs) {
+  let next = 0;
+  let nextAnalysis = JOBS_BEFORE_ANALYSIS;
+  const caller = async () => {
+    while (next < jobs) {
+      await enqueue('backlog', next++);
+      // A burst is too short for autovacuum, so its worker would keep the query plans for an empty table.
+      if (next >= nextAnalysis && next < jobs) {
+        nextAnalysis *= 2;
+        await system.analyze?.();
+      }
+    }
+  };
+  await Promise.all(Array.from({ length: CALLERS }, caller));
+}
+
+/** @type {(jobs: number, concurrency: number, prefetch: number) => Promise<undefined>} */
+async function drain(jobs, concurrency, prefetch) {
+  if (!system.drain) {
+    throw new Error(`${name} has no queue to drain`);
+  }
+  const stop = await system.drain(concurrency, prefetch);
+  await allHandled(jobs);
+  await stop();
+  if (delays.length !== jobs) {
+    throw new Error(`${name} ran ${delays.length} handlers; expected ${jobs}`);
+  }
+}
+
 /** @type {Record<string, (...numbers: number[]) => Promise<number[] | undefined>>} */
 const commands = {
   plain: arrivals('plain'),
   steps: arrivals('steps'),
   webhook: arrivals('webhook'),
   async start(concurrency) {
-    stopWorkers = system.work(concurrency);
+    stopWorkers = await system.work(concurrency);
   },
   async stop() {
     await stopWorkers();
   },
-  async result(jobs) {
-    const waits = [];
-    for (let index = 0; index < jobs; index++) {
-      const start = performance.now();
-      await enqueue('result', index);
-      waits.push(microsSince(start));
-    }
+  async analyze() {
+    await system.vacuum?.();
+    await system.analyze?.();
+  },
+  result: (jobs) => oneAtATime('result', jobs),
+  async sequential(jobs, rate, seed) {
+    const stopBackground = rate > 0 ? startBackground(rate, seed) : undefined;
+    const waits = await oneAtATime('backlog', jobs);
+    await stopBackground?.();
     return waits;
   },
-  async fill(jobs) {
-    let next = 0;
-    const caller = async () => {
-      while (next < jobs) {
-        await enqueue('plain', next++);
-      }
-    };
-    await Promise.all(Array.from({ length: 64 }, caller));
-  },
-  async drain(jobs, concurrency) {
-    const stop = system.work(concurrency);
-    await allHandled(jobs);
-    await stop();
+  fill,
+  drain,
+  async burst(jobs, concurrency, prefetch) {
+    await Promise.all([drain(jobs, concurrency, prefetch), fill(jobs)]);
   },
 };
 

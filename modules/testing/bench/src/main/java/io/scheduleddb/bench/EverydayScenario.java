@@ -2,6 +2,7 @@ package io.scheduleddb.bench;
 
 import io.scheduleddb.bench.chart.Median;
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,9 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// Measures what a job costs when jobs arrive one at a time, so that few of them share a log entry.
-/// All systems start once and take turns with each [EverydayWorkload]. The nodes of a cluster use
-/// the compiler options of a pod with at most one CPU.
+/// Measures what a job costs when jobs arrive one at a time or a worker has few slots, so that few
+/// of them share a log entry, and in a burst. All systems start once and take turns with each
+/// [EverydayWorkload]. The nodes of a cluster use the compiler options of a pod with at most one
+/// CPU.
 final class EverydayScenario {
   private static final String SDK = "modules/sdks/typescript/target/package";
   private static final int WARMUP_RATE = 100;
@@ -48,9 +50,11 @@ final class EverydayScenario {
         warmUp(system);
       }
       for (int round = 1; round <= options.number("rounds", 5); round++) {
+        long start = System.nanoTime();
         for (EverydayWorkload workload : workloads) {
           measure(workload, round);
         }
+        System.err.printf("round %d took %.0f s%n", round, (System.nanoTime() - start) / 1e9);
       }
       return table();
     } finally {
@@ -103,6 +107,9 @@ final class EverydayScenario {
           }
           add(EverydaySystem.of(servers));
         }
+        case "graphile" -> add(EverydaySystem.of("Graphile Worker", peer, startPostgres()));
+        case "graphile-batched" ->
+            add(EverydaySystem.of("Graphile Worker, batched", peer, startPostgres()));
         case "etcd" -> {
           EtcdCluster etcd = new EtcdCluster(nodes);
           cleanups.push(etcd::close);
@@ -111,9 +118,25 @@ final class EverydayScenario {
         }
         default ->
             throw new IllegalArgumentException(
-                "--peers has " + peer + "; expected bullmq, etcd or none");
+                "--peers has %s; expected bullmq, graphile, graphile-batched, etcd or none"
+                    .formatted(peer));
       }
     }
+  }
+
+  /// Starts a primary, and a standby for each further node.
+  private List<PostgresServer> startPostgres() throws IOException, InterruptedException {
+    Path programs = PostgresServer.programs();
+    if (programs == null) {
+      throw new IllegalStateException("Graphile Worker needs PostgreSQL, which isn't installed");
+    }
+    List<PostgresServer> servers = new ArrayList<>();
+    while (servers.size() < nodes) {
+      servers.add(
+          servers.isEmpty() ? PostgresServer.start(programs) : servers.getFirst().addStandby());
+      cleanups.push(servers.getLast()::close);
+    }
+    return servers;
   }
 
   private void add(EverydaySystem system) {
@@ -129,9 +152,10 @@ final class EverydayScenario {
         system.nodes() != null && system.workloads().size() == EverydayWorkload.values().length;
     List<String> commands = new ArrayList<>();
     for (EverydayWorkload workload : workloads) {
-      if (system.workloads().contains(workload) && !commands.contains(workload.command)) {
+      String command = workload.command + " " + workload.prefetch();
+      if (system.workloads().contains(workload) && !commands.contains(command)) {
         system.warmUp(workload, cold && commands.isEmpty() ? jobs : jobs / 10, WARMUP_RATE);
-        commands.add(workload.command);
+        commands.add(command);
       }
     }
   }

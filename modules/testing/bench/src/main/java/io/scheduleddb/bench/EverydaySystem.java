@@ -2,16 +2,20 @@ package io.scheduleddb.bench;
 
 import static io.scheduleddb.bench.EverydayWorkload.EVEN_100;
 import static io.scheduleddb.bench.EverydayWorkload.EVEN_20;
-import static io.scheduleddb.bench.EverydayWorkload.FOUR_SLOTS;
 import static io.scheduleddb.bench.EverydayWorkload.IDLE;
-import static io.scheduleddb.bench.EverydayWorkload.ONE_SLOT;
 import static io.scheduleddb.bench.EverydayWorkload.RESULT;
+import static io.scheduleddb.bench.EverydayWorkload.STEPS;
+import static io.scheduleddb.bench.EverydayWorkload.WEBHOOKS;
 
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.PostgresServer;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +34,7 @@ record EverydaySystem(
     @Nullable BenchCluster nodes)
     implements AutoCloseable {
   private static final int DEFAULT_CONCURRENCY = 10;
+  private static final int CLEANUP_CONCURRENCY = 100;
 
   /// The time for workers to open their polls, and for the last outcomes to reach every node.
   private static final Duration SETTLING_TIME = Duration.ofMillis(250);
@@ -37,7 +42,9 @@ record EverydaySystem(
   static EverydaySystem of(
       String name, BenchCluster nodes, String sdk, EverydayWorkload... workloads)
       throws IOException {
-    List<ServerProcess> all = nodes.cluster().nodes();
+    // A single worker polls the first node. Behind a Service, most workers reach a follower.
+    List<ServerProcess> all = new ArrayList<>(nodes.cluster().nodes());
+    all.sort(Comparator.comparing(nodes.leader()::equals));
     List<String> urls = all.stream().map(ServerProcess::url).toList();
     PeerProcess client = PeerProcess.everyday("scheduled-db", urls, sdk, nodes.key());
     List<Long> servers = all.stream().map(ServerProcess::pid).toList();
@@ -49,7 +56,21 @@ record EverydaySystem(
         "BullMQ",
         PeerProcess.everyday("bullmq", redis.stream().map(RedisServer::url).toList()),
         redis.stream().map(RedisServer::pid).toList(),
-        Set.of(EVEN_20, EVEN_100, IDLE, RESULT, FOUR_SLOTS, ONE_SLOT),
+        EnumSet.complementOf(EnumSet.of(WEBHOOKS, STEPS)),
+        null);
+  }
+
+  static EverydaySystem of(String name, String peer, List<PostgresServer> postgres)
+      throws IOException {
+    List<Long> servers = new ArrayList<>();
+    for (PostgresServer server : postgres) {
+      servers.add(server.pid());
+    }
+    return new EverydaySystem(
+        name,
+        PeerProcess.everyday(peer, postgres.stream().map(PostgresServer::connectionUri).toList()),
+        servers,
+        EnumSet.complementOf(EnumSet.of(WEBHOOKS, STEPS, RESULT)),
         null);
   }
 
@@ -60,14 +81,9 @@ record EverydaySystem(
 
   /// Enqueues `jobs` jobs of a workload's kind at `rate` per second, without measuring them.
   void warmUp(EverydayWorkload workload, int jobs, int rate) throws IOException {
-    if (workload.slots > 0) {
-      client.ask("fill", jobs);
-      client.ask("drain", jobs, workload.slots);
-    } else {
-      client.ask("start", DEFAULT_CONCURRENCY);
-      client.ask(workload.command, jobs, rate, 0);
-      client.ask("stop");
-    }
+    prepare(workload, jobs);
+    run(workload, jobs, rate, 0);
+    cleanUp(workload, jobs);
   }
 
   /// Runs a workload, and returns its figures by name.
@@ -77,17 +93,16 @@ record EverydaySystem(
   Map<String, Double> measure(EverydayWorkload workload, int seconds, int seed, boolean profile)
       throws IOException, InterruptedException {
     int jobs = workload.rate * seconds;
-    if (workload.slots > 0) {
-      client.ask("fill", jobs);
-    } else {
-      client.ask("start", DEFAULT_CONCURRENCY);
-    }
+    prepare(workload, jobs);
     long firstIndex = commitIndex();
     Await.pause(SETTLING_TIME);
     ThreadProfile threads = profile && nodes != null ? new ThreadProfile(nodes) : null;
-    CpuTime cpu = CpuTime.of(servers);
+    CpuTime cpu = CpuTime.withChildren(servers);
     long start = System.nanoTime();
-    String delays = run(workload, seconds, seed);
+    if (workload == IDLE) {
+      Await.pause(Duration.ofSeconds(seconds));
+    }
+    String delays = run(workload, jobs, workload.rate, seed);
     double elapsed = (System.nanoTime() - start) / 1e9;
     Await.pause(SETTLING_TIME);
     double cpuSeconds = cpu.seconds();
@@ -99,7 +114,7 @@ record EverydaySystem(
     if (workload == IDLE || workload == EVEN_100) {
       figures.put("millicores per node", cores * 1000 / servers.size());
     }
-    if (jobs > 0) {
+    if (jobs > 0 && workload.backgroundRate() == 0) {
       figures.put("CPU per job, ms", cpuSeconds * 1000 / jobs);
       if (nodes != null) {
         figures.put("log entries per job", (commitIndex() - firstIndex) / (double) jobs);
@@ -107,28 +122,50 @@ record EverydaySystem(
     }
     if (workload.slots > 0) {
       figures.put("jobs per second", jobs / elapsed);
-    } else {
-      client.ask("stop");
     }
     if (!delays.isEmpty()) {
       long[] micros = Arrays.stream(delays.split(" ")).mapToLong(Long::parseLong).toArray();
+      if (workload.isSequential()) {
+        // The elapsed time also includes the wait for the last of the other jobs.
+        figures.put("jobs per second", jobs * 1e6 / Arrays.stream(micros).sum());
+      }
       Percentiles percentiles = new Percentiles(micros, micros.length);
       figures.put("p50, ms", percentiles.at(50) / 1e3);
       figures.put("p99, ms", percentiles.at(99) / 1e3);
     }
+    cleanUp(workload, jobs);
     return figures;
   }
 
-  private String run(EverydayWorkload workload, int seconds, int seed)
-      throws IOException, InterruptedException {
-    int jobs = workload.rate * seconds;
-    if (workload == IDLE) {
-      Await.pause(Duration.ofSeconds(seconds));
+  private void prepare(EverydayWorkload workload, int jobs) throws IOException {
+    if (workload.isDrain()) {
+      client.ask("fill", jobs);
+    }
+    client.ask("analyze");
+    if (workload.slots == 0) {
+      client.ask("start", DEFAULT_CONCURRENCY);
+    }
+  }
+
+  private String run(EverydayWorkload workload, int jobs, int rate, int seed) throws IOException {
+    if (jobs == 0) {
       return "";
     }
-    return workload.slots > 0
-        ? client.ask(workload.command, jobs, workload.slots)
-        : client.ask(workload.command, jobs, workload.rate, workload.isRandom() ? seed : 0);
+    if (workload.slots > 0) {
+      return client.ask(workload.command, jobs, workload.slots, workload.prefetch());
+    }
+    return workload.isSequential()
+        ? client.ask(workload.command, jobs, workload.backgroundRate(), seed)
+        : client.ask(workload.command, jobs, rate, workload.isRandom() ? seed : 0);
+  }
+
+  private void cleanUp(EverydayWorkload workload, int jobs) throws IOException {
+    if (workload.isSequential()) {
+      client.ask("drain", jobs, CLEANUP_CONCURRENCY, 0);
+    }
+    if (workload.slots == 0) {
+      client.ask("stop");
+    }
   }
 
   private long commitIndex() throws IOException, InterruptedException {

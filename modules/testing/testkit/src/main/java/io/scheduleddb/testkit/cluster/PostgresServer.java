@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,26 +53,47 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   public static PostgresServer start(Path programs) throws IOException, InterruptedException {
+    PostgresServer server = allocate(programs);
+    String data = server.data.toString();
+    server.run("initdb", "-D", data, "-U", "bench", "--auth=trust", "--encoding=UTF8", "--no-sync");
+    server.launch();
+    return server;
+  }
+
+  /// Starts a standby of this server. Each commit then waits until any one standby has synced it.
+  public PostgresServer addStandby() throws IOException, InterruptedException {
+    Files.writeString(
+        data.resolve("postgresql.conf"),
+        "synchronous_standby_names = 'ANY 1 (*)'\n",
+        StandardOpenOption.APPEND);
+    run("pg_ctl", "reload", "-D", data.toString());
+    // A directory in `PATH` may have links to only some of the programs.
+    PostgresServer standby = allocate(programs.resolve("initdb").toRealPath().resolveSibling(""));
+    standby.run(
+        "pg_basebackup",
+        "--pgdata=" + standby.data,
+        "--dbname=" + connectionUri(),
+        "--write-recovery-conf",
+        "--checkpoint=fast",
+        "--no-sync");
+    standby.launch();
+    return standby;
+  }
+
+  private static PostgresServer allocate(Path programs) throws IOException {
     Path data = Files.createTempDirectory("postgres");
     if (isRoot()) {
       Files.setOwner(
           data,
           data.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
     }
-    PostgresServer server = new PostgresServer(programs, data, NodePlace.freePort());
-    server.run(
-        "initdb",
-        "-D",
-        data.toString(),
-        "-U",
-        "bench",
-        "--auth=trust",
-        "--encoding=UTF8",
-        "--no-sync");
-    String options = "-h 127.0.0.1 -p %d -k %s -c max_connections=300".formatted(server.port, data);
+    return new PostgresServer(programs, data, NodePlace.freePort());
+  }
+
+  private void launch() throws IOException, InterruptedException {
+    String options = "-h 127.0.0.1 -p %d -k %s -c max_connections=300".formatted(port, data);
     String log = data.resolve("log").toString();
-    server.run("pg_ctl", "start", "-w", "-D", data.toString(), "-l", log, "-o", options);
-    return server;
+    run("pg_ctl", "start", "-w", "-D", data.toString(), "-l", log, "-o", options);
   }
 
   private static boolean isRoot() {
@@ -99,10 +121,20 @@ public final class PostgresServer implements AutoCloseable {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench";
   }
 
+  /// Returns the address for clients that don't use JDBC.
+  public String connectionUri() {
+    return "postgresql://bench@127.0.0.1:" + port + "/postgres";
+  }
+
+  /// Returns the ID of the parent of the server's other processes.
+  public long pid() throws IOException {
+    return Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).getFirst());
+  }
+
   /// Returns the IDs of the server's current processes. Processes that the server starts later
   /// inherit the cgroup of these processes.
   public List<Long> processes() throws IOException {
-    long first = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).getFirst());
+    long first = pid();
     List<Long> all = new ArrayList<>(List.of(first));
     ProcessHandle.of(first).stream()
         .flatMap(ProcessHandle::descendants)
