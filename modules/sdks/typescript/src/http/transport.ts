@@ -26,6 +26,8 @@ export interface TransportRequest extends ApiRequest {
   generatedIds?: string;
   /** The span of each job of a batch. Release 1.2 ignores them. */
   traceparents?: (string | undefined)[] | undefined;
+  /** How many leases a poll accepts beyond its `max`. Releases before 1.4 ignore it. */
+  prefetch?: number;
   /** How long the server may hold the request before it responds. That time doesn't count toward the limit. */
   waitMs?: number;
   /** Doesn't wait for one of the connections that the application's requests share. Implied by `waitMs`. */
@@ -133,6 +135,9 @@ export class Transport {
     }
     if (request.generatedIds?.includes('1')) {
       headers['scheduled-db-generated-ids'] = request.generatedIds;
+    }
+    if (request.prefetch) {
+      headers['scheduled-db-prefetch'] = String(request.prefetch);
     }
     if (request.minimal) {
       headers.prefer = 'return=minimal';

@@ -59,8 +59,8 @@ export interface AttemptContext extends DeliveryContext {
   middleware: readonly Middleware[];
   origin?: LeaseOrigin;
   onAbandon?(): void;
-  /** Is called when the handler has ended, before its outcome is reported. */
-  onEnd?(report: Report): void;
+  /** Is called when the handler has ended, before its outcome is reported. A returned promise delays the report. */
+  onEnd?(report: Report): Promise<void> | undefined;
 }
 
 /** Runs a handler under its lease: sends heartbeats while it runs, and then reports its outcome. */
@@ -239,7 +239,10 @@ export class Attempt {
     this.#branches?.close(report.action === 'suspend' ? PERIOD_MS : 0);
     this.#end();
     await this.#saving;
-    this.#context.onEnd?.(report);
+    const delay = this.#context.onEnd?.(report);
+    if (delay) {
+      await delay;
+    }
     if (report.action === 'fail' && this.#stopError?.timedOut) {
       const { giveUp } = this.#context;
       this.endHeartbeats();

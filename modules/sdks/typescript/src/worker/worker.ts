@@ -8,15 +8,16 @@ import type * as Api from '../api/schemas.js';
 import { rejects } from '../errors/errors.js';
 import { milliseconds, within } from '../http/timing.js';
 import { MAX_TIMEOUT_MS, pause, type Transport, WAIT_MS } from '../http/transport.js';
-import { guardResult } from '../json/results.js';
 import { HandlerState } from '../replay/handler-state.js';
 import type { LeaseReporter, Report } from '../reporting/lease-reporter.js';
 import { inCleanContext } from '../runtime/clean-context.js';
 import { checkedName, handlersOf } from '../tasks/handlers.js';
 import type { Handler, LeasedJob, Middleware } from '../tasks/leased-job.js';
 import { type AbandonedHandler, AbandonedHandlers, refusalBehind } from './abandoned-handlers.js';
-import { Attempt, type JobFacts } from './attempt.js';
+import { Attempt } from './attempt.js';
 import { errorListener, type HandlerOptions, middlewareOf, stopTimeoutOf } from './handler-options.js';
+import { factsOf } from './job-facts.js';
+import { Prefetcher } from './prefetcher.js';
 import { hasTestClock } from './test-clocks.js';
 import { EventListeners, type WorkerEvents } from './worker-events.js';
 
@@ -29,9 +30,16 @@ const GRACE_MS = 5000;
 /** How long polls omit the field `resumable` after a 1.1 node has rejected it. */
 const UPGRADE_CHECK_MS = 10_000;
 
+type Poll = Api.PollRequest & { max: number; prefetch: number };
+
 export interface WorkerOptions extends HandlerOptions {
   /** The maximum number of handlers that run at once. Default: 10. */
   concurrency?: number | undefined;
+  /**
+   * The most leases to hold beyond the slots, from 0 to 100, which speeds up a backlog of quick jobs. Default: 0, because
+   * a job that is already leased can start up to about 100 ms after it was paused or cancelled.
+   */
+  prefetch?: number | undefined;
   /** The worker's name in lists of workers and leases. Default: the host name and the process ID. */
   name?: string | undefined;
   /** How long `stop` waits before it aborts the running handlers. Default: 20,000. */
@@ -49,6 +57,8 @@ export class Worker {
   readonly #handlerStates = new Map<string, HandlerState>();
   readonly #name: string;
   readonly #concurrency: number;
+  readonly #prefetch: number;
+  readonly #prefetcher: Prefetcher | undefined;
   readonly #heartbeatIntervalMs: number;
   readonly #shutdownTimeoutMs: number;
   readonly #onError: (error: unknown, job?: LeasedJob) => void;
@@ -62,10 +72,12 @@ export class Worker {
   readonly #reporting = new Set<Attempt>();
   /** Those that report a rate limit. Nothing starts meanwhile, because the server doesn't hold the queue yet. */
   readonly #rateLimited = new Set<Attempt>();
+  /** The reports of leases that didn't start. The next poll waits for them. */
+  readonly #refusals: Promise<unknown>[] = [];
   readonly #stopping = new AbortController();
   readonly #giveUp = new AbortController();
   readonly #polling: Promise<void>;
-  #openPoll: Api.PollRequest | undefined;
+  #openPoll: Poll | undefined;
   /** How many leases the next poll asks for beyond the free slots, to get past the backlog of a hanging job. */
   #lookahead = 0;
   #resumableFrom = 0;
@@ -86,6 +98,8 @@ export class Worker {
     this.#name = options.name ?? `${hostname().slice(0, 100)}-${process.pid}`;
     inRange('The length of name', this.#name.length, 1, 128);
     this.#concurrency = inRange('concurrency', options.concurrency ?? 10, 1, 100_000);
+    this.#prefetch = inRange('prefetch', options.prefetch ?? 0, 0, MAX_LEASES_PER_POLL);
+    this.#prefetcher = this.#prefetch > 0 ? new Prefetcher((lease) => this.#decline(lease)) : undefined;
     this.#heartbeatIntervalMs = inRange('heartbeatIntervalMs', options.heartbeatIntervalMs ?? 5000, 1, MAX_TIMEOUT_MS);
     this.#shutdownTimeoutMs = inRange('shutdownTimeoutMs', options.shutdownTimeoutMs ?? 20_000, 0, MAX_TIMEOUT_MS);
     this.#stopTimeoutMs = stopTimeoutOf(options);
@@ -134,11 +148,13 @@ export class Worker {
 
   async #shutDown(): Promise<void> {
     this.#stopping.abort();
+    this.#prefetcher?.endRound();
     this.#wake();
     this.#becomeReady();
     // Dropping the open poll could lose a job that is being leased to it. Repeating it makes its node answer at once.
     const repeat = this.#openPoll && this.#poll(this.#openPoll, 0).catch(() => {});
-    const polls = within(GRACE_MS, Promise.all([repeat, this.#polling]));
+    const released = Promise.all([repeat, this.#polling]).then(() => Promise.all(this.#refusals));
+    const polls = within(GRACE_MS, released);
     await within(this.#shutdownTimeoutMs, Promise.all(this.#running.values()));
     this.#running.forEach((_, attempt) => attempt.stop('shutdown'));
     await Promise.all([polls, within(this.#stopTimeoutMs + GRACE_MS, Promise.all(this.#running.values()))]);
@@ -146,11 +162,15 @@ export class Worker {
     this.#giveUp.abort();
   }
 
+  get #maxReports(): number {
+    return MAX_REPORTS_PER_SLOT * (this.#concurrency + this.#prefetch);
+  }
+
   get #freeSlots(): number {
     if (this.#rateLimited.size > 0) {
       return 0;
     }
-    const freed = Math.min(this.#reporting.size, MAX_REPORTS_PER_SLOT * this.#concurrency);
+    const freed = Math.min(this.#reporting.size, this.#maxReports);
     return this.#concurrency + freed - this.#running.size - this.#abandoned.occupiedSlots;
   }
 
@@ -165,9 +185,18 @@ export class Worker {
         await setImmediate();
         continue;
       }
-      const max = Math.min(MAX_LEASES_PER_POLL, this.#freeSlots + this.#lookahead);
+      const held = this.#prefetcher?.next();
+      if (held) {
+        this.#admit(...held)?.();
+        await setImmediate();
+        continue;
+      }
+      if (this.#refusals.length > 0) {
+        await Promise.all(this.#refusals.splice(0));
+        continue;
+      }
       // A failed poll keeps its ID, so that the repeat returns the leases of a lost response.
-      this.#openPoll ??= { worker: this.#name, handlers: [...this.#handlers.keys()], max, request_id: randomUUID() };
+      this.#openPoll ??= this.#newPoll();
       try {
         await this.#poll(this.#openPoll, waitMs);
         [failures, waitMs] = [0, WAIT_MS];
@@ -181,10 +210,20 @@ export class Worker {
     }
   }
 
-  async #ask(poll: Api.PollRequest, waitMs: number): Promise<Api.GrantedLeases> {
+  #newPoll(): Poll {
+    const max = Math.min(MAX_LEASES_PER_POLL, this.#freeSlots + this.#lookahead);
+    // A held lease must not have to wait for the response to a report.
+    const limit = Math.min(this.#prefetch, this.#concurrency + this.#maxReports - this.#running.size - max);
+    const prefetch = this.#prefetcher?.wanted(max, limit) ?? 0;
+    return { worker: this.#name, handlers: [...this.#handlers.keys()], max, request_id: randomUUID(), prefetch };
+  }
+
+  async #ask(poll: Poll, waitMs: number): Promise<Api.GrantedLeases> {
+    const { prefetch, ...fields } = poll;
     const resumable = performance.now() >= this.#resumableFrom || undefined;
     const request = {
-      body: { ...poll, resumable, wait: `${waitMs / 1000}s` },
+      body: { ...fields, resumable, wait: `${waitMs / 1000}s` },
+      prefetch,
       waitMs,
       repeatable: true,
       signal: this.#giveUp.signal,
@@ -200,29 +239,35 @@ export class Worker {
     }
   }
 
-  async #poll(poll: Api.PollRequest, waitMs: number): Promise<void> {
-    const { signal } = this.#giveUp;
+  async #poll(poll: Poll, waitMs: number): Promise<void> {
     const { leases } = await this.#ask(poll, waitMs);
+    const receivedAt = performance.now();
     this.#openPoll = undefined;
-    const starts: (() => void)[] = [];
-    const refusals: Promise<unknown>[] = [];
     this.#lookahead = 0;
-    for (const lease of leases) {
-      const handler = this.#stopping.signal.aborted ? undefined : this.#handlers.get(lease.handler);
-      const overLimit = this.#abandoned.refusal(lease, this.#running);
-      const earlier = Attempt.running(this.#reporter, lease.webhook_id);
-      const refusal = overLimit ?? (earlier && refusalBehind(earlier, lease.token));
-      this.#lookahead += overLimit ? 2 : 0;
-      if (handler && !refusal && this.#freeSlots > 0) {
-        starts.push(this.#accept(lease, handler));
-      } else {
-        // The earlier handler may not know yet that its lease has ended.
-        earlier?.requestHeartbeat();
-        const report: Report = refusal ?? { token: lease.token, action: 'release' };
-        refusals.push(this.#reporter.deliver(report, signal).catch(this.#onError));
-      }
+    if (leases.length > poll.max && !this.#stopping.signal.aborted && this.#rateLimited.size === 0) {
+      this.#prefetcher?.hold(leases.splice(poll.max), receivedAt);
     }
-    await Promise.all([this.#reporter.interleave(starts), ...refusals]);
+    await this.#reporter.interleave(leases.flatMap((lease) => this.#admit(lease, receivedAt) ?? []));
+  }
+
+  /** Returns the function that starts the handler of a lease, or else declines the lease. */
+  #admit(lease: Api.GrantedLease, receivedAt: number): (() => void) | undefined {
+    const handler = this.#stopping.signal.aborted ? undefined : this.#handlers.get(lease.handler);
+    const overLimit = this.#abandoned.refusal(lease, this.#running);
+    const earlier = Attempt.running(this.#reporter, lease.webhook_id);
+    const refusal = overLimit ?? (earlier && refusalBehind(earlier, lease.token));
+    this.#lookahead += overLimit ? 2 : 0;
+    if (handler && !refusal && this.#freeSlots > 0) {
+      return this.#accept(lease, handler, receivedAt);
+    }
+    // The earlier handler may not know yet that its lease has ended.
+    earlier?.requestHeartbeat();
+    this.#decline(lease, refusal);
+    return undefined;
+  }
+
+  #decline({ token }: Api.GrantedLease, report: Report = { token, action: 'release' }): void {
+    this.#refusals.push(this.#reporter.deliver(report, this.#giveUp.signal).catch(this.#onError));
   }
 
   #stateOf(handler: string): HandlerState {
@@ -232,7 +277,7 @@ export class Worker {
   }
 
   /** Gives a lease a slot and heartbeats, and returns the function that starts its handler. */
-  #accept(lease: Api.GrantedLease, handler: Handler): () => void {
+  #accept(lease: Api.GrantedLease, handler: Handler, receivedAt: number): () => void {
     let resolveSlot = () => {};
     const freeSlot = () => {
       this.#running.delete(attempt);
@@ -268,6 +313,10 @@ export class Worker {
           (report.rate_limited ? this.#rateLimited : this.#reporting).add(attempt);
           this.#wake();
         }
+        if (report.rate_limited) {
+          this.#prefetcher?.endRound();
+        }
+        return this.#prefetcher?.onEnd(lease, receivedAt);
       },
       onError: this.#onError,
       giveUp: this.#giveUp.signal,
@@ -285,24 +334,4 @@ export class Worker {
       freeSlot();
     };
   }
-}
-
-function factsOf(lease: Api.GrantedLease): JobFacts {
-  return {
-    id: lease.job_id,
-    handler: lease.handler,
-    // Servers before 1.3 send only `webhook_id`.
-    executionId: lease.webhook_id,
-    webhookId: lease.webhook_id,
-    scheduledAt: new Date(lease.scheduled_at),
-    attempt: lease.attempt,
-    isLastAttempt: lease.last_attempt === true,
-    fence: lease.fence,
-    priority: lease.priority,
-    concurrencyKey: lease.concurrency_key,
-    data: lease.data,
-    checkpoint: lease.checkpoint ?? undefined,
-    after: lease.after?.map(guardResult) ?? [],
-    traceparent: lease.traceparent,
-  };
 }

@@ -53,6 +53,7 @@ export async function receiver(test: TestContext, status: (call: WebhookCall) =>
 export interface Exchange {
   method: string;
   url: string;
+  headers: http.IncomingHttpHeaders;
   body: string;
   operationId: string | undefined;
 }
@@ -73,7 +74,7 @@ export async function proxy(test: TestContext, target: string, fault: (exchange:
     const { method = '', url = '', headers } = request;
     const body = (await buffer(request)).toString();
     const operation = findOperation(method, url);
-    const exchange = { method, url, body, operationId: operation?.operationId };
+    const exchange = { method, url, headers, body, operationId: operation?.operationId };
     exchanges.push(exchange);
     const action = fault(exchange);
     if (typeof action === 'object' && 'status' in action) {

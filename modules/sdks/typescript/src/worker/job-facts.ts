@@ -1,0 +1,24 @@
+import type * as Api from '../api/schemas.js';
+import { guardResult } from '../json/results.js';
+import type { JobFacts } from './attempt.js';
+
+/** Returns the fields of a lease as a handler sees them. */
+export function factsOf(lease: Api.GrantedLease): JobFacts {
+  return {
+    id: lease.job_id,
+    handler: lease.handler,
+    // Servers before 1.3 send only `webhook_id`.
+    executionId: lease.webhook_id,
+    webhookId: lease.webhook_id,
+    scheduledAt: new Date(lease.scheduled_at),
+    attempt: lease.attempt,
+    isLastAttempt: lease.last_attempt === true,
+    fence: lease.fence,
+    priority: lease.priority,
+    concurrencyKey: lease.concurrency_key,
+    data: lease.data,
+    checkpoint: lease.checkpoint ?? undefined,
+    after: lease.after?.map(guardResult) ?? [],
+    traceparent: lease.traceparent,
+  };
+}
