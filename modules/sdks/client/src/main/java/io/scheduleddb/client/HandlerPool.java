@@ -3,6 +3,7 @@ package io.scheduleddb.client;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,7 @@ final class HandlerPool {
   /** Those of them whose handler has reported a rate limit. */
   private final Set<LeaseState> rateLimited = ConcurrentHashMap.newKeySet();
 
+  private final AtomicLong rateLimits = new AtomicLong();
   private final HeartbeatLoop heartbeats;
   private final ReportQueue reports;
 
@@ -195,6 +198,7 @@ final class HandlerPool {
     executions.remove(job.executionId());
     if (report.isRateLimit() && !state.isCompletedEarly()) {
       rateLimited.add(state);
+      rateLimits.incrementAndGet();
     }
     updateCapacity(state, abandoned.remove(state, job.jobId()));
     Runnable send =
@@ -274,6 +278,21 @@ final class HandlerPool {
     decline(lease, LeaseReport.release(lease.string("token").orElseThrow()));
   }
 
+  /** Releases leases in one request. The lock keeps them behind the report of a rate limit. */
+  synchronized void releaseAll(Collection<JsonObject> leases) {
+    reports.together(() -> leases.forEach(this::release));
+  }
+
+  /** Lets outcomes wait for others until this {@link System#nanoTime}, or until a flush. */
+  void delayOutcomes(long deadline) {
+    reports.delayUntil(deadline);
+  }
+
+  /** Ends that wait. The lock includes the outcome of a handler that has just freed its slot. */
+  synchronized void flushOutcomes() {
+    reports.flush();
+  }
+
   /** Sends the report for a lease whose handler has not started. */
   void decline(JsonObject lease, LeaseReport report) {
     reports.add(report, lease.string("webhook_id").orElse(""), () -> {});
@@ -295,6 +314,11 @@ final class HandlerPool {
   /** Returns whether no more work should be fetched until some reports have been answered. */
   boolean isBackedUp() {
     return isReportingRateLimit() || reports.isFull();
+  }
+
+  /** Returns how many handlers have reported a rate limit so far. */
+  long rateLimits() {
+    return rateLimits.get();
   }
 
   /** Returns whether a handler has hit a rate limit that the server doesn't enforce yet. */

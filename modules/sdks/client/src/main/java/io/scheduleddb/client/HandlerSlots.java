@@ -16,6 +16,7 @@ final class HandlerSlots implements PollSlots {
   private final Condition changed = lock.newCondition();
   private final int perPoll;
   private int free;
+  private int threadsWithHeldLeases;
   private boolean isClosed;
 
   HandlerSlots(int total, int perPoll) {
@@ -29,17 +30,57 @@ final class HandlerSlots implements PollSlots {
     lock.lock();
     try {
       do {
-        while (free == 0 && !isClosed) {
+        while (mustPollWait()) {
           changed.await();
         }
         long left = LINGER_NANOS;
         while (free < perPoll && left > 0) {
           left = changed.awaitNanos(left);
         }
-      } while (free == 0 && !isClosed);
+      } while (mustPollWait());
       int taken = isClosed ? 0 : Math.min(free, perPoll);
       free -= taken;
       return taken;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private boolean mustPollWait() {
+    return (free == 0 || threadsWithHeldLeases > 0) && !isClosed;
+  }
+
+  @Override
+  public void beginHeldLeases() {
+    addThreadsWithHeldLeases(1);
+  }
+
+  @Override
+  public boolean takeForHeldLease(long timeoutNanos) throws InterruptedException {
+    lock.lock();
+    try {
+      for (long left = timeoutNanos; left > 0 && !isClosed; left = changed.awaitNanos(left)) {
+        if (free > 0) {
+          free--;
+          return true;
+        }
+      }
+      return false;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void endHeldLeases() {
+    addThreadsWithHeldLeases(-1);
+  }
+
+  private void addThreadsWithHeldLeases(int change) {
+    lock.lock();
+    try {
+      threadsWithHeldLeases += change;
+      changed.signalAll();
     } finally {
       lock.unlock();
     }

@@ -3,8 +3,6 @@ package io.scheduleddb.client;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -27,7 +25,6 @@ final class LeasePoller {
   /** This is short, because closing a worker may have to wait for the open poll. */
   private static final Duration WAIT = Duration.ofSeconds(5);
 
-  private static final int MAX_LEASES = 100;
   private static final long RETRY_PAUSE_MS = 1000;
   private static final long BACKLOG_PAUSE_MS = 10;
   private static final long END_TIMEOUT_MS = 2000;
@@ -40,6 +37,7 @@ final class LeasePoller {
   private final HandlerPool pool;
   private final WorkerLanes.Lane lane;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final LeaseStarter starter;
   private final Thread thread;
   private volatile @Nullable Poll open;
 
@@ -52,13 +50,7 @@ final class LeasePoller {
   private CompletableFuture<Boolean> requested = CompletableFuture.completedFuture(true);
   private CompletableFuture<?> repeat = CompletableFuture.completedFuture(null);
 
-  /**
-   * How many leases the next poll asks for beyond its slots, to get past the backlog of a hanging
-   * job.
-   */
-  private int lookahead;
-
-  private record Poll(String requestId, int max, Set<String> handlers) {}
+  private record Poll(String requestId, LeaseStarter.Plan plan, Set<String> handlers) {}
 
   LeasePoller(
       Requests requests,
@@ -71,6 +63,7 @@ final class LeasePoller {
     this.slots = slots;
     this.pool = pool;
     this.lane = lane;
+    starter = new LeaseStarter(settings, slots, pool, () -> closed.getCount() == 0);
     thread = new Thread(this::run, "scheduled-db-poll-" + lane.queue());
   }
 
@@ -83,7 +76,6 @@ final class LeasePoller {
   private void run() {
     try {
       for (int free = slots.take(); free > 0; free = slots.take()) {
-        int max = Math.min(MAX_LEASES, free + lookahead);
         Set<String> names = names();
         if (names.isEmpty()) {
           slots.pollFailed();
@@ -92,8 +84,8 @@ final class LeasePoller {
           }
           continue;
         }
-        List<JsonObject> leases = poll(new Poll(UUID.randomUUID().toString(), max, names));
-        startHandlers(leases, slots.admit(free, leases.size()));
+        LeaseStarter.Plan plan = starter.plan(free);
+        starter.start(plan, poll(new Poll(UUID.randomUUID().toString(), plan, names)));
       }
     } catch (InterruptedException abandoned) {
       Thread.currentThread().interrupt();
@@ -205,11 +197,14 @@ final class LeasePoller {
 
   private CompletableFuture<List<JsonObject>> send(Poll poll, Duration wait) {
     ApiRequest request = ApiRequest.post("/queues", lane.queue(), "leases");
+    if (poll.plan.prefetch() > 0) {
+      request.header("Scheduled-Db-Prefetch", Integer.toString(poll.plan.prefetch()));
+    }
     return requests.send(
         (isResumable ? request.field("resumable", true) : request)
             .field("worker", settings.name())
             .field("handlers", poll.handlers)
-            .field("max", poll.max)
+            .field("max", poll.plan.max())
             .field("wait", wait.toString())
             .field("request_id", poll.requestId)
             .timeLimit(wait.isZero() ? requests.timeLimit() : requests.timeLimitForWaiting(wait))
@@ -228,48 +223,11 @@ final class LeasePoller {
     }
   }
 
-  private Map<String, WorkHandler> handlers() {
-    return Objects.requireNonNull(settings.handlers().get());
-  }
-
   /** Returns the lane's handlers. One of several lanes can have none. */
   private Set<String> names() {
-    return handlers().keySet().stream().filter(lane.handlers()).collect(Collectors.toSet());
-  }
-
-  private void startHandlers(List<JsonObject> leases, int takenSlots) {
-    int free = takenSlots;
-    lookahead = 0;
-    for (JsonObject lease : leases) {
-      Optional<LeaseReport> overLimit = pool.refusalOverLimit(lease);
-      if (overLimit.isPresent()) {
-        pool.decline(lease, overLimit.get());
-        lookahead += 2;
-      } else if (free == 0) {
-        slots.released(lease.string("webhook_id").orElse(""));
-        pool.release(lease);
-      } else {
-        free--;
-        startHandler(lease);
-      }
-    }
-    slots.give(free);
-  }
-
-  private void startHandler(JsonObject lease) {
-    WorkHandler handler = handlers().get(lease.string("handler").orElse(""));
-    if (closed.getCount() == 0 || handler == null || pool.isReportingRateLimit()) {
-      pool.release(lease);
-      slots.give(1);
-      return;
-    }
-    Duration stopTimeout = handler.stopTimeout().orElse(settings.stopTimeout());
-    LeaseState state = new LeaseState(lease, settings.heartbeatInterval(lease), stopTimeout);
-    pool.start(lease, state, handler, () -> {}, slots::handlerLeft)
-        .ifPresent(refusal -> {
-          pool.decline(lease, refusal);
-          slots.give(1);
-        });
+    return settings.currentHandlers().keySet().stream()
+        .filter(lane.handlers())
+        .collect(Collectors.toSet());
   }
 
   /**

@@ -154,6 +154,10 @@ final class LeaseReport {
     return "fail".equals(fields.get("action"));
   }
 
+  boolean isRelease() {
+    return "release".equals(fields.get("action"));
+  }
+
   boolean isRateLimit() {
     return fields.containsKey("rate_limited");
   }

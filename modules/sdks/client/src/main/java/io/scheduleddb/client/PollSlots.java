@@ -28,6 +28,19 @@ interface PollSlots {
   /** Records that the lease of an execution was released, because it got no slot. */
   default void released(String executionId) {}
 
+  /** Returns whether the poll may use the worker's {@link PrefetchLimit}. */
+  default boolean mayPrefetch() {
+    return true;
+  }
+
+  /** Gives this thread's held leases priority over new polls, until {@link #endHeldLeases}. */
+  void beginHeldLeases();
+
+  /** Takes a slot for a held lease. Returns false after the timeout, or once closed. */
+  boolean takeForHeldLease(long timeoutNanos) throws InterruptedException;
+
+  void endHeldLeases();
+
   /** Gives back slots in which no handler has started. */
   void give(int count);
 

@@ -33,6 +33,12 @@ final class ReportQueue {
   private final Deque<Entry> waiting = new ArrayDeque<>();
   private int unanswered;
 
+  /** The {@link System#nanoTime} until which a new batch waits for more reports. */
+  private long delayedUntil = System.nanoTime();
+
+  /** The same for the waiting batch, which a later delay doesn't extend. */
+  private long sendAt = delayedUntil;
+
   /**
    * A report that waits to be sent.
    *
@@ -58,11 +64,36 @@ final class ReportQueue {
   }
 
   synchronized void add(LeaseReport report, Object execution, Runnable whenAnswered) {
+    if (waiting.isEmpty()) {
+      sendAt = delayedUntil;
+    }
     waiting.add(new Entry(report, execution, whenAnswered));
     unanswered++;
-    if (waiting.size() == 1 || !expectsMore.getAsBoolean()) {
+    if (report.isRateLimit() || report.isRelease()) {
+      flush();
+    } else if (waiting.size() == 1 || (!expectsMore.getAsBoolean() && !isDelayed())) {
       notifyAll();
     }
+  }
+
+  /** Puts the reports that an action adds into one batch. */
+  synchronized void together(Runnable action) {
+    action.run();
+  }
+
+  synchronized void delayUntil(long deadline) {
+    delayedUntil = deadline;
+  }
+
+  /** Ends a delay. */
+  synchronized void flush() {
+    delayedUntil = System.nanoTime();
+    sendAt = delayedUntil;
+    notifyAll();
+  }
+
+  private boolean isDelayed() {
+    return sendAt - System.nanoTime() > 0;
   }
 
   synchronized boolean isFull() {
@@ -71,6 +102,7 @@ final class ReportQueue {
 
   /** Waits up to the client's time limit for the remaining reports, and stops the thread. */
   synchronized void close() throws InterruptedException {
+    flush();
     try {
       long deadline = System.nanoTime() + timeLimit.toNanos();
       while (unanswered > 0 && deadline - System.nanoTime() > 0) {
@@ -100,6 +132,9 @@ final class ReportQueue {
   private synchronized List<Entry> take() throws InterruptedException {
     while (waiting.isEmpty()) {
       wait();
+    }
+    while (isDelayed()) {
+      TimeUnit.NANOSECONDS.timedWait(this, sendAt - System.nanoTime());
     }
     long deadline = System.nanoTime() + LINGER_NANOS;
     while (expectsMore.getAsBoolean() && deadline - System.nanoTime() > 0) {

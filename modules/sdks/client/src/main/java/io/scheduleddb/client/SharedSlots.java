@@ -17,6 +17,9 @@ import java.util.concurrent.TimeUnit;
  * The lane therefore keeps its next slot for a while, and twice as long whenever it has to release
  * the same execution again.
  *
+ * <p>A new poll gets no slot that a lease held ahead could use. It keeps its place, so lanes still
+ * take turns.
+ *
  * <p>This object's lock guards the counts, including those of the groups.
  */
 final class SharedSlots {
@@ -26,6 +29,7 @@ final class SharedSlots {
   private static final long LONGEST_HOLD_SECONDS = 64;
 
   private final Deque<Claim> waiting = new ArrayDeque<>();
+  private final Deque<Claim> withHeldLeases = new ArrayDeque<>();
   private final int reserved;
   private final int perPoll;
   private int free;
@@ -68,16 +72,16 @@ final class SharedSlots {
     }
   }
 
-  private synchronized int acquire(Claim claim, int max, long timeoutNanos)
+  private synchronized int acquire(Claim claim, Purpose purpose, int max, long timeoutNanos)
       throws InterruptedException {
     long start = System.nanoTime();
+    claim.purpose = purpose;
     waiting.add(claim);
     try {
       for (long left = timeoutNanos;
           left > 0 && !isClosed;
           left = timeoutNanos - (System.nanoTime() - start)) {
-        if (claim.equals(
-            waiting.stream().filter(each -> each.group.available() > 0).findFirst().orElse(null))) {
+        if (claim.equals(waiting.stream().filter(this::isEligible).findFirst().orElse(null))) {
           int count = Math.min(max, claim.group.available());
           free -= count;
           claim.group.use(count);
@@ -90,6 +94,13 @@ final class SharedSlots {
       waiting.remove(claim);
       notifyAll();
     }
+  }
+
+  private boolean isEligible(Claim claim) {
+    return claim.group.available() > 0
+        && (claim.purpose == Purpose.LEASE
+            || withHeldLeases.isEmpty()
+            || withHeldLeases.stream().noneMatch(each -> each.group.available() > 0));
   }
 
   private synchronized void release(Group group, int ofGroup, int ofWorker) {
@@ -107,6 +118,11 @@ final class SharedSlots {
     notifyAll();
   }
 
+  private enum Purpose {
+    POLL,
+    LEASE
+  }
+
   private enum Demand {
     IDLE,
     BUSY,
@@ -118,6 +134,7 @@ final class SharedSlots {
   private final class Claim implements PollSlots {
     private final Group group;
     private Demand demand = Demand.IDLE;
+    private Purpose purpose = Purpose.POLL;
     private int held;
     private long holdSeconds;
     private long holdUntil;
@@ -130,9 +147,9 @@ final class SharedSlots {
     @Override
     public int take() throws InterruptedException {
       if (demand == Demand.BUSY) {
-        held = acquire(this, perPoll, Long.MAX_VALUE);
+        held = acquire(this, Purpose.POLL, perPoll, Long.MAX_VALUE);
       } else if (demand == Demand.RELEASED) {
-        held = acquire(this, 1, Long.MAX_VALUE);
+        held = acquire(this, Purpose.POLL, 1, Long.MAX_VALUE);
         holdUntil = System.nanoTime() + TimeUnit.SECONDS.toNanos(holdSeconds);
         demand = Demand.HOLDING;
       }
@@ -160,7 +177,8 @@ final class SharedSlots {
       if (leases == 0 && demand == Demand.HOLDING && System.nanoTime() - holdUntil < 0) {
         return 0;
       }
-      int slots = held == 0 && leases > 0 ? acquire(this, leases, ADMIT_NANOS) : held;
+      int slots =
+          held == 0 && leases > 0 ? acquire(this, Purpose.LEASE, leases, ADMIT_NANOS) : held;
       held = 0;
       if (leases == 0) {
         demand = Demand.IDLE;
@@ -180,6 +198,32 @@ final class SharedSlots {
               ? Math.min(LONGEST_HOLD_SECONDS, Math.max(1, 2 * holdSeconds))
               : 1;
       lastReleased = executionId;
+    }
+
+    /** The long poll of an idle lane would keep the limit from the busy ones. */
+    @Override
+    public boolean mayPrefetch() {
+      return demand == Demand.BUSY;
+    }
+
+    @Override
+    public void beginHeldLeases() {
+      synchronized (SharedSlots.this) {
+        withHeldLeases.add(this);
+      }
+    }
+
+    @Override
+    public boolean takeForHeldLease(long timeoutNanos) throws InterruptedException {
+      return acquire(this, Purpose.LEASE, 1, timeoutNanos) > 0;
+    }
+
+    @Override
+    public void endHeldLeases() {
+      synchronized (SharedSlots.this) {
+        withHeldLeases.remove(this);
+        SharedSlots.this.notifyAll();
+      }
     }
 
     @Override

@@ -171,6 +171,7 @@ public final class Worker implements AutoCloseable {
     private int reservedSlots;
     private String name = defaultName();
     private int concurrency = 10;
+    private int prefetch;
     private Duration heartbeatInterval = Duration.ofSeconds(5);
     private Duration shutdownTimeout = Duration.ofSeconds(20);
     private Duration stopTimeout = HandlerPool.DEFAULT_STOP_TIMEOUT;
@@ -273,6 +274,18 @@ public final class Worker implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Sets the most leases to hold beyond the slots, which speeds up a backlog of quick jobs. The
+     * default is 0, because a job that is already leased can start up to about 100 ms after it was
+     * paused or cancelled.
+     *
+     * @throws IllegalArgumentException unless the number is from 0 to 100
+     */
+    public Builder prefetch(int leases) {
+      prefetch = PrefetchLimit.checked(leases);
+      return this;
+    }
+
     /** Sets the worker's name. The default is the host name and the process ID. */
     public Builder name(String name) {
       if (name.isBlank() || name.length() > MAX_NAME_LENGTH) {
@@ -341,6 +354,7 @@ public final class Worker implements AutoCloseable {
               new WorkerSettings(
                   name,
                   new AtomicReference<>(checkedHandlers(handlers)),
+                  new PrefetchLimit(prefetch),
                   stopTimeout,
                   heartbeatInterval,
                   onPollFailure));

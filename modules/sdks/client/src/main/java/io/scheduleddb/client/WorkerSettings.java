@@ -2,6 +2,7 @@ package io.scheduleddb.client;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -9,9 +10,14 @@ import java.util.function.Consumer;
 record WorkerSettings(
     String name,
     AtomicReference<Map<String, WorkHandler>> handlers,
+    PrefetchLimit prefetch,
     Duration stopTimeout,
     Duration longestHeartbeatInterval,
     Consumer<RuntimeException> onPollFailure) {
+
+  Map<String, WorkHandler> currentHandlers() {
+    return Objects.requireNonNull(handlers.get());
+  }
 
   /** Returns an interval with which the lease survives one lost heartbeat. */
   Duration heartbeatInterval(JsonObject lease) {

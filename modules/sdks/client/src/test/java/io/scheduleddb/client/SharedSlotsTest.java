@@ -3,6 +3,7 @@ package io.scheduleddb.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,6 +30,16 @@ class SharedSlotsTest {
     assertEquals(0, other.admit(1, 1));
     assertEquals(1, lease(reserved));
     assertEquals(0, lease(slots.new Group(4, true).newClaim()));
+  }
+
+  @Test
+  void lanesWithWorkShareThePrefetchLimit() throws Exception {
+    assertEquals(1, lease(jobs));
+    assertEquals(List.of(true, false), List.of(jobs.mayPrefetch(), other.mayPrefetch()));
+    PrefetchLimit limit = new PrefetchLimit(8);
+    assertEquals(List.of(6, 2, 0), List.of(limit.take(6), limit.take(6), limit.take(6)));
+    limit.give(2);
+    assertEquals(2, limit.take(6));
   }
 
   @Test

@@ -102,6 +102,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
               .worker(queue.name())
               .name(workerName)
               .concurrency(properties.concurrency())
+              .prefetch(properties.prefetch())
               .heartbeatInterval(properties.heartbeatInterval())
               .stopTimeout(properties.stopTimeout())
               .shutdownTimeout(properties.shutdownTimeout());

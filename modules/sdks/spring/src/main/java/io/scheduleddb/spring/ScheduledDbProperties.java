@@ -26,11 +26,16 @@ record ScheduledDbProperties(
   record WorkerProperties(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("10") int concurrency,
+      @DefaultValue("0") int prefetch,
       @DefaultValue("5s") Duration heartbeatInterval,
       @DefaultValue("20s") Duration shutdownTimeout,
       @DefaultValue("5s") Duration stopTimeout,
       @DefaultValue("10s") Duration syncInterval) {
     WorkerProperties {
+      if (prefetch < 0 || prefetch > 100) {
+        throw new IllegalArgumentException(
+            "scheduled-db.worker.prefetch is " + prefetch + "; expected an integer from 0 to 100");
+      }
       if (syncInterval.toMillis() < 100) {
         throw new IllegalArgumentException(
             "scheduled-db.worker.sync-interval is " + syncInterval + "; expected at least 100ms");
