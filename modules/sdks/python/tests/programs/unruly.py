@@ -133,3 +133,9 @@ def crash_in_steps() -> str:
     for name in "abc":
         current_job().step(name, work, name)
     return "finished"
+
+
+@app.task
+def note_attempt() -> None:
+    with open("attempts", "a") as file:
+        print(current_job().attempt, current_job().fence, file=file)

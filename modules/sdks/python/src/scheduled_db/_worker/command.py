@@ -17,6 +17,7 @@ from .. import _logs
 from .._options import checked_name
 from .._wire import seconds
 from .embedded import MAX_CONCURRENCY
+from .prefetch import MAX_PREFETCH
 from .supervisor import Options, Supervisor
 
 
@@ -30,10 +31,10 @@ def _cpu_limit() -> int:
     return count
 
 
-def _count(maximum: int) -> Callable[[str], int]:
+def _count(maximum: int, minimum: int = 1) -> Callable[[str], int]:
     def parse(text: str) -> int:
-        if not text.isdecimal() or not 1 <= int(text) <= maximum:
-            raise argparse.ArgumentTypeError(f"{text!r} is not an integer from 1 to {maximum}")
+        if not text.isdecimal() or not minimum <= int(text) <= maximum:
+            raise argparse.ArgumentTypeError(f"{text!r} is not an integer from {minimum} to {maximum}")
         return int(text)
 
     return parse
@@ -69,6 +70,13 @@ def add_arguments(parser: argparse.ArgumentParser, default_app: str | None = Non
     add("--queue", type=_queues, action="extend", default=[], help="a queue to serve; repeatable (default: all)")
     add("--processes", type=_count(1024), default=_cpu_limit(), metavar="N", help="default: the CPU limit")
     add("--concurrency", type=_count(MAX_CONCURRENCY), default=1, metavar="N", help="jobs per process (default: 1)")
+    add(
+        "--prefetch",
+        type=_count(MAX_PREFETCH, minimum=0),
+        default=0,
+        metavar="N",
+        help="leases to hold beyond the slots (default: 0, because they can start just after a pause or cancellation)",
+    )
     add("--max-jobs-per-process", type=_count(10**9), metavar="N", help="replace a process after this many jobs")
     add("--max-memory", type=_size, metavar="SIZE", help="replace a process that is larger after a job")
     add("--preload", action="store_true", help="import the application once, and fork the processes (Linux)")

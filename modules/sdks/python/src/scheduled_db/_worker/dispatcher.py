@@ -14,6 +14,7 @@ from .._wire import Json
 from .attempt import Attempt, refusal_at_limit
 from .manifest import Manifest
 from .poller import Poller
+from .prefetch import HeldLeases, StartForecast
 from .reporter import Reporter
 from .schedules import Schedules
 
@@ -42,6 +43,9 @@ class Runner(Protocol):
 
     def free_slots(self) -> int: ...
 
+    def max_prefetch(self) -> int:
+        """Return the most leases to hold beyond the free slots."""
+
     def start(self, attempt: Attempt) -> None: ...
 
     def stop(self, attempt: Attempt, reason: StopReason) -> None: ...
@@ -64,6 +68,10 @@ class Dispatcher:
         self._stop_timeout = stop_timeout
         self._loop = asyncio.get_running_loop()
         self._reporter = Reporter(transport)
+        self._forecast = StartForecast()
+        self._held = HeldLeases(self._forecast, lambda lease: self._decline(lease, {"action": "release"}))
+        # Whether outcomes are waiting for the held leases to run out.
+        self._has_delayed_outcomes = False
         self._schedules = Schedules(transport, manifest, self.queues)
         self._is_stopping = False
         # Nothing starts while a rate limit is being reported, because the server doesn't hold the queue yet.
@@ -90,14 +98,28 @@ class Dispatcher:
         return 0 if self._is_stopping or self._rate_limits else self._runner.free_slots()
 
     def fill(self) -> None:
-        """Poll if slots are free."""
+        """Give the free slots to held leases, and poll for the rest."""
         if self._gathering:
             self._gathering.cancel()
             self._gathering = None
-        if self._reporter.unconfirmed < _MAX_UNCONFIRMED_REPORTS and (slots := self._free_slots()) > 0:
-            self.poller.fill(slots + self._lookahead)
+        self._start_held()
+        if self._held or (slots := self._free_slots()) <= 0:
+            return
+        if self._reporter.unconfirmed < _MAX_UNCONFIRMED_REPORTS:
+            limit = self._runner.max_prefetch()
+            self.poller.fill(slots + self._lookahead, limit and max(0, min(limit, self._forecast.jobs - slots)))
+        if self._has_delayed_outcomes:
+            self._has_delayed_outcomes = False
+            self._reporter.flush()
+
+    def _start_held(self) -> None:
+        while self._held and self._free_slots() > self.poller.reserved_slots and (held := self._held.take()):
+            self._admit(Attempt(*held, was_held=True))
 
     def _fill_soon(self) -> None:
+        self._start_held()
+        if self._held:
+            return
         newest = next(reversed(self.attempts.values()), None)
         delay = newest.started_at + _GATHER_SECONDS - time.monotonic() if newest else 0
         if delay <= 0:
@@ -105,18 +127,27 @@ class Dispatcher:
         elif not self._gathering:
             self._gathering = self._loop.call_later(delay, self.fill)
 
-    def _on_leases(self, leases: list[Json]) -> None:
-        self._lookahead = 0
+    def _on_leases(self, leases: list[Json], ahead: list[Json]) -> None:
+        self._lookahead, now = 0, time.monotonic()
         for lease in leases:
-            if lease["token"] in self.attempts:
-                continue
-            attempt = Attempt(lease)
-            if refusal := self._refusal(attempt):
-                self._reporter.deliver(refusal | {"token": attempt.token}, attempt.execution_id, self._on_confirmed)
-            else:
-                self.attempts[attempt.token] = attempt
-                self._runner.start(attempt)
+            self._admit(Attempt(lease, now))
+        if ahead:
+            self._held.add(ahead, now)
+            if self._is_stopping or self._rate_limits:
+                self._held.release_all()
         self._fill_soon()
+
+    def _admit(self, attempt: Attempt) -> None:
+        if attempt.token in self.attempts:
+            return
+        if refusal := self._refusal(attempt):
+            self._decline(attempt.lease, refusal)
+        else:
+            self.attempts[attempt.token] = attempt
+            self._runner.start(attempt)
+
+    def _decline(self, lease: Json, report: Json) -> None:
+        self._reporter.deliver(report | {"token": lease["token"]}, lease["webhook_id"], self._on_confirmed)
 
     def _refusal(self, attempt: Attempt) -> Json | None:
         if self.abandoned:
@@ -151,6 +182,7 @@ class Dispatcher:
         del self.attempts[attempt.token]
         self.forget(attempt)
         self.abandoned.discard(attempt)
+        self._forecast.on_end(attempt.received_at, time.monotonic())
         for other in self.abandoned:
             other.is_job_hanging &= other.job_id != attempt.job_id or attempt.is_abandoned
         if report["action"] == "fail" and attempt.stop_reason == "timeout":
@@ -161,16 +193,20 @@ class Dispatcher:
         elif report.get("rate_limited"):
             self._rate_limits += 1
             self._reporter.deliver(report, attempt.execution_id, self._on_rate_limit_confirmed)
+            self._held.release_all()
         else:
-            may_linger = self._is_backlogged(attempt) and report["action"] == "complete"
-            self._reporter.deliver(
-                report, attempt.execution_id, self._on_confirmed, _LINGER_SECONDS if may_linger else 0
-            )
+            self._has_delayed_outcomes |= bool(self._held)
+            self._reporter.deliver(report, attempt.execution_id, self._on_confirmed, self._linger(attempt, report))
         self._fill_soon()
 
-    def _is_backlogged(self, attempt: Attempt) -> bool:
-        # A job with a concurrency key holds up the next one until it is reported.
-        return self.poller.has_backlog and "concurrency_key" not in attempt.lease
+    def _linger(self, attempt: Attempt, report: Json) -> float:
+        """Return how long an outcome may wait for others."""
+        if attempt.holds_key:
+            return 0
+        if self._held:
+            # A crash in a held job would fail an unreported last attempt.
+            return 0 if attempt.lease.get("last_attempt") else self._held.seconds_left
+        return _LINGER_SECONDS if self.poller.has_backlog and report["action"] == "complete" else 0
 
     def forget(self, attempt: Attempt) -> None:
         """Let the process run the execution again. Any thread may call this, even after the worker has stopped."""
@@ -252,6 +288,7 @@ class Dispatcher:
     async def shut_down(self, timeout: float) -> None:
         """Stop polling, give the handlers `timeout` seconds, stop the rest, and report their outcomes."""
         self._is_stopping = True
+        self._held.release_all()
         self._synchronizer.cancel()
         polls = self._loop.create_task(self.poller.stop())
 

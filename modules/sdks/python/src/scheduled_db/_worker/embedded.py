@@ -18,6 +18,7 @@ from .attempt import Attempt
 from .dispatcher import Dispatcher
 from .invocation import Invocation, Middleware
 from .manifest import Manifest
+from .prefetch import MAX_PREFETCH
 
 # With this margin, one job stays below the limit of abandoned handlers even if it hangs in all slots at once.
 _ABANDONED_MARGIN = 10
@@ -45,9 +46,11 @@ class LocalRunner:
         concurrency: int,
         stop_timeout: float,
         execute: Callable[[Invocation], None],
+        prefetch: int = 0,
     ) -> None:
         self._app = app
         self._concurrency = concurrency
+        self._prefetch = prefetch
         self._execute = execute
         self._leases: dict[str, tuple[Attempt, Lease]] = {}
         self._shutdown_timeout: Future[float] = Future()
@@ -86,6 +89,9 @@ class LocalRunner:
         without_slot = min(len(self.dispatcher.abandoned), self._concurrency + _ABANDONED_MARGIN)
         return self._concurrency - len(self.dispatcher.attempts) + without_slot
 
+    def max_prefetch(self) -> int:
+        return self._prefetch
+
     def start(self, attempt: Attempt) -> None:
         lease = Lease(attempt.lease, self._app, self)
         self._leases[attempt.token] = attempt, lease
@@ -111,13 +117,22 @@ class Worker:
     """
 
     def __init__(
-        self, app: WorkerApp, queues: Sequence[str], concurrency: int, shutdown_timeout: float, stop_timeout: float
+        self,
+        app: WorkerApp,
+        queues: Sequence[str],
+        concurrency: int,
+        shutdown_timeout: float,
+        stop_timeout: float,
+        prefetch: int = 0,
     ) -> None:
         if not isinstance(concurrency, int) or not 1 <= concurrency <= MAX_CONCURRENCY:
             raise ValueError(f"concurrency is {concurrency!r}; expected an integer from 1 to {MAX_CONCURRENCY}")
+        if type(prefetch) is not int or not 0 <= prefetch <= MAX_PREFETCH:
+            raise ValueError(f"prefetch is {prefetch!r}; expected an integer from 0 to {MAX_PREFETCH}")
         self._app = app
         self._queues = [checked_name("queue", each) for each in ([queues] if isinstance(queues, str) else queues)]
         self._concurrency = concurrency
+        self._prefetch = prefetch
         self._shutdown_timeout = shutdown_timeout
         self._stop_timeout = stop_timeout
         self._runner: LocalRunner | None = None
@@ -137,7 +152,9 @@ class Worker:
             raise RuntimeError("the worker is already running; call app.worker() for another one")
         if not self._app._tasks:
             raise ValueError("the application has no tasks; import their modules before you start the worker")
-        self._runner = LocalRunner(self._app, self._queues, self._concurrency, self._stop_timeout, loop.start)
+        self._runner = LocalRunner(
+            self._app, self._queues, self._concurrency, self._stop_timeout, loop.start, self._prefetch
+        )
         self._app._workers.add(self)
         return self
 

@@ -1,4 +1,4 @@
-"""Fetches leases for the free slots, and never more than those.
+"""Fetches leases for the free slots, and those that the worker wants to hold ahead.
 
 One source, which is a queue with up to 100 handlers, simply keeps a long poll open. Of several, those with a backlog
 take turns with polls that don't wait. Each of the others keeps a long poll open for one lease, which is released if it
@@ -22,6 +22,8 @@ from .manifest import Manifest
 from .schedules import STOPPED
 
 _MAX_PER_POLL = 100
+# Receives the leases that must start at once, and those that may wait.
+_Listener = Callable[[list[Json], list[Json]], None]
 
 
 @dataclass(eq=False)
@@ -33,15 +35,15 @@ class _Source:
     # A failed poll stays open, so that its repeat returns the leases of a lost response.
     open_poll: Json | None = None
     reserved: int = 0
+    # The leases that the open poll accepts beyond its `max`.
+    prefetch: int = 0
     has_backlog: bool = True
     has_answered: bool = False
     failures: int = 0
 
 
 class Poller:
-    def __init__(
-        self, transport: Transport, manifest: Manifest, queues: Sequence[str], on_leases: Callable[[list[Json]], None]
-    ) -> None:
+    def __init__(self, transport: Transport, manifest: Manifest, queues: Sequence[str], on_leases: _Listener) -> None:
         self._transport = transport
         self._on_leases = on_leases
         self._loop = asyncio.get_running_loop()
@@ -69,14 +71,21 @@ class Poller:
     def has_polled_all(self) -> bool:
         return all(each.has_answered or each.failures for each in self._sources)
 
-    def fill(self, slots: int) -> None:
-        """Open the polls for a positive number of free slots."""
-        slots -= sum(source.reserved for source in self._sources)
+    @property
+    def reserved_slots(self) -> int:
+        return sum(source.reserved for source in self._sources)
+
+    def fill(self, slots: int, prefetch: int) -> None:
+        """Open the polls for a positive number of free slots. All open polls share `prefetch`."""
+        slots -= self.reserved_slots
+        prefetch = prefetch and max(0, prefetch - sum(source.prefetch for source in self._sources))
         for source in [each for each in self._sources if not each.open_poll]:
             if not source.has_backlog:
+                # An idle source would keep `prefetch` from the others.
+                source.prefetch = prefetch if len(self._sources) == 1 else 0
                 self._open(source, slots if len(self._sources) == 1 else 1, WAIT_SECONDS)
             elif slots > 0:
-                source.reserved, slots = slots, 0
+                source.reserved, source.prefetch, slots = slots, prefetch, 0
                 self._sources.remove(source)
                 self._sources.append(source)
                 may_wait = len(self._sources) == 1 and source.has_answered
@@ -98,21 +107,28 @@ class Poller:
 
     def _exchange(self, source: _Source, poll: Json, wait: int) -> None:
         try:
-            leases = self._transport.send("POST", source.path, poll | {"wait": f"{wait}s"}, wait=wait)["leases"]
+            leases = self._request(source, poll, wait)
         except Exception as error:
             post(self._loop, self._on_failure, source, error)
         else:
-            post(self._loop, self._on_response, source, leases, len(leases) >= poll["max"])
+            post(self._loop, self._on_response, source, leases, poll["max"])
 
-    def _on_response(self, source: _Source, leases: list[Json], is_full: bool) -> None:
+    def _request(self, source: _Source, poll: Json, wait: int, timeout: float | None = None) -> list[Json]:
+        body = poll | {"wait": f"{wait}s"}
+        headers = {"Scheduled-Db-Prefetch": str(source.prefetch)} if source.prefetch else None
+        response = self._transport.send("POST", source.path, body, headers=headers, wait=wait, timeout=timeout)
+        return list(response["leases"])
+
+    def _on_response(self, source: _Source, leases: list[Json], slots: int) -> None:
+        is_full = len(leases) >= slots
         if source.failures:
             info(f"Polling the queue {source.queue} works again")
-        source.open_poll, source.reserved, source.failures = None, 0, 0
+        source.open_poll, source.reserved, source.prefetch, source.failures = None, 0, 0, 0
         source.has_answered, source.has_backlog = True, is_full
         self.has_backlog = is_full and len(leases) > 1
         for lease in leases:
             lease["queue"] = source.queue
-        self._on_leases(leases)
+        self._on_leases(leases[:slots], leases[slots:])
 
     def _on_failure(self, source: _Source, error: Exception) -> None:
         source.reserved, source.has_backlog = 0, False
@@ -122,7 +138,7 @@ class Poller:
             warn(f"Polling the queue {source.queue} failed: {error}")
             self._loop.call_later(min(5, 0.25 * 2 ** min(source.failures, 5)), self._send, source, 0)
             source.failures += 1
-        self._on_leases([])
+        self._on_leases([], [])
 
     async def stop(self) -> None:
         """End the open polls by repeating them. Dropping one could lose a job that is being leased to it."""
@@ -133,7 +149,7 @@ class Poller:
         # A repeat can overtake the poll that it should end.
         while source.open_poll:
             leases = await WORK.run(self._try, source, source.open_poll)
-            self._on_leases(leases or [])
+            self._on_leases(leases or [], [])
             if leases is None or source.failures:
                 source.open_poll = None
             elif source.open_poll:
@@ -145,5 +161,5 @@ class Poller:
 
     def _try(self, source: _Source, poll: Json) -> list[Json] | None:
         with suppress(ScheduledDbError):
-            return list(self._transport.send("POST", source.path, poll | {"wait": "0s"}, timeout=4)["leases"])
+            return self._request(source, poll, 0, timeout=4)
         return None

@@ -32,6 +32,7 @@ class Options:
     queue: list[str]
     processes: int
     concurrency: int
+    prefetch: int
     max_jobs_per_process: int | None
     max_memory: int | None
     preload: bool
@@ -176,6 +177,14 @@ class Supervisor:
         # The handlers of retired processes count too, unless they are stuck.
         busy = len(self._dispatcher.attempts) - len(self._dispatcher.abandoned) if self._dispatcher else 0
         return min(free, self._options.processes * self._options.concurrency - busy)
+
+    def max_prefetch(self) -> int:
+        prefetch, limit = self._options.prefetch, self._options.max_jobs_per_process
+        if not prefetch or not limit:
+            return prefetch
+        # Replacing a process takes longer than a lease may wait.
+        left = sum(limit - child.jobs for child in self._children if child.is_ready and not child.is_retired)
+        return min(prefetch, left - self.free_slots())
 
     def start(self, attempt: Attempt) -> None:
         child = max(self._children, key=self._slots_of)
