@@ -84,21 +84,19 @@ def test_a_winner_that_is_later_than_the_period_fails_its_attempt_before_new_wor
 
     execution = simulate(flow, events={"paid": HOUR})
     [error] = execution.errors
-    assert f'"limit" before "{"paid" if place == "before" else "ship"}"' in error
+    assert '"cancel" where an earlier pass called "ship"' in error
     assert (execution.outcome, execution.effects) == ("completed", ["ship"])
 
 
-@pytest.mark.parametrize(
-    ("join", "work_timeout", "seconds"), [(asyncio.gather, HOUR, 0), (in_group, HOUR, 60), (in_group, 30, 25)]
-)
-def test_a_removed_branch_costs_at_most_one_period(join, work_timeout, seconds):
+@pytest.mark.parametrize("join", [asyncio.gather, in_group])
+def test_a_removed_branch_costs_no_time(join):
     async def flow(job, world):
         await join(*(job.astep(name, world.effect, name) for name in ("abc" if now() < HOUR else "c")))
         for _ in range(3):
             await job.asleep("rest", "1d")
 
-    execution = simulate(flow, work_timeout=work_timeout)
-    assert (execution.outcome, execution.attempt, round(execution.leased_seconds)) == ("completed", 1, seconds)
+    execution = simulate(flow)
+    assert (execution.outcome, execution.attempt, round(execution.leased_seconds)) == ("completed", 1, 0)
 
 
 def test_sequential_steps_can_be_removed_and_reordered_without_a_delay():
@@ -109,6 +107,31 @@ def test_sequential_steps_can_be_removed_and_reordered_without_a_delay():
 
     execution = simulate(flow, events={"paid": 2 * HOUR})
     assert (execution.effects, round(execution.leased_seconds)) == ([*"abcdx", "ship"], 0)
+
+
+def test_steps_that_are_added_to_joined_branches_run_in_parallel():
+    async def flow(job, world):
+        async def branch(number):
+            await job.astep(f"first {number}", int)
+            if world.passes > 1:
+                await job.astep(f"added {number}", asyncio.sleep, 10)
+            await job.astep(f"last {number}", int)
+
+        await asyncio.gather(*map(branch, range(5)))
+        for _ in range(2):
+            await job.asleep("rest", "1d")
+
+    execution = simulate(flow)
+    assert (execution.outcome, execution.log, round(execution.leased_seconds)) == ("completed", [], 10)
+
+
+def test_a_timeout_of_asyncio_wait_expires_in_every_pass():
+    async def flow(job, world):
+        done, _ = await asyncio.wait([asyncio.create_task(job.astep("slow", asyncio.sleep, 10))], timeout=3)
+        await job.astep(f"found {len(done)}", world.effect, len(done))
+        await job.asleep("rest", "1d")
+
+    assert simulate(flow).effects == [0]
 
 
 def test_an_added_step_can_await_a_stored_result():
@@ -123,7 +146,7 @@ def test_an_added_step_can_await_a_stored_result():
 
 
 @pytest.mark.parametrize("join", [asyncio.gather, in_group])
-@pytest.mark.parametrize(("fails", "read", "seconds"), [(0, 0, 5), (1, 0, 5), (0, 0.1, 70)])
+@pytest.mark.parametrize(("fails", "read", "seconds"), [(0, 0, 5), (1, 0, 5), (0, 0.1, 5)])
 def test_branches_can_queue_at_a_semaphore(join, fails, read, seconds):
     async def flow(job, world):
         async def send(number):
@@ -162,17 +185,22 @@ def test_waits_behind_a_semaphore_need_no_extra_pass_and_are_cleaned_up_once(joi
     assert execution.leased_seconds < 5
 
 
-def test_a_background_task_delays_an_execution_once():
+@pytest.mark.parametrize(("work_timeout", "seconds"), [(HOUR, 60), (30, 25)])
+def test_a_read_that_never_ends_delays_an_execution_once(work_timeout, seconds):
+    async def read():
+        for _ in range(1000):
+            await asyncio.sleep(10)
+
     async def flow(job, world):
-        background = asyncio.create_task(asyncio.Event().wait())
+        background = asyncio.create_task(read())
         try:
             for _ in range(5):
                 await job.asleep("rest", "1d")
         finally:
             background.cancel()
 
-    execution = simulate(flow)
-    assert (execution.outcome, round(execution.leased_seconds), len(execution.log)) == ("completed", 74, 1)
+    execution = simulate(flow, work_timeout=work_timeout)
+    assert (execution.outcome, round(execution.leased_seconds), len(execution.log)) == ("completed", seconds, 1)
 
 
 def test_a_slow_read_does_not_strand_its_branch(run, effect):
@@ -317,6 +345,22 @@ def test_a_sequential_handler_sends_one_request_per_step_and_no_marks():
     execution = simulate(flow, events={"early": 0})
     assert [each["action"] for each in execution.requests] == ["step", "step", "suspend"] * 3 + ["step", "complete"]
     assert not execution.marks
+
+
+@pytest.mark.parametrize("prefix", ["j:", "t:", ""])
+def test_the_marks_of_another_sdk_are_ignored(prefix):
+    async def flow(job, world):
+        await checkout(job, world.effect, before=5 * bool(world.effects))
+
+    async def moved(job, world):
+        try:
+            await flow(job, world)
+        finally:
+            world.marks = {prefix + each.removeprefix("p:") for each in world.marks} | {f"{prefix}call x y z"}
+
+    assert {each[:2] for each in simulate(flow).marks} == {"p:"}
+    execution = simulate(moved, events={"paid": HOUR})
+    assert (execution.outcome, execution.effects, execution.errors, execution.log) == ("completed", ["ship"], [], [])
 
 
 def test_a_suspension_cancels_every_branch_of_a_gather():

@@ -4,11 +4,39 @@ import asyncio
 from random import Random
 
 import pytest
+from concurrency import alongside
 from simulation import Execution
 from test_replay_property import SEEDS
 
+STYLES = ["cancel", "keep", "as_completed", "queue", "event", "future", "callback"]
+
+
+async def first_announced(branches, style):
+    queue, event, future = asyncio.Queue(), asyncio.Event(), asyncio.get_running_loop().create_future()
+
+    def announce(name):
+        queue.put_nowait(name)
+        event.set()
+        if not future.done():
+            future.set_result(name)
+
+    async def run(branch):
+        announce(await branch)
+
+    tasks = [asyncio.create_task(each if style == "callback" else run(each)) for each in branches]
+    for each in tasks if style == "callback" else ():
+        each.add_done_callback(lambda task: task.cancelled() or announce(task.result()))
+    try:
+        await (queue.get() if style == "queue" else event.wait() if style == "event" else future)
+        return future.result()
+    finally:
+        for each in tasks if style != "event" else ():
+            each.cancel()
+
 
 async def first(branches, style):
+    if style in STYLES[3:]:
+        return await first_announced(branches, style)
     tasks = list(map(asyncio.create_task, branches))
     if style == "as_completed":
         return await next(iter(asyncio.as_completed(tasks)))
@@ -45,7 +73,7 @@ def run_race(style, *reads):
     return execution.run(handler)
 
 
-@pytest.mark.parametrize("style", ["cancel", "keep", "as_completed"])
+@pytest.mark.parametrize("style", STYLES)
 @pytest.mark.parametrize(
     ("reads", "later", "winner"), [((3, 0.02), (0.02, 3), "b"), ((3, 0), (0, 59), "b"), ((2, 3), (3, 0), "a")]
 )
@@ -57,7 +85,7 @@ def test_a_race_that_its_last_reads_decided_keeps_its_winner(style, reads, later
 def test_a_winner_whose_read_outlasts_the_period_fails_its_attempt_before_new_work():
     execution = run_race("cancel", (3, 0), (0, 500), (0, 3))
     [error] = execution.errors
-    assert 'the branch with "a" ended before the one with "b"' in error
+    assert '"win a" where an earlier pass called "win b"' in error
     assert execution.effects == ["win b", "end b"]
 
 
@@ -78,10 +106,60 @@ def test_a_race_keeps_its_winner_if_the_handler_reads_before_it_waits(reads, lat
     assert execution.run(handler).effects == [f"win {winner}", f"end {winner}"]
 
 
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("has_steps", [True, False])
+def test_a_changed_winner_that_cannot_be_kept_is_named_in_both_logs(monkeypatch, has_steps):
+    async def handler(job):
+        async def branch(name):
+            await job.astep(name, asyncio.sleep, name == "b")
+            await read(3 * ((name == "a") == (execution.passes == 1)))
+            queue.put_nowait(name)
+            await asyncio.Event().wait()
+
+        queue = asyncio.Queue()
+        async with alongside(lambda: branch("a")), alongside(lambda: branch("b")):
+            winner = await queue.get()
+        if has_steps or winner == "b":
+            await follow(job, execution, winner)
+
+    execution, warnings = Execution(), []
+    monkeypatch.setattr("scheduled_db._steps.path_check.warn", warnings.append)
+    [line] = execution.run(handler).log
+    text = ('called "win a"' if has_steps else "ended") + ' where an earlier pass called "win b"'
+    assert text in line and text in warnings[0]
+
+
+def test_a_race_keeps_its_winner_if_its_tasks_start_in_another_order():
+    async def handler(job):
+        async def branch(name):
+            await job.astep(name, asyncio.sleep, name == "b")
+            await read(3 * (name == names[0]))
+            return name
+
+        names = "ba" if execution.effects else "ab"
+        await follow(job, execution, await first(map(branch, names), "cancel"))
+
+    execution = Execution()
+    assert (execution.run(handler).effects, execution.log) == (["win b", "end b"], [])
+
+
+def test_a_winner_that_waits_for_the_lock_of_another_job_is_kept():
+    async def handler(job):
+        async def branch():
+            async with semaphore:
+                return await job.astep("a", str, "a")
+
+        semaphore = asyncio.Semaphore(not execution.effects)
+        execution.loop.call_later(10, semaphore.release)
+        await follow(job, execution, await first([branch(), job.asleep("limit", 30)], "cancel"))
+
+    execution = Execution()
+    assert (execution.run(handler).effects, execution.errors, execution.log) == (["win a", "end a"], [], [])
+
+
+@pytest.mark.parametrize("seed", sorted({*SEEDS, 186, 673, 1102}))  # In these, a replay decides the race.
 def test_a_generated_race_takes_one_path(seed):
     random = Random(seed)
-    style = random.choice(["cancel", "cancel", "keep", "as_completed"])
+    style = random.choice(STYLES)
     # Only the first branch can be without calls.
     branches = [
         [(random.random() < 0.7, random.choice([0.01, 1, 2])) for _ in range(random.randint(bool(index), 2))]

@@ -9,11 +9,12 @@ import os
 from random import Random
 
 import pytest
+from concurrency import alongside, consumer, heartbeat, with_semaphore, with_workers
 from simulation import DAY, HOUR, Execution, now, run_virtually
 
 from scheduled_db._steps.activity import Activity
 from scheduled_db._steps.handler_pass import HandlerPass
-from scheduled_db._steps.order import ResultOrder
+from scheduled_db._steps.order import Order
 
 SEEDS = range(*map(int, os.getenv("REPLAY_SEEDS", "0:60").split(":")))
 # Replays make an execution late, by less than this. Programs with closer races are discarded.
@@ -43,12 +44,16 @@ class Program:
         kinds = ["step", "wait", "nested", "flaky", "fallback", "timeout", "loop"]
         # After a deployment, a step that lost a sprint before it was called can look like an added one.
         kinds += ["added", "removed"] * 2 if self.deployed_at else ["sprint"]
-        kinds += ["race", "race", "race", "eager", "gather", "group", "limited"] * depth
+        kinds += ["race", "race", "race", "eager", "gather", "group", "limited", "pool", "background"] * depth
         kind = self.random.choice(kinds)
         name, count = f"{kind}{next(self.numbers)}", self.random.randint(2, 3)
         if kind in ("race", "eager"):
             branches = [[self.wait(), *self.block(depth - 1)] for _ in range(count)]
             return kind, name, branches, self.random.random() < 0.5
+        if kind == "background":
+            return kind, name, [*self.block(depth - 1), self.wait()], self.random.choice([heartbeat, consumer])
+        if kind == "pool":
+            return kind, name, self.random.choice([with_semaphore, with_workers]), count - 1
         if kind in ("gather", "group", "limited"):
             branches = [[*self.block(depth - 1), self.wait(), *self.block(0)] for _ in range(count)]
             # A failure would release the semaphore early, as it does without this library.
@@ -107,6 +112,11 @@ class Interpreter:
                 await asyncio.gather(*map(self.block, details[0]))
             case "limited":
                 await asyncio.gather(*map(self.limited, details[0], itertools.repeat(asyncio.Semaphore(2))))
+            case "pool":
+                await details[0](details[1], [f"{name}.{index}" for index in range(4)], self.read, self.step)
+            case "background":
+                async with alongside(details[1] if self.job is not self.world else consumer):
+                    await self.block(details[0])
             case "group":
                 async with asyncio.TaskGroup() as group:
                     for each in details[0]:
@@ -240,9 +250,9 @@ def test_generated_handlers_have_the_effects_of_an_uninterrupted_run():
 @pytest.mark.parametrize(
     ("owner", "rule", "result"),
     [
-        (ResultOrder, "missing", []),
-        (ResultOrder, "is_added", True),
-        (Activity, "undecided", []),
+        (Order, "is_due", True),
+        (Order, "is_next", True),
+        (Activity, "busy", []),
         (HandlerPass, "handle_failures", None),
     ],
 )

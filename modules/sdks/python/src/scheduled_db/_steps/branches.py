@@ -1,24 +1,28 @@
 """Tracks the asyncio tasks of a handler, which are its *branches*.
 
-Each task runs its coroutine through a `Branch`, which sees the future that it awaits. While that coroutine executes,
-and at no other time, the loop has a task factory that tracks new tasks, and a `call_at` that notes timeouts.
-
-A branch that awaits an unknown future may be reading, or may depend on another branch, as behind a semaphore. Only a
-suspension reveals which: it cancels the waiting branches first, and sees which others wake as a direct consequence.
+Each task runs its coroutine through a `Branch`, which can delay it. While that coroutine executes, and at no other
+time, the loop has a task factory that tracks new tasks, and a `call_at` that notes timeouts.
 """
 
 import asyncio
 import sys
-from collections.abc import Awaitable, Callable, Coroutine, Generator, Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Coroutine, Generator, Iterator
+from functools import partial
+from types import BuiltinMethodType, FrameType
 from typing import Any
 
 from .calls import Call, running_step
+from .marks import id_of
+from .states import State, frames_of, state_of
 
 # How many loop iterations a result can spend in callbacks between two tasks. Each nested `gather` takes one.
-CALLBACK_ITERATIONS = 8
+_CALLBACK_ITERATIONS = 8
 _MAX_SETTLE_ITERATIONS = 500
-_CLEANUP_SECONDS = 5
+_MAX_ANCESTORS = 100
+_MAX_TIMERS = 16
+_MAX_REMEMBERED_BRANCHES = 2000
+# A longer timer belongs to a watchdog, and not to a read.
+MAX_PAUSE_SECONDS = 15
 
 
 class WaitForLimit:
@@ -46,7 +50,7 @@ class WaitForLimit:
 Timeout = asyncio.Timeout | WaitForLimit
 
 
-async def _end_after(hold: Awaitable[None], end: Exception) -> Any:
+async def _end_after(hold: asyncio.Future[None], end: Exception) -> Any:
     await hold
     if isinstance(end, StopIteration):
         return end.value
@@ -60,32 +64,33 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         self._coroutine = coroutine
         self._branches = branches
         self.name: str = getattr(coroutine, "__qualname__", "")
-        self.lineage: list[Branch] = [self, *parent.lineage[:100]] if parent else [self]
-        # The rank of the last result that has reached this branch, also through another one.
-        self.rank: float = parent.rank if parent else 0
-        # The same for only its own calls, which no timing affects.
+        self.parent = parent
+        self.ancestors: list[Branch] = [parent, *parent.ancestors[:_MAX_ANCESTORS]] if parent else []
+        self.lineage = [self, *self.ancestors]
+        self.children: dict[Branch, None] = {}
+        self.calling_children: set[Branch] = set()
+        self.id: str = parent.next_id(self.name) if parent else "root" if coroutine else "unknown"
+        # The ID of its last result or else its own, and how many tasks of each name it has started since.
+        self.position = self.id
+        self.started: dict[str, int] = {}
+        # The place of its own last result, and of the last one that has reached it through any branch.
         self.own_rank: float = parent.own_rank if parent else 0
-        self._first_rank, self._first_own_rank = self.rank, self.own_rank
-        # The watched branches that have ended since this one last ran.
-        self.ended: list[Branch] = []
-        self.is_held = self.was_done_when_watched = self._is_ending = False
+        self.rank: float = parent.rank if parent else 0
         self.call: Call | None = None
+        # Whether it or a descendant has made a call.
+        self.has_calls = False
         self.awaited: Any = None
+        self.hold: asyncio.Future[None] | None = None
+        self._state: State | None = None
+        self._is_ending = self.has_ended = self._has_new_timer = False
         # The branches that the end of this one would notify, by their callbacks, and the number that this one watches.
-        self.watchers: dict[object, tuple[Branch, Any]] = {}
-        self.watching = 0
+        self._watchers: dict[object, Branch] = {}
+        self._watching = 0
         # The exception that ended the branch, until something reads it. Raising it again changes its traceback.
         self._error: Exception | None = None
         self._traceback: object = None
-        self.on_abandoned: Callable[[], object] | None = None
-        self._limit: WaitForLimit | None = None
+        self.limit: WaitForLimit | None = None
         self.timers: list[tuple[asyncio.TimerHandle, object]] = []
-        # Whether another branch has woken it, as by releasing a semaphore. This is known only while tracing.
-        self.was_unblocked = self._is_leaf_wait = False
-        self.is_dependent = self.is_unwinding = self.was_joining = False
-        # During a suspension, the gate that keeps a woken branch from running, and the error that it woke with.
-        self.gate: asyncio.Future[None] | None = None
-        self._deferred: BaseException | None = None
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._coroutine, name)
@@ -97,93 +102,89 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         self._coroutine.close()
 
     def send(self, value: object = None) -> Any:
-        return self.throw(None)
+        if not self.hold and not self.call and (hold := self._branches.before_resuming(self)):
+            return next(hold.__await__())
+        return self._resume(self._coroutine.send, None)
 
     __next__ = send
 
     def throw(self, error: Any, *_: Any) -> Any:
-        branches = self._branches
-        self.was_unblocked |= branches.reactions > 0 and error is None and self._is_leaf_wait
-        if branches.is_probing and not self.is_unwinding:
-            if not self.gate and (error is None or self.is_join):
-                self.is_dependent |= branches.reactions > 0 and self.awaited is not None
-                self.was_joining = self.is_join
-                self.gate, self._deferred = branches.loop.create_future(), error
-                branches.on_step()
-                return next(self.gate.__await__())
-            self.is_unwinding = True
-        error, self._deferred = self._deferred if error is None else error, None
-        if self.ended and error is None and not (self.call or self.is_join or branches.has_ended):
-            branches.on_race(self)
-        self.ended.clear()
-        if joined := branches.live.get(self.awaited):
-            joined.unwatch(self)
-        self.awaited = None
+        return self._resume(self._coroutine.throw, error)
+
+    def _resume(self, resume: Callable[[Any], Any], error: object) -> Any:
+        self.hold, self.awaited, timers = None, None, self.timers
         try:
-            resume = self._coroutine.send if error is None else self._coroutine.throw
-            self.awaited = branches.execute(self, resume, error)
-        except Exception as raised:
-            failure = None if isinstance(raised, StopIteration) else raised
-            if not (self._is_ending or branches.has_ended) and (hold := branches.on_ending(self, failure is not None)):
-                self._is_ending, self._coroutine = True, _end_after(hold, raised)
-                self._is_leaf_wait = False
-                return self._coroutine.send(None)
-            self._error = failure
-            for each in self.watched_by:
-                each.ended.append(self)
-            raise
-        if joined := branches.live.get(self.awaited):
-            joined.watch(self, self, None)
-        self._is_leaf_wait = self.awaited is not None and not self.watching and not self.call
+            self.awaited = self._branches.execute(self, resume, error)
+        except Exception as end:
+            if self._is_ending or not (hold := self._branches.before_ending(self, end)):
+                self._error = None if isinstance(end, StopIteration) else end
+                raise
+            self._is_ending, self._coroutine = True, _end_after(hold, end)
+            self.awaited = self._coroutine.send(None)
+        self._state, self._has_new_timer = None, self.timers is not timers
         return self.awaited
 
-    @property
-    def last_result(self) -> float:
-        """The rank of its own last result, or else that of its tasks, or else zero."""
-        if self.own_rank != self._first_own_rank:
-            return self.own_rank
-        return self.rank if self.rank != self._first_rank else 0
+    def next_id(self, name: str) -> str:
+        self.started[name] = self.started.get(name, 0) + 1
+        return id_of(f"{self.position} {name}", self.started[name])
+
+    def note_first_call(self, recorded_id: str) -> None:
+        """Take the ID of the branch that made the same call in an earlier pass, as tasks can start in any order."""
+        by_id = self._branches.by_id
+        other = by_id.get(recorded_id)
+        if recorded_id and self.parent and not self.has_calls and not (other and (other.has_calls or not other.parent)):
+            by_id.pop(self.id, None)
+            if other:
+                other.id, by_id[self.id] = self.id, other
+            self.id, by_id[recorded_id] = recorded_id, self
+        for each in self.lineage:
+            each.has_calls = True
+            self._branches.calling_names.add(each.name)
+            if each.parent and not each.has_ended:
+                each.parent.calling_children.add(each)
 
     @property
-    def watched_by(self) -> "list[Branch]":
-        return [watcher for watcher, _ in self.watchers.values()]
+    def is_joined(self) -> bool:
+        """Whether it is in no race, because each ancestor awaits all of its tasks."""
+        return all(each.state is State.JOINING for each in self.ancestors)
 
     @property
-    def is_join(self) -> bool:
-        """Whether the branch certainly waits for others: it awaits one, or the special future of `gather`."""
+    def frames(self) -> list[FrameType]:
+        return frames_of(self._coroutine)
+
+    @property
+    def state(self) -> State:
+        if self.hold and not self.hold.done():
+            return State.HELD
         if isinstance(self.awaited, asyncio.Task):
-            return self.awaited in self._branches.live or self.awaited.done()
-        return self.watching > 0 and type(self.awaited) not in (asyncio.Future, type(None))
+            return State.JOINING if self.awaited in self._branches.live else State.BUSY
+        if type(self.awaited) is not asyncio.Future:  # `gather` has a subclass.
+            return State.JOINING if self.awaited and self._watching else State.BUSY
+        if not self._state and (frames := self.frames):
+            self._state = state_of(frames, self.awaited, self._branches.application, watches=self._watching > 0)
+            if self._state is State.IDLE and self._has_new_timer and not self.timeouts:
+                self._state = State.BUSY if self.timer_left < MAX_PAUSE_SECONDS else State.IDLE
+        return State.BUSY if self._state is State.RACING and not self._watching else self._state or State.BUSY
 
     @property
     def timeouts(self) -> list[Timeout]:
-        owners = (each for timer, each in self.timers if not timer.cancelled())
-        return [each for each in (self._limit, *owners) if isinstance(each, Timeout) and not each.expired()]
+        owners = [each for timer, each in self.timers if not timer.cancelled()]
+        return [each for each in (self.limit, *owners) if isinstance(each, Timeout) and not each.expired()]
+
+    @property
+    def timer_left(self) -> float:
+        now = self._branches.loop.time()
+        return max([0, *(each.when() - now for each, _ in self.timers if not each.cancelled())])
 
     @property
     def has_time_limit(self) -> bool:
         """Whether it is inside a timeout, or passed one to `asyncio.wait`."""
-        return bool(
-            self.timeouts or (self.watching and self.awaited and any(each is self.awaited for _, each in self.timers))
-        )
+        is_timed = any(each is self.awaited for _, each in self.timers)
+        return bool(self.timeouts) or (is_timed and self.state is State.RACING)
 
     @property
     def unobserved_error(self) -> Exception | None:
         return self._error if self._error and self._error.__traceback__ is self._traceback else None
-
-    def is_awaited_by(self, steps: set[Call], depth: int = 8) -> bool:
-        return depth > 0 and any(each.call in steps or each.is_awaited_by(steps, depth - 1) for each in self.watched_by)
-
-    def watch(self, key: object, watcher: "Branch", callback: object) -> None:
-        watcher.watching += key not in self.watchers
-        self.watchers[key] = watcher, callback
-
-    def unwatch(self, key: object) -> Any:
-        if key not in self.watchers:
-            return key
-        watcher, callback = self.watchers.pop(key)
-        watcher.watching -= 1
-        return callback
 
     def attach(self, task: Any) -> None:
         """Observe the public methods by which `gather`, `wait` and task groups join a task."""
@@ -191,171 +192,123 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         add, remove, exception = task.add_done_callback, task.remove_done_callback, task.exception
 
         def add_done_callback(callback: Any, **options: Any) -> None:
-            def notify(task: object) -> None:
-                with branches.reacting(self, CALLBACK_ITERATIONS):
-                    callback(task)
-
             # A callback such as `tasks.discard` wakes nothing.
-            if branches.current and not task.done() and not isinstance(callback, type(len)):
-                self.watch(callback, branches.current, notify)
-                add(notify, **options)
-                for timer, future in branches.current.timers[-1:] if sys.version_info < (3, 12) else ():
+            if (watcher := branches.current) and not task.done() and not isinstance(callback, BuiltinMethodType):
+                watcher._watching += callback not in self._watchers
+                self._watchers[callback] = watcher
+                for timer, future in watcher.timers[-1:] if sys.version_info < (3, 12) else ():
                     if isinstance(future, asyncio.Future) and getattr(callback, "args", ()) == (future,):
-                        self._limit = WaitForLimit(timer, future)
-            else:
-                if branches.current and task.done():
-                    self.was_done_when_watched = True
-                    branches.current.ended.append(self)
-                self._error = None
-                add(callback, **options)
+                        self.limit = WaitForLimit(timer, future)
+            self._error = None
+            add(callback, **options)
 
         def remove_done_callback(callback: Any) -> Any:
-            if self.on_abandoned and not task.done():
-                self.on_abandoned()
-            return remove(self.unwatch(callback))
+            if watcher := self._watchers.pop(callback, None):
+                watcher._watching -= 1
+            return remove(callback)
 
         def read_exception() -> Any:
             self._error = None
             return exception()
 
         branches.live[task] = self
+        if self.parent:
+            self.parent.children[self] = None
         add(self._on_end)
         task.add_done_callback, task.remove_done_callback = add_done_callback, remove_done_callback
         task.exception = read_exception
 
     def _on_end(self, task: asyncio.Task[Any]) -> None:
-        self._branches.live.pop(task, None)
+        self.has_ended = True
         self._traceback = self._error and self._error.__traceback__
-        if any(watcher.is_join for watcher, _ in self.watchers.values()):
+        if self._error and any(each.state is State.JOINING for each in self._watchers.values()):
             self._error = None
-        for heir in self.watched_by or self.lineage[1:2]:
+        for heir in self._watchers.values() or self.ancestors[:1]:
             heir.rank = max(heir.rank, self.rank)
-            heir.is_dependent |= self.is_unwinding and bool(self.watchers) and heir.is_join
-        for key in list(self.watchers):
-            self.unwatch(key)
-        self._branches.on_step()
+        while self._watchers:
+            self._watchers.popitem()[1]._watching -= 1
+        if self.parent:
+            del self.parent.children[self]
+            self.parent.calling_children.discard(self)
+        if not self.has_calls and len(self._branches.by_id) > _MAX_REMEMBERED_BRANCHES:
+            self._branches.by_id.pop(self.id, None)
+        self._branches.live.pop(task, None)
+        self._branches.on_change()
 
 
 class Branches:
-    def __init__(
-        self,
-        changed: asyncio.Event,
-        on_race: Callable[[Branch], None],
-        on_ending: Callable[[Branch, bool], Awaitable[None] | None],
-    ) -> None:
-        self.on_race, self.on_ending = on_race, on_ending
+    # These return the future that a branch must await first, if any.
+    before_resuming: Callable[[Branch], asyncio.Future[None] | None]
+    before_ending: Callable[[Branch, Exception], asyncio.Future[None] | None]
+
+    def __init__(self, handler: Coroutine[Any, Any, Any], application: str) -> None:
         self.loop = asyncio.get_running_loop()
+        self.application = application
+        self.root = Branch(self, handler, None)
         self.live: dict[object, Branch] = {}
+        self.by_id = {self.root.id: self.root}
+        # The coroutine functions whose tasks have made calls.
+        self.calling_names: set[str] = set()
+        self.has_ended = False
         self.current: Branch | None = None
-        self.is_tracing = self.is_probing = self.has_ended = False
-        # Positive while the loop runs callbacks that a traced or cancelled branch has caused.
-        self.reactions = 0
-        self._changed = changed
+        self.changed = asyncio.Event()
         self._quiet_iterations = 0
 
     def caller(self) -> Branch:
         """Return the running branch. One that a callback or a thread has started is tracked from now on."""
         if not (branch := self.current or self.live.get(asyncio.current_task())):
-            (branch := Branch(self, None, None)).attach(asyncio.current_task())
+            branch = Branch(self, None, None)
+            if not running_step.get():
+                branch.attach(asyncio.current_task())
         return branch
 
-    def on_step(self) -> None:
+    def outside_calls(self, *states: State) -> Iterator[Branch]:
+        return (each for each in self.live.values() if not each.call and each.state in states)
+
+    def on_change(self) -> None:
         self._quiet_iterations = 0
-        self._changed.set()
+        self.changed.set()
 
     def execute(self, branch: Branch, resume: Callable[[Any], Any], error: object) -> Any:
-        """Run a branch up to its next `await`."""
-        loop: Any = self.loop
-        outer, factory, call_at = self.current, loop.get_task_factory(), loop.call_at
-
-        def create(loop: Any, coroutine: Any, **options: Any) -> Any:
-            child = None
-            if (
-                self.current is branch
-                and not running_step.get()
-                and not self.has_ended
-                and asyncio.iscoroutine(coroutine)
-            ):
-                coroutine = child = Branch(self, coroutine, branch)
-            task = factory(loop, coroutine, **options) if factory else asyncio.Task(coroutine, loop=loop, **options)
-            if child:
-                child.attach(task)
-            return task
-
-        def note_timer(when: float, callback: Any, *args: Any, **options: Any) -> Any:
-            timer = call_at(when, callback, *args, **options)
-            if self.current is branch and len(args) < 2:
-                kept = [each for each in branch.timers[-16:] if not each[0].cancelled()]
-                branch.timers = [*kept, (timer, args[0] if args else getattr(callback, "__self__", None))]
-            return timer
-
-        self.current, attributes = branch, getattr(loop, "__dict__", {})
-        is_shadowed, attributes["call_at"] = "call_at" in attributes, note_timer
-        loop.set_task_factory(create)
+        """Run a branch up to its next `await`. An eager task starts inside another branch."""
+        loop, outer, self.current = self.loop, self.current, branch
+        attributes, factory, call_at = getattr(loop, "__dict__", {}), loop.get_task_factory(), loop.call_at
+        is_shadowed, attributes["call_at"] = "call_at" in attributes, partial(self._note_timer, branch, call_at)
+        loop.set_task_factory(tracking := partial(self._create_task, branch, factory))
         try:
-            if not self.is_probing and not self.is_tracing:
-                return resume(error)
-            with self.reacting(branch, 1):
-                return resume(error)
+            return resume(error)
         finally:
             self.current, attributes["call_at"] = outer, call_at
             if not is_shadowed:
                 del attributes["call_at"]
-            if loop.get_task_factory() is create:
+            if loop.get_task_factory() is tracking:
                 loop.set_task_factory(factory)
             if not running_step.get():
-                self.on_step()
+                self.on_change()
 
-    @contextmanager
-    def reacting(self, branch: Branch, iterations: int) -> Iterator[None]:
-        """Bracket the callbacks that a block causes. They run in order, so no timer or I/O comes in between."""
-        if is_traced := branch.is_unwinding if self.is_probing else self.is_tracing:
-            self.loop.call_soon(self._bracket, 1, iterations)
-        try:
-            yield
-        finally:
-            if is_traced:
-                self.loop.call_soon(self._bracket, -1, iterations)
+    def _create_task(self, branch: Branch, factory: Any, loop: Any, coroutine: Any, **options: Any) -> Any:
+        child = None
+        if self.current is branch and not self.has_ended and not running_step.get() and asyncio.iscoroutine(coroutine):
+            coroutine = child = Branch(self, coroutine, branch)
+            self.by_id[child.id] = child
+        task = factory(loop, coroutine, **options) if factory else asyncio.Task(coroutine, loop=loop, **options)
+        if child:
+            child.attach(task)
+        return task
 
-    def _bracket(self, change: int, iterations: int) -> None:
-        self.reactions += change
-        if iterations > 1:
-            self.loop.call_soon(self._bracket, change, iterations - 1)
+    def _note_timer(self, branch: Branch, call_at: Any, when: float, callback: Any, *args: Any, **options: Any) -> Any:
+        timer = call_at(when, callback, *args, **options)
+        owner = args[0] if args else getattr(callback, "__self__", None)
+        if self.current is branch and (not branch.call or isinstance(owner, Timeout)):
+            kept = [each for each in branch.timers[-_MAX_TIMERS:] if not each[0].cancelled()]
+            branch.timers = [*kept, (timer, owner)]
+        return timer
 
     async def settle(self) -> None:
         """Let the branches run until each awaits something."""
         for _ in range(_MAX_SETTLE_ITERATIONS):
             await asyncio.sleep(0)
             self._quiet_iterations += 1
-            if self._quiet_iterations > CALLBACK_ITERATIONS:
+            if self._quiet_iterations > _CALLBACK_ITERATIONS:
                 break
-        self._changed.clear()
-
-    async def probe(self, root: Branch, undecided: list[Branch]) -> list[Branch]:
-        """Cancel the waiting branches, innermost first. Return those of `undecided` that didn't depend on them."""
-        self.is_probing = self.has_ended = True
-        with suppress(TimeoutError):
-            async with asyncio.timeout(_CLEANUP_SECONDS):
-                while undecided:
-                    live = self.live.values()
-                    due = [each for each in live if each.call or each.is_unwinding or (each.gate and each.is_dependent)]
-                    if not due or (due == [root] and all(each.is_dependent for each in undecided)):
-                        break
-                    depth = max(len(each.lineage) for each in due)
-                    for each in due:
-                        if len(each.lineage) == depth and not each.is_unwinding:
-                            each.is_unwinding = True
-                            each.task.cancel()
-                    await self._changed.wait()
-                    await self.settle()
-        self.is_probing = False
-        return [each for each in undecided if not each.is_dependent]
-
-    def release(self) -> None:
-        """End a probe. A `gather` that it has ended no longer passes a cancellation on, so this does."""
-        for each in self.live.values():
-            is_orphan = any(watcher.was_joining and watcher.is_dependent for watcher, _ in each.watchers.values())
-            if (is_orphan or each.is_dependent) and not each.is_unwinding and not each.task.cancelling():
-                each.task.cancel()
-            elif each.gate and not each.gate.done():
-                each.gate.set_result(None)
+        self.changed.clear()

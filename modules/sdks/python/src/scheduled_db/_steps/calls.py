@@ -5,11 +5,10 @@ import math
 from collections import Counter
 from contextvars import ContextVar
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Any
 
-from .._errors import (
-    chain_of,
-)
+from .._errors import chain_of
 from .._wire import Json, dumps
 from .journal import NESTING, Key
 
@@ -37,7 +36,6 @@ class Call:
     outer: "Call | None" = None
     # The number of failures that the handler had seen when it made the call.
     failures_before: int = 0
-    inner: Scope = field(default_factory=Scope)
     hint: Any = Any
     # What a blocked call needs: a wait in the API's form, or another pass after a delay.
     wait: Json | None = None
@@ -53,11 +51,15 @@ class Call:
     # The call's place among concurrent ones; see `order.py`.
     since: float = 0
     rank: float = math.inf
-    branch_rank: float = 0
-    is_first: bool = False
     is_new: bool = False
     is_added: bool = False
+    # Whether it only seems to run, until the handler cancels it as in an earlier pass.
+    is_stalled: bool = False
     is_withdrawn: bool = False
+
+    @cached_property
+    def inner(self) -> Scope:
+        return Scope()
 
     @property
     def innermost_failure(self) -> "Call":

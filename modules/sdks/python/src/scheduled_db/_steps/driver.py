@@ -1,352 +1,256 @@
-"""Decides when the calls of an asynchronous handler continue, and when the handler is suspended.
+"""Decides when the branches of an asynchronous handler continue, and when the handler is suspended.
 
-Results are delivered one at a time, by rank, and the handler reacts in between. A result is withheld while a call that
-overlaps it is unclaimed, while an added step runs, or while a branch is still busy with an earlier result. The period
-bounds all three.
+1. A pass repeats the recorded order (`order.py`). Results, and the ends of racing branches (`races.py`), are released
+   one at a time, each after the calls and ends that preceded it.
+2. New work waits until that replay is over, because a stored result may cancel its branch.
+3. The replay is *stuck* if it expects a record, but no branch is busy (`activity.py`). If the record may depend on new
+   work, a deployment has added that work, which then runs first. Otherwise the record is skipped: it was removed, or
+   its branch is queued at a limiter. Skipping has no effect by itself.
+4. Only new work and the handler's end have effects, so both are checked for a stored call that they displace
+   (`path_check.py`). If this pass's timing may be the cause, it is repeated more strictly, or fails. If not, and the
+   execution ends without that call, both calls are logged.
+5. The handler is suspended when only waits are left and no branch is busy. The period bounds each wait for a branch.
 """
 
 import asyncio
 import contextvars
-import heapq
 import math
-from collections.abc import Callable, Coroutine, Iterator
-from contextlib import contextmanager
-from functools import cached_property
+from collections.abc import Callable, Coroutine
+from itertools import takewhile
 from typing import Any
 
 from .._errors import JobStopped, chain_of
 from .._threads import WORK
-from . import suspension
-from .activity import PERIOD_SECONDS, SECONDS_WITHOUT_MARKS, Activity
+from .activity import PERIOD_SECONDS, Activity
 from .branches import Branch, Branches
 from .calls import Call
 from .handler_pass import HandlerPass
 from .journal import Key
-from .order import ResultOrder, time_of
+from .order import Hold, Order, Record
+from .path_check import PathCheck
 from .races import Races
+from .states import State
+
+# How often a stuck replay checks whether a running step has begun to await another branch.
+_STEP_CHECK_SECONDS = 1
 
 
 class Driver:
-    def __init__(self, handler_pass: HandlerPass, handler: Coroutine[Any, Any, Any]) -> None:
+    def __init__(self, handler_pass: HandlerPass, handler: Coroutine[Any, Any, Any], application: str) -> None:
         self._pass = handler_pass
-        self._journal = handler_pass.journal
-        self._marks = self._journal.marks
-        self._changed = asyncio.Event()
-        self.branches = Branches(self._changed, self._on_race, self._on_ending)
-        self.root = Branch(self.branches, handler, None)
+        self._marks = handler_pass.journal.marks
+        self.branches = Branches(handler, application)
+        self.root = self.branches.root
+        self.order = Order(handler_pass.journal, self.branches, self._start)
+        self.activity = Activity(handler_pass, self.branches)
+        self._races = Races(handler_pass, self.branches, self.order)
+        self.path_check = PathCheck(handler_pass, self.branches, self.order, self._races)
+        self.is_unwinding = False
         self._loop = self.branches.loop
-        self._calls: dict[Call, Branch] = {}
         self._callers: dict[Branch, None] = {}
-        # The calls that wait to begin, and those that wait for their results.
-        self._starting: dict[Call, asyncio.Future[None]] = {}
-        self._pending: dict[Call, asyncio.Future[None]] = {}
-        self._running: set[Call] = set()
+        # The calls that run or are being stored, and the waits that haven't ended.
+        self.working: dict[Call, Branch] = {}
+        self._waits: dict[Call, Branch] = {}
         self._requests: set[asyncio.Future[Any]] = set()
-        self._flush: asyncio.Future[Any] | None = None
         self._begun: set[Key] = set()
-        self._activity = Activity(handler_pass, self.branches)
-        self._races = Races(self._activity)
         self._check_at = math.inf
-        self._received_at: dict[float, float] = {}
-        # The loop's time minus the server's time at which the last result was stored.
-        self._lag = math.inf
-        self._has_decided = False
         self._task: asyncio.Task[None] | None = None
 
-    @cached_property
-    def _order(self) -> ResultOrder:
-        return self._activity.order
+    def enter(self, call: Call, branch: Branch) -> None:
+        self.order.claim(call)
+        branch.call = call
+        if branch not in self._callers:
+            self._callers[branch] = None
+            branch.note_first_call("" if call.is_new else self.order.records[call.id].owner)
+            if branch is not self.root and not self.order.is_concurrent:
+                self.order.is_concurrent = True
+                if self.root.call and not self.root.call.is_withdrawn:
+                    self.order.record_call(self.root.call, self.root)
+        self.activity.touch()
 
-    @contextmanager
-    def tracking(self, call: Call) -> Iterator[None]:
-        if call.outer:
-            yield
-            return
-        branch = self.branches.caller()
-        if self._marks["x"] and self._order.is_out_of_turn(call) and self._activity.note_queued(branch.lineage):
-            self._order.excuse(call)
-        self._order.claim(call)
-        self._pass.require_active()
-        call.is_first = branch not in self._callers
-        self._callers[branch] = None
-        self._calls[call], branch.call, call.branch_rank = branch, call, branch.rank
-        if branch is not self.root and not self._activity.is_concurrent:
-            self._activity.is_concurrent = True
-            if self.root.call:
-                self._order.mark(self.root.call)
-        self._activity.touch()
-        try:
-            yield
-        except asyncio.CancelledError:
-            # The branch got further than in an earlier pass, so a later call has this use of the name.
-            if (call.is_new and call in self._starting) or (
-                call.id in self._marks["c"] and call.since > self._order.received
-            ):
-                call.is_withdrawn = True
-                self._order.unclaim(call)
-            elif call.since == self._order.received and self._is_dropped(call):
-                self._marks.add("f", call.id)  # A later pass may cancel the branch before it gets this far.
-            raise
-        finally:
-            del self._calls[call]
-            self._starting.pop(call, None)
-            self._pending.pop(call, None)
+    def leave(self, call: Call, branch: Branch) -> None:
+        if branch.call is call:
             branch.call = None
-            self._activity.touch()
+        self.working.pop(call, None)
+        self._waits.pop(call, None)
+        self.activity.touch()
 
-    def _is_dropped(self, call: Call) -> bool:
-        is_ending = self._pass.suspension or self._pass.has_ended or self.root.is_unwinding
-        return not is_ending and call.id in self._marks["c"] and not self._journal.finished(call.key)
-
-    @contextmanager
-    def running(self, call: Call) -> Iterator[None]:
-        self._running.add(call)
-        try:
-            yield
-        finally:
-            self._running.remove(call)
-            if call.is_added:
-                self._order.place_added(call)
-            self._activity.touch()
+    def on_cancelled(self, call: Call) -> None:
+        if not call.is_new and call.id in self._marks["call"] and call.since > self.order.clock:
+            # The branch got further than in an earlier pass, so a later call has this use of the name.
+            call.is_withdrawn = True
+            self.order.unclaim(call)
 
     def request(self, send: Callable[..., Any], *args: Any) -> asyncio.Future[Any]:
         """Send a request that outlasts the cancellation of its caller, and precedes the end of the pass."""
+
+        def on_done(_: object) -> None:
+            self._requests.discard(request)
+            self.activity.touch()
+
         self._requests.add(request := WORK.run(send, *args))
-        request.add_done_callback(self._requests.discard)
-        request.add_done_callback(self._activity.touch)
+        request.add_done_callback(on_done)
         return asyncio.shield(request)
 
-    async def admission(self, call: Call) -> None:
-        """Delay a branch's new work until the replay is over, because a stored result may cancel that branch."""
-        if call.outer:
-            return
-        order = self._order
-        if self._calls[call] is self.root:
-            self._admit(call, call.is_new and order.is_known and not order.was_busy(call.branch_rank))
-        elif not self._pass.lease.granted["steps"]:
-            self._admit(call, False)
-        else:
-            await self._turn(self._starting, call)
+    def _is_alone(self, branch: Branch) -> bool:
+        return branch is self.root and len(self.branches.live) <= 1 and not self._requests
 
-    def _admit(self, call: Call, is_added: bool) -> None:
-        call.is_added = is_added and call.kind == "step"
-        self._order.admit(call)
-        if self._activity.is_concurrent:
-            self._order.mark(call)
+    async def admission(self, call: Call, branch: Branch) -> None:
+        call.is_withdrawn = call.is_new
+        if self._is_alone(branch) or not self.order.records:
+            self._admit(call, branch)
+        else:
+            await self.order.hold(branch)
+        self._pass.require_active()
+
+    def _admit(self, call: Call, branch: Branch) -> None:
+        order, call.is_withdrawn = self.order, False
+        if call.is_new:
+            self.path_check.before_call(call, branch)
+            if self._pass.suspension or self._pass.fatal:
+                return
+            call.since = max(order.clock, branch.rank, 0 if order.expected() else order.horizon)
+            call.is_added = call.kind == "step" and bool(order.expected())
+            order.record_call(call, branch)
         if self._pass.unhandled:
             # A branch that is still busy with a failure may yet raise it, and one that has raised it didn't catch it.
-            ranks = {each.rank for each in self._activity.busy() if each not in self._calls[call].lineage}
+            ranks = {each.rank for each in self.activity.busy() if each not in branch.lineage}
             raised = [link for error in self._unobserved_errors() for link in chain_of(error)]
             self._pass.handle_failures(
                 call, [each for each in self._pass.unhandled if each.rank in ranks or each.error in raised]
             )
-        if call in self._starting:
-            self._starting.pop(call).set_result(None)
 
-    async def store_decisions(self, call: Call) -> None:
-        """Store caught failures and the order of concurrent results, before work begins that depends on them."""
-        if call.outer:
-            return
-        while self._flush or self._pass.unstored or (self._has_decided and self._marks.unsent):
-            if not self._flush:
-                self._has_decided = False
-                self._flush = self.request(self._pass.flush)
-                self._flush.add_done_callback(lambda _: setattr(self, "_flush", None))
-            await asyncio.wait([self._flush])
-            self._pass.require_active()
-        self._pass.require_active()
-        self._pass.last_start_rank = self._order.received
-
-    async def result(self, call: Call) -> None:
-        if call.outer:
-            return
+    def result(self, call: Call, branch: Branch) -> asyncio.Future[None] | None:
+        """Return what a call must await before it takes its result, if anything."""
         if self._pass.has_ended:
             raise asyncio.CancelledError
-        if len(self.branches.live) > 1 or self._calls[call] is not self.root or self._requests:
-            await self._turn(self._pending, call)
-        elif self._order.rank(call) < math.inf:
-            self._receive(call)
-            if call.id not in self._marks["r"]:
-                self._order.floor = call.rank
-        else:
-            self._fail_if_unobserved()
-            suspension.begin(self._activity, self._calls)
-            suspension.note_rest(self._activity, [])
+        self.working.pop(call, None)
+        if self.order.rank(call) == math.inf:
+            self._waits[call] = branch
+            if not self._is_alone(branch):
+                return self.order.block(branch)
+            self._suspend()
             self.cancel()
-            await self._loop.create_future()
+            return self._loop.create_future()
+        if self._is_alone(branch):
+            self._receive(call, branch)
+            self.order.clock, self.order.floor = call.rank, branch.own_rank
+            return None
+        return self.order.hold(branch, call.rank)
 
-    async def stall(self, call: Call) -> None:
-        """Let a step seem to run for a period, unless an earlier pass has done so in vain."""
-        if call.id not in self._marks["g"]:
-            with self.running(call):
-                rank = self._order.rank(call)
-                # The cancellation may depend on an earlier result.
-                while pause := self._activity.left() or any(each.rank < rank for each in self._pending):
-                    await asyncio.sleep(pause)
-            self._marks.add("g", call.id)
-
-    def _on_race(self, watcher: Branch) -> None:
-        self._has_decided |= self._races.record(watcher)
-
-    def _on_ending(self, branch: Branch, has_failed: bool) -> Coroutine[Any, Any, None] | None:
-        if hold := None if self.root.is_unwinding else self._races.hold(branch, has_failed):
-            self._start()
-        return hold
+    def _receive(self, call: Call, branch: Branch) -> None:
+        branch.rank = call.rank
+        if call.id not in self._marks["added"]:  # An added step leaves the IDs of later branches unchanged.
+            branch.own_rank, branch.position, branch.started = call.rank, call.id, {}
 
     def _start(self) -> None:
+        self.branches.on_change()
         self._task = self._task or asyncio.Task(self._drive(), context=contextvars.Context())
 
-    def _turn(self, queue: dict[Call, asyncio.Future[None]], call: Call) -> asyncio.Future[None]:
-        self._start()
-        queue[call] = self._loop.create_future()
-        self._changed.set()
-        return queue[call]
-
-    def _receive(self, call: Call) -> None:
-        self._order.received = self._calls[call].rank = call.rank
-        if call.id not in self._marks["r"]:
-            self._calls[call].own_rank = call.rank
-        self.branches.is_tracing |= self._activity.is_concurrent and call.error is not None
-        now = self._received_at[call.rank] = self._loop.time()
-        if self._activity.is_concurrent and call.id not in self._marks["r"]:
-            ended = time_of(self._journal.entries.get(call.key, {}), "ended_at")
-            self._lag = min(self._lag, now - ended) if ended > -math.inf else -math.inf
-
     async def _drive(self) -> None:
+        changed = self.branches.changed
         try:
-            while not (self._pass.suspension or self._pass.fatal or self._pass.lease.stop_reason):
+            while self._pass.is_active:
                 await self.branches.settle()
-                if not self._pass.fatal and (held := self._races.advance()) and (pause := await self._advance()):
-                    timer = self._loop.call_later(min(pause, held, PERIOD_SECONDS), self._changed.set)
+                if self._pass.is_active and (pause := self._advance()) and (pause := min(pause, await self._watch())):
+                    timer = self._loop.call_later(min(pause, PERIOD_SECONDS), changed.set)
                     try:
-                        await self._changed.wait()
+                        await changed.wait()
                     finally:
                         timer.cancel()
         except (Exception, JobStopped) as error:
             self._pass.fail(error)
         self.cancel()
-        self._races.cancel()
-        self.branches.release()
 
-    async def _advance(self) -> float:
-        """Admit calls, deliver a result or suspend the handler. Return how long to wait for a change."""
-        order = self._order
-        if any(future.done() for future in (*self._starting.values(), *self._pending.values())):
-            return 0
-        order.catch_up(self._calls)
-        if admitted := [
-            each for each in self._starting if not order.is_replaying or (order.is_added(each) and not each.is_first)
-        ]:
-            for call in admitted:
-                self._admit(call, order.is_added(call))
-            return 0
-        ready = sorted((each for each in self._pending if order.rank(each) < math.inf), key=lambda each: each.rank)
-        if self._marks["q"] and self._pass_queue(ready):
-            return 0
-        if ready:
-            return await self._deliver_next(ready)
-        if self._starting:
-            return self._activity.left() if self._activity.busy() and self._activity.left() else self._admit_all()
-        if not self._pending:
+    def _advance(self) -> float:
+        """Release a branch or suspend the handler. Return how long to wait for a change."""
+        order, cursor = self.order, self._pass.journal.cursor
+        for call in [each for each in self._waits if order.rank(each) < math.inf]:
+            if (branch := self._waits.pop(call)).state is State.HELD:
+                order.hold(branch, call.rank)
+        order.gated = [each for each in order.gated if not each.future.done()]
+        if order.gated and not order.is_replaying:
+            # An end may cancel the calls behind it.
+            return self._release(*list(takewhile(lambda each: not each.id, order.gated)) or order.gated[:1])
+        if (first := order.first_held()) and order.is_due(first.place):
+            is_ahead = self._requests and first.place >= cursor + 1
+            if is_ahead or any(not each.is_stalled and order.rank(each) < first.place for each in self.working):
+                return math.inf  # An earlier result is on its way.
+            if first.branch.call and (pause := self.activity.before_delivering(first.branch.call, order.horizon)):
+                return pause
+            order.reach(first.place, first.id)
+            return self._release(first)
+        expected = order.expected()
+        owner = self.branches.by_id.get(expected.owner) if expected else None
+        if self._requests or self._pass.reads:
             return math.inf
-        is_working = self._running or self._requests or self._pass.reads or self._races.held
-        if pause := math.inf if is_working else suspension.grace_left(self._activity, self._pending):
-            return min(pause, await self._watch())
-        self._fail_if_unobserved()
-        await suspension.suspend(self._activity, {each: self._calls[each] for each in self._pending}, self.root)
+        if expected and (first or order.gated):
+            return self._unblock(expected, owner)
+        if self.working or not self._waits:
+            return math.inf
+        return self.activity.before_suspending(owner) or self._suspend()
+
+    def _release(self, *holds: Hold) -> float:
+        for place, _, future, branch, record_id in holds:
+            self.order.unclaimed.discard(record_id)
+            if branch.call and place == math.inf:
+                self._admit(branch.call, branch)
+            elif branch.call:
+                self.order.has_decided |= self.order.is_concurrent and len(self.branches.live) > len(branch.lineage)
+                self._receive(branch.call, branch)
+            elif record_id == branch.id:
+                self._races.on_end(branch)
+            future.set_result(None)
+        self.activity.touch()
         return 0
 
-    def _pass_queue(self, ready: list[Call]) -> bool:
-        """Let a call continue out of turn, if the calls before it may be waiting for its semaphore."""
-        busy = self._activity.busy()
-        calls = (each for each in (*ready, *self._starting) if self._activity.may_pass(self._calls[each]))
-        if not busy or not all(map(self._activity.is_queued, busy)) or not (call := next(calls, None)):
-            return False
-        if ready and call is not ready[0] and not self._order.missing(ready[0], with_earlier=True):
-            return False
-        if call in self._starting:
-            self._admit(call, False)
-        else:
-            heapq.heappush(self._order.ahead, call.rank)
-            self._calls[call].rank = self._calls[call].own_rank = call.rank
-            self._pending.pop(call).set_result(None)
-        return True
-
-    def _admit_all(self) -> float:
-        """Admit the calls without which the replay can't continue, beginning with the new ones."""
-        new = [each for each in self._starting if each.is_new]
-        added = [each for each in new if not self._order.was_busy(each.branch_rank)]
-        if new and not added and self._activity.left() and self._activity.undecided():
-            return self._activity.left()  # They may be the losers of a race.
-        for call in added or new or list(self._starting):
-            self._admit(call, call.is_new)
-        return 0
-
-    async def _deliver_next(self, ready: list[Call]) -> float:
-        order, call, busy = self._order, ready[0], self._activity.busy()
-        working = self._calls.keys() - self._pending.keys() - self._starting.keys()
-        is_ahead = self._requests and call.rank >= self._journal.cursor + 1
-        if is_ahead or any(order.rank(each) < call.rank for each in working):
-            return math.inf  # An earlier result is on its way.
-        if pause := self._reaction_left(call):
+    def _unblock(self, expected: Record, owner: Branch | None) -> float:
+        """Apply rule 3."""
+        activity, state = self.activity, owner.state if owner and not owner.has_ended else None
+        holds = sorted(each for each in self.order.held if not each.future.done()) + self.order.gated
+        is_queued = state is State.LIMITED if expected.owner else any(self.branches.outside_calls(State.LIMITED))
+        running = [each for call, each in self.working.items() if each.state is State.BUSY and not call.is_stalled]
+        if running and not is_queued and activity.left(math.inf):
+            # Siblings that are in no race need not wait for each other's added steps.
+            siblings = [each for each in holds if each.branch.parent is running[0].parent and each.branch.call]
+            return self._release(siblings[0]) if siblings and running[0].is_joined else _STEP_CHECK_SECONDS
+        if pause := activity.before_skipping(owner if expected.is_call else None):
             return pause
-        is_old = call.rank < self._pass.lease.granted["last_order"] + 1 and not call.is_added
-        is_adding = is_old and any(each.is_added for each in working)
-        missing = order.missing(call, with_earlier=bool(busy) and self._calls[call] is not self.root)
-        if not missing and not (is_adding and self._activity.left()):
-            return self._deliver(call)
-        if self._pass.reads or (busy and self._activity.left()):
-            return self._activity.left() or math.inf
-        # No branch is making progress by itself, so the missing calls may depend on another call that is held back.
-        for each in ready:
-            if self._calls[each].is_awaited_by(self._running) or (not is_adding and order.may_precede(each, call)):
-                return self._deliver(each)
-        is_awaited = any(self._calls[each].is_awaited_by(self._running) for each in self._starting)
-        if self._starting and (is_awaited or not is_adding or not self._activity.left()):
-            return self._admit_all()
-        return await self._await_missing(call, missing, is_working=not all(map(self._pass.cancellation_of, working)))
-
-    async def _await_missing(self, call: Call, missing: list[str], *, is_working: bool) -> float:
-        order, undecided, busy = self._order, self._activity.undecided(), self._activity.busy()
-        if not is_working and not undecided:
-            order.skip(missing)  # No branch is left that could make these calls.
-            return 0
-        if pause := self._activity.left() or (is_working and self._activity.left(math.inf)):
-            return min(pause, await self._watch())
-        missing = list(dict.fromkeys(missing + order.due()))
-        order.expire(missing, call)
-        self.branches.is_tracing = True
-        for joined in (each for branch in busy for each in branch.lineage):
-            # The loser of a race is cancelled or forgotten, so its call would never arrive.
-            joined.on_abandoned = lambda: order.require_in_time(*missing)
-        await self.request(self._pass.flush)
+        if not is_queued and (causes := self._possible_causes(expected, owner, holds)):
+            return self._release(*causes)
+        if owner and state is State.IDLE:
+            peers = (each for each in self.branches.live.values() if each.call and each.name == owner.name)
+            is_queued = any(peers) or bool(self.path_check.overtaken)
+        if owner and state not in (None, State.HELD) and not is_queued and owner.timer_left and activity.left():
+            return activity.left()  # A timeout may have led to the record.
+        if owner and state in (State.BUSY, State.IDLE, State.LIMITED):
+            self.path_check.overtaken[expected.id] = owner, state is State.BUSY and owner.position in activity.overdue
+        self.order.skip()
         return 0
 
-    def _reaction_left(self, call: Call) -> float:
-        """Return how long a result waits for the branches that are busy with earlier ones."""
-        if not (reacting := self._activity.reacting(call.since)):
-            return 0
-        limit = PERIOD_SECONDS if self._marks.have_room else SECONDS_WITHOUT_MARKS
-        left = self._activity.left(limit, max(self._received_at.get(each.rank, 0) for each in reacting))
-        if self._order.is_known and not call.is_added:
-            return left
-        # The branches get as much time as they would have had in an uninterrupted run.
-        ended = time_of(self._journal.entries.get(call.key, {}), "ended_at")
-        return min(left, self._activity.left(0, ended + self._lag)) if ended > -math.inf else 0
+    def _possible_causes(self, expected: Record, owner: Branch | None, holds: list[Hold]) -> list[Hold]:
+        """Return the holds that an expected record may depend on."""
+        new = [each for each in self.order.gated if each.branch.call]
+        is_past = owner.has_ended or owner.state is State.HELD if owner else not expected.is_call
+        if is_past and not any(each.branch is owner for each in new):
+            return []
+        if new:
+            return [each for each in new if each.branch is owner or not self._races.has_lost(each.branch)] or new
+        if expected.owner:
+            ends = [each for each in holds if each.id and each.branch.parent is owner]
+            return ends[:1] if owner and not owner.timer_left else []
+        # Without marks, a step that an earlier pass has added seems to follow the results that it precedes.
+        return [each for each in holds if each.branch.call and each.branch.call.since >= holds[0].place][:1]
 
-    def _deliver(self, call: Call) -> float:
-        order, busy = self._order, self._activity.busy()
-        if busy := self._activity.reacting(call.since) if order.is_known else busy:
-            order.note_busy(each.rank for each in busy)
-        self._has_decided |= self._activity.is_concurrent and bool(busy or len(self._calls) > 1)
-        self._receive(call)
-        self._pending.pop(call).set_result(None)
-        self._activity.touch()
+    def _suspend(self) -> float:
+        self._fail_if_unobserved()
+        self.activity.note_suspension(self._waits.values())
+        self._pass.suspension = list(self._waits)
         return 0
 
     async def _watch(self) -> float:
         """Start the deadlines of new waits while other branches work, and find out when any has ended."""
-        waits = {call.key: call.wait for call in self._pending if call.wait and call.rank == math.inf}
+        waits = {call.key: call.wait for call in self._waits if call.wait}
         added = [wait for key, wait in waits.items() if key not in self._begun]
         if not waits:
             return math.inf
@@ -358,16 +262,17 @@ class Driver:
         return 0
 
     def cancel(self) -> None:
-        if self.branches.is_probing:
-            return
         # Branches that the handler awaits get its cancellation. A second one would interrupt their cleanup.
-        if not self.root.is_unwinding:
-            self.root.is_unwinding = self.root.task.cancel()
+        if not self.is_unwinding:
+            self.is_unwinding = self.root.task.cancel()
         self.root.task.add_done_callback(self._cancel_callers)
+        for branch in self.branches.live.values():
+            if branch.hold and not branch.call:  # The handler's cleanup may await it.
+                branch.hold.cancel()
 
     def stop(self) -> None:
         # The handler may have swallowed the cancellation of a suspension.
-        self.root.is_unwinding &= self.branches.is_probing or not self._pass.suspension
+        self.is_unwinding &= not self._pass.suspension
         self.cancel()
 
     def _cancel_callers(self, _: object) -> None:
@@ -386,17 +291,12 @@ class Driver:
 
     async def finish(self) -> None:
         self._pass.has_ended = self.branches.has_ended = True
-        if self._task and self.branches.is_probing:
-            await self._task
-        elif self._task:
+        if self._task:
             self._task.cancel()
-        for future in (*self._starting.values(), *self._pending.values()):
-            future.cancel()
-        self._races.cancel()
-        while self._running or self._requests:
-            self._changed.clear()
-            await self._changed.wait()
+        for branch in self.branches.live.values():
+            if branch.hold:
+                branch.hold.cancel()
+        while self.working or self._requests:
+            self.branches.changed.clear()
+            await self.branches.changed.wait()
         self._fail_if_unobserved()
-        if self._activity.is_concurrent and (self._pass.fatal or not self._pass.suspension):
-            # A failed step has released its semaphore, but will hold it for longer in the retry.
-            self._activity.note_queued([each for caller in self._callers for each in caller.lineage])

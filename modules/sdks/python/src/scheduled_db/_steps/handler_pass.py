@@ -12,27 +12,20 @@ import itertools
 import math
 import threading
 from collections.abc import Collection, Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Any, TypeVar
 
 from .. import _hooks, _open_writes
-from .._errors import (
-    ApiError,
-    ConversionError,
-    JobFailure,
-    JobStopped,
-    JobSuspension,
-    WaitTimeoutError,
-    summary_of,
-)
+from .._errors import ApiError, ConversionError, JobFailure, JobStopped, JobSuspension, WaitTimeoutError, summary_of
 from .._lease import Lease
 from .._logs import warn_once
 from .._task import MAX_VALUE_BYTES
 from .._wire import Json, dumps, present
 from . import step_values, stored_errors
 from .calls import Call, Scope, running_step, stored_name
-from .journal import MAX_STEPS, NESTING, Journal, Key, id_of, rank_of
+from .journal import MAX_STEPS, NESTING, Journal, Key, rank_of
+from .marks import id_of
 
 E = TypeVar("E", bound=BaseException)
 _MAX_REPEATED_MARKS = 16
@@ -44,15 +37,13 @@ class HandlerPass:
         self.lease = lease
         self.journal = Journal(lease.granted)
         self.suspension: list[Call] = []
-        # Whether the suspension has interrupted a busy branch, so that the next pass follows at once.
-        self.continues = False
         self.fatal: BaseException | None = None
         self.has_progress = False
         self.has_ended = False
         # The number of branches that are reading the results of children.
         self.reads = 0
         self._scope = Scope()
-        self._keys = set(self.journal.entries)
+        self.keys = set(self.journal.entries)
         # The steps whose failures the handler has seen, those that no call has followed, and those that one has.
         self.failures: list[Call] = []
         self.unhandled: list[Call] = []
@@ -60,7 +51,6 @@ class HandlerPass:
         self.settled_errors: list[BaseException] = []
         self.interrupted_step: str | None = None
         self.has_run_failed_step = False
-        self.last_start_rank = -1.0
         self._last_failure_rank = 0.0
         self._changed_names: set[str] = set()
         self._is_budget_reset = False
@@ -117,6 +107,10 @@ class HandlerPass:
                 "end the transaction first, or begin it inside a step"
             )
 
+    @property
+    def is_active(self) -> bool:
+        return not (self.suspension or self.fatal or self.has_ended or self.lease.stop_reason)
+
     def require_active(self) -> None:
         if self.fatal:
             # Unlike the error itself, this also ends a loop with `except Exception`.
@@ -147,9 +141,9 @@ class HandlerPass:
         if kind == "snooze":
             yield Call(kind, ("", 0), failures_before=len(self.failures))
             return
-        scope = outer.inner if outer else self._scope
         name = name if kind == "event" else stored_name(name, outer)
         with self._lock:
+            scope = outer.inner if outer else self._scope
             key = self._next_key(kind, name, scope)
         identity = f"{name} {NESTING}{scope.successes[name] + 1}" if scope.successes[name] else name
         call = Call(kind, key, id_of(*key), identity, outer, len(self.failures))
@@ -190,8 +184,8 @@ class HandlerPass:
             raise self.reject(
                 f'"{name}" was stored with the kind {stored_kind}, but is now {kind}; choose another name'
             )
-        self._keys.add(key)
-        if len(self._keys) > MAX_STEPS or scope.uses[name] > MAX_STEPS:
+        self.keys.add(key)
+        if len(self.keys) > MAX_STEPS or scope.uses[name] > MAX_STEPS:
             raise self.reject(f'the step "{name}" exceeds the limit of {MAX_STEPS} steps; use children for more work')
         scope.pending.add(name)
         return key
@@ -202,8 +196,8 @@ class HandlerPass:
         name, marks = call.key[0], self.journal.marks
         if digest := step_values.digest_of(work):
             if call.key not in self.journal.entries:
-                marks.add("a", call.id, digest, into=call.marks)
-            elif digest not in marks["a"].get(call.id, [digest]):
+                marks.add("arguments", call.id, digest, into=call.marks)
+            elif digest != marks["arguments"].get(call.id, digest):
                 self._changed_names.add(name)
         if name in self._changed_names and ((name, 2) in self.journal.entries or self._scope.successes[name]):
             self._changed_names.discard(name)
@@ -217,7 +211,7 @@ class HandlerPass:
         self._started_at = next(self._moments)
         self.has_run_failed_step |= call.key[0].replace("\n", " ") == self.lease.granted.get("failed_step")
         if call.outer and f" {NESTING} " not in call.key[0]:  # A shortened name doesn't show its nesting.
-            self.journal.marks.add("f", call.id)
+            self.journal.marks.add("void", call.id)
         if call.outer and (caught := call.outer.failed_inner) and caught.key != call.key:
             self.warn(
                 "continues after a step inside another has failed. That failure isn't stored, so a retry can take "
@@ -332,14 +326,16 @@ class HandlerPass:
         return self._report("a wait", {"action": "wait", "waits": waits})
 
     def _report(self, subject: str, fields: Json, own_marks: Collection[str] = ()) -> Json:
-        unsent = self.journal.marks.unsent
-        with self._report_slots, ExitStack() as turn, self.requesting(subject):
+        with self.requesting(subject), self._report_slots:
             # Concurrent reports repeat a few unconfirmed marks, but wait for the report that carries many.
-            turn.enter_context(self._marks_lock)
-            if len(marks := unsent.union(own_marks)) <= _MAX_REPEATED_MARKS:
-                turn.close()
-            response = self.lease.report(fields | present(after=self.journal.cursor, marks=sorted(marks) or None))
-            unsent -= marks
+            with self._marks_lock:
+                if len(marks := self.journal.marks.unsent.union(own_marks)) > _MAX_REPEATED_MARKS:
+                    return self._send(fields, marks)
+            return self._send(fields, marks)
+
+    def _send(self, fields: Json, marks: set[str]) -> Json:
+        response = self.lease.report(fields | present(after=self.journal.cursor, marks=sorted(marks) or None))
+        self.journal.marks.unsent -= marks
         self._is_budget_reset |= response.get("budget_reset", bool(response.get("steps")))
         for entry in response.get("steps", ()):
             self.journal.add(entry)

@@ -1,214 +1,180 @@
-"""The order in which every pass of an asynchronous handler receives its results.
+"""The order in which earlier passes made calls, received results and ended branches.
 
-A result's *rank* is its place in that order. A call's `since` is the rank that the handler had received when it first
-made the call. Two calls *overlap* if the `since` of each is below the rank of the other. A call of an earlier pass is
-*unclaimed* until this pass makes it, and withholds the results that it overlaps.
+Each has a *place* on one scale. A result's place is its `rank`, which is normally its order on the server. A call's
+place is its `since`, the place that the handler had reached. Without a mark, it is derived from the stored steps.
 """
 
+import asyncio
 import bisect
 import heapq
+import itertools
 import math
-from collections.abc import Iterable
+from collections.abc import Callable
 from datetime import datetime
+from operator import itemgetter
+from typing import NamedTuple
 
-from .._errors import JobFailure
 from .._wire import Json
+from .branches import Branch, Branches
 from .calls import Call
-from .handler_pass import HandlerPass
-from .journal import NESTING, RETRY_NOTE, id_of, rank_of
+from .journal import NESTING, RETRY_NOTE, Journal, rank_of
+from .marks import Word, id_of
 
-# Early events follow their `since` in their own order, and precede any failure.
+# Early events follow their call in their own order. They precede the next end, and all ends precede the next failure.
 _EARLY_EVENT_SPACING = 1e-10
-_MASK_BITS = 128
+_END_SPACING = 2e-7
+
+
+class Record(NamedTuple):
+    place: float
+    is_call: bool
+    id: str
+    # The ID of its branch, which only a mark tells.
+    owner: str = ""
+
+
+class Hold(NamedTuple):
+    place: float
+    number: int
+    future: asyncio.Future[None]
+    branch: Branch
+    # The end or wake that is held, if it is one.
+    id: str
 
 
 def time_of(entry: Json, field: str) -> float:
     return datetime.fromisoformat(entry[field]).timestamp() if field in entry else -math.inf
 
 
-class ResultOrder:
-    def __init__(self, handler_pass: HandlerPass) -> None:
-        self.received = 0.0
-        # The rank of the last result that the handler received without branches. Older unclaimed calls were removed.
+class Order:
+    def __init__(self, journal: Journal, branches: Branches, on_hold: Callable[[], None]) -> None:
+        self._branches, self._on_hold = branches, on_hold
+        self._journal = journal
+        self._marks = journal.marks
+        self.clock = 0.0
+        # The rank of the last result that the handler received without branches. It has left its older calls behind.
         self.floor = 0.0
-        self._pass = handler_pass
-        self._marks = marks = handler_pass.journal.marks
-        self._since = {each: min(map(float, values)) for each, values in marks["c"].items()}
-        self._entries: dict[str, Json] = {}
-        self._last_added = 0.0
-        # A heap with the ranks of the results that were delivered out of turn.
-        self.ahead: list[float] = []
+        # Whether any task but the handler's own has made a call.
+        self.is_concurrent = False
+        # Whether new marks affect the handler's path, so that they must be stored before more work begins.
+        self.has_decided = False
+        self.records: dict[str, Record] = {}
+        for word in ("call", "end", "wake"):
+            for subject, value in self._marks[word].items():
+                place, _, owner = value.partition(" ")
+                self.records[subject] = Record(float(place), word == "call", subject, owner)
         self._read_entries()
-        self._overtaken = {
-            each: values for each, values in marks["x"].items() if each not in marks["b"] and each not in marks["f"]
-        }
-        self._expired_earlier = set(self._overtaken)
-        self._unclaimed = {
-            each: self._rank(each, self._entries.get(each))
-            for each in self._since
-            if each not in marks["f"] and each not in self._overtaken
-        }
-        seen = max([0, *(self._since[each] for each in self._unclaimed), *map(float, marks["o"])])
-        # The highest rank that an earlier pass is known to have received.
-        self.last_seen = max((rank for rank in self._unclaimed.values() if rank <= seen), default=0)
-        # A redelivery gives a repaired group a new order, and leaves a gap where the handler first received it.
-        orders = {entry.get("order") for entry in self._entries.values()}
-        self._gap = next((each for each in range(1, handler_pass.journal.cursor + 1) if each not in orders), math.inf)
-        self._had_marks = bool(marks["c"])
+        # The records that this pass hasn't repeated, and a heap with those of them that it still waits for.
+        self.unclaimed = self.records.keys() - self._marks["void"].keys()
+        self._expected = sorted(self.records[each] for each in self.unclaimed)
+        self.horizon = self._expected[-1].place if self._expected else 0.0
+        self.held: list[Hold] = []
+        # The branches whose new work or unrecorded end waits for the end of the replay.
+        self.gated: list[Hold] = []
+        self._numbers = itertools.count()
+        self._last_added = 0.0
 
     def _read_entries(self) -> None:
-        """Derive `since` for the calls without a mark."""
-        ended = [(0, -math.inf)]
-        for key, entry in self._pass.journal.entries.items():
-            self._entries[call_id := id_of(*key)] = entry
-            if key in self._pass.journal.revoked or key[0] == RETRY_NOTE or f" {NESTING} " in key[0]:
-                self._since.pop(call_id, None)
-            elif entry["kind"] in ("step", "failure"):
-                self._since.setdefault(call_id, math.nextafter(self._rank(call_id, entry), -1))
-            elif call_id not in self._since and (entry["kind"] != "event" or "until" in entry):
+        ended: list[Json] = []
+        for key, entry in self._journal.entries.items():
+            call_id = id_of(*key)
+            if key in self._journal.revoked or key[0] == RETRY_NOTE or f" {NESTING} " in key[0]:
+                self.records.pop(call_id, None)
+            elif call_id not in self.records and entry["kind"] in ("step", "failure"):
+                self.records[call_id] = Record(math.nextafter(rank_of(entry), -1), True, call_id)
+            elif call_id not in self.records and (entry["kind"] != "event" or "until" in entry):
                 start = time_of(entry, "started_at")
-                self._since[call_id] = next(order for order, end in reversed(ended) if end <= start)
+                earlier = (each["order"] for each in reversed(ended) if time_of(each, "ended_at") <= start)
+                self.records[call_id] = Record(next(earlier, 0), True, call_id)
             if entry["done"]:
-                bisect.insort(ended, (entry["order"], time_of(entry, "ended_at")))
-
-    def _rank(self, call_id: str, entry: Json | None) -> float:
-        if not entry or not entry["done"]:
-            return math.inf
-        if call_id in self._marks["r"]:
-            return float(self._marks["r"][call_id][0])
-        rank = rank_of(entry)
-        return (
-            max(rank, self._since.get(call_id, 0) + rank * _EARLY_EVENT_SPACING) if entry["kind"] == "event" else rank
-        )
+                bisect.insort(ended, entry, key=itemgetter("order"))
 
     def rank(self, call: Call) -> float:
-        """Return the rank of a call's result, which is infinite until there is one."""
-        if call.rank == math.inf and (entry := self._pass.journal.finished(call.key)):
-            call.rank = self._rank(call.id, entry)
+        """Return the place of a call's result, which is infinite until there is one."""
+        if call.rank == math.inf and (entry := self._journal.finished(call.key)):
+            call.rank = rank_of(entry)
+            if place := self._marks["added"].get(call.id) or self._marks["delay"].get(call.id):
+                call.rank = float(place)
+            elif call.kind == "event":
+                call.rank = max(call.rank, call.since + call.rank * _EARLY_EVENT_SPACING)
         return call.rank
 
     def claim(self, call: Call) -> None:
-        self.require_in_time(call.id)
-        self._unclaimed.pop(call.id, None)
-        call.is_new = call.id not in self._since
-        call.since = self._since.get(call.id, self.received)
-
-    def admit(self, call: Call) -> None:
-        call.since = self._since.setdefault(call.id, max(self.received, call.branch_rank))
-
-    def catch_up(self, calls: Iterable[Call]) -> None:
-        """Count the results that were delivered out of turn as received, once no earlier one is left."""
-        ranks = (*self._unclaimed.values(), *map(self.rank, calls)) if self.ahead else ()
-        limit = min((each for each in ranks if each > self.received), default=math.inf)
-        while self.ahead and self.ahead[0] < limit:
-            self.received = max(self.received, heapq.heappop(self.ahead))
+        self.unclaimed.discard(call.id)
+        call.is_new = call.id not in self.records
+        call.since = self.clock if call.is_new else self.records[call.id].place
 
     def unclaim(self, call: Call) -> None:
-        if not call.is_new:
-            self._unclaimed[call.id] = self.rank(call)
+        self.unclaimed.add(call.id)
+        heapq.heappush(self._expected, self.records[call.id])
 
-    def mark(self, call: Call) -> None:
-        # An added step is marked with its result, so that it still counts as added after a crash.
-        if call.is_new and not call.is_added and call.kind != "snooze":
-            self._marks.add("c", call.id, call.since)
+    def expected(self) -> Record | None:
+        """Return the first record that the pass waits for."""
+        while self._expected:
+            first = self._expected[0]
+            if first.id in self.unclaimed and (first.place >= self.floor or first.owner not in ("", "root")):
+                if not (
+                    (owner := self._branches.by_id.get(first.owner)) and owner.has_ended and owner.task.cancelled()
+                ):
+                    return first
+            heapq.heappop(self._expected)
+        return None
 
-    def place_added(self, call: Call) -> None:
-        """Rank the result of an added step before the stored ones that have waited for it."""
-        call.rank = self._last_added = math.nextafter(max(self.received, self._last_added), math.inf)
-        self._marks.add("c", call.id, call.since, into=call.marks)
-        self._marks.add("r", call.id, call.rank, into=call.marks)
+    def skip(self) -> None:
+        self.clock = max(self.clock, heapq.heappop(self._expected).place)
+
+    def is_due(self, place: float) -> bool:
+        return not (first := self.expected()) or place <= first.place
+
+    def is_next(self, place: float) -> bool:
+        return self.is_due(place) and not ((first := self.first_held()) and first.place < place)
 
     @property
     def is_replaying(self) -> bool:
-        return self.received < self.last_seen
+        return not self.is_next(max(self.clock, self.horizon) + _END_SPACING)
 
-    @property
-    def _position(self) -> str:
-        return str(round(float(self.received), 10))  # Rounding ignores added steps.
+    def reach(self, place: float, record_id: str) -> None:
+        self.clock = max(self.clock, place)
+        self.unclaimed.discard(record_id)
 
-    @property
-    def is_known(self) -> bool:
-        """Whether an earlier pass has gone on from here."""
-        return self.is_replaying or self._position in self._marks["o"]
+    def hold(self, branch: Branch, place: float = math.inf, record_id: str = "") -> asyncio.Future[None]:
+        """Return a future that keeps a branch waiting for a place, by default for the end of the replay."""
+        hold = Hold(place, next(self._numbers), future := self.block(branch), branch, record_id)
+        heapq.heappush(self.held if place < math.inf else self.gated, hold)
+        return future
 
-    def note_busy(self, ranks: Iterable[float]) -> None:
-        """Record the busy branches, each by the rank of its last result."""
-        self._marks.add("o", self._position, f"{sum({1 << int(rank) % _MASK_BITS for rank in ranks}):x}")
+    def block(self, branch: Branch) -> asyncio.Future[None]:
+        if not branch.hold or branch.hold.done():
+            branch.hold = self._branches.loop.create_future()
+            self._on_hold()
+        return branch.hold
 
-    def was_busy(self, rank: float) -> bool:
-        return any(int(mask, 16) >> int(rank) % _MASK_BITS & 1 for mask in self._marks["o"].get(self._position, ()))
+    def successors(self, branch: Branch) -> list[Record]:
+        """Return the unclaimed records that came next in a branch's lineage, and then those of absent tasks."""
+        lineage = {each.id for each in branch.lineage}
+        later = sorted(record for each in self.unclaimed if (record := self.records[each]).place >= branch.own_rank)
+        absent = [each for each in later if each.owner not in self._branches.by_id]
+        return [each for each in later if each.owner in lineage] + absent
 
-    def is_added(self, call: Call) -> bool:
-        """Tell a branch's call that a deployment added from one that an earlier pass was too slow to reach."""
-        return call.is_new and self._had_marks and self.is_known and not self.was_busy(call.branch_rank)
+    def first_held(self) -> Hold | None:
+        while self.held and self.held[0].future.done():
+            heapq.heappop(self.held)
+        return self.held[0] if self.held else None
 
-    def missing(self, call: Call, *, with_earlier: bool = False) -> list[str]:
-        """Return the unclaimed calls that overlap a call, and optionally the concurrent ones that only precede it."""
-        rank, marked = self.rank(call), self._marks["c"]
-        lowest = min(call.since, self.received) if with_earlier else call.since
-        # The calls that follow an added step, or a repaired group, were first made without that result.
-        highest = rank if call.id in self._marks["r"] else math.inf
-        before = min(rank, self._gap) if call.kind == "children" and call.since < self._gap else rank
-        return [
-            each
-            for each, other in self._unclaimed.items()
-            if (since := self._since[each]) < before
-            and (lowest if each in marked else call.since) < other <= highest
-            and not since < self.floor <= call.since
-            and (each in marked or call.id not in marked)
-        ]
+    def record(self, word: Word, record_id: str, branch: Branch) -> bool:
+        """Give an end or a wake the next place, unless an earlier pass may have gone on from it unrecorded."""
+        if is_new := record_id not in self.records and not (self.is_replaying and self.successors(branch)):
+            self.horizon = max(self.clock, self.horizon) + _END_SPACING
+            self._marks.add(word, record_id, f"{self.horizon} {branch.id}")
+            self.has_decided = self.is_concurrent = True
+        return is_new
 
-    def may_precede(self, call: Call, withheld: Call) -> bool:
-        """Return whether a later result can pass a withheld one, as after a deployment that reorders a branch."""
-        return call.since >= withheld.rank and not (call.id in self._marks["c"] and self.missing(call))
+    def record_call(self, call: Call, branch: Branch) -> None:
+        # An added step is marked with its result, so that it still counts as added after a crash.
+        if call.is_new and call.kind != "snooze" and (self.is_concurrent or call.is_added):
+            self._marks.add("call", call.id, f"{call.since} {branch.id}", into=call.marks if call.is_added else None)
 
-    def due(self) -> list[str]:
-        """Return the unclaimed calls that an earlier pass had made by now."""
-        return [each for each, rank in self._unclaimed.items() if self._since[each] <= self.received < rank]
-
-    def is_unclaimed(self, rank: float) -> bool:
-        late = (self._rank(each, self._entries.get(each)) for each in self._overtaken)
-        return rank in self._unclaimed.values() or rank in late
-
-    def describe(self, rank: float) -> str:
-        entries = self._pass.journal.entries.copy().items()
-        return next((f'"{key[0]}"' for key, entry in entries if self._rank(id_of(*key), entry) == rank), "no step")
-
-    def skip(self, missing: Iterable[str]) -> None:
-        for each in missing:
-            del self._unclaimed[each]
-
-    def expire(self, missing: list[str], withheld: Call | None) -> None:
-        self.skip(missing)
-        for each in missing:
-            self._marks.add("x", each, withheld.id if withheld else "-")
-            self._overtaken[each] = self._marks["x"][each]
-        if withheld:
-            self._entries.setdefault(withheld.id, {"name": withheld.key[0], "done": False})
-        names = ", ".join(f'"{self._entries[each]["name"]}"' for each in missing[:10] if each in self._entries)
-        self._pass.lease.log(f"The handler continues without {names or 'a step'}, which an earlier pass called by now")
-
-    def _had_acted(self, call_id: str, rank: float) -> bool:
-        """Return whether an earlier pass has let a call be overtaken, and made calls afterward."""
-        return call_id in self._expired_earlier and max(self._since.values()) >= rank
-
-    def is_out_of_turn(self, call: Call) -> bool:
-        return call.id in self._overtaken or self._since.get(call.id, self.received) != self.received
-
-    def excuse(self, call: Call) -> None:
-        """Accept an overtaken call that couldn't have come earlier."""
-        if self._overtaken.pop(call.id, None):
-            self._marks.add("f", call.id)
-
-    def require_in_time(self, *call_ids: str) -> None:
-        """Fail the attempt if a later result has overtaken that of a call."""
-        for call_id, other in [(each, other) for each in call_ids for other in self._overtaken.pop(each, ())]:
-            self._marks.add("b", call_id)
-            late, early = self._entries.get(call_id), self._entries.get(other)
-            if late and early and self._rank(call_id, late) < (rank := self._rank(other, early)):
-                message = (
-                    f'the handler received "{early["name"]}" before "{late["name"]}", which an earlier pass received '
-                    "first; move the slow work of concurrent branches into steps"
-                )
-                has_acted = self._pass.last_start_rank >= min(rank, self.received) > 0
-                self._pass.fail(JobFailure(message, final=has_acted or self._had_acted(call_id, rank)))
+    def place_added(self, call: Call) -> None:
+        """Place the result of an added step before the stored ones that have waited for it."""
+        call.rank = self._last_added = math.nextafter(max(self.clock, self._last_added), math.inf)
+        self._marks.add("added", call.id, call.rank, into=call.marks)

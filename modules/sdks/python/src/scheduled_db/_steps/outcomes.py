@@ -39,7 +39,7 @@ def suspension_report(handler_pass: HandlerPass) -> Json:
             "waits while its job has a concurrency key, so other jobs with that key can run in between; "
             "set hold_key to True to keep the key, or to False to accept this"
         )
-    delay = "0s" if handler_pass.continues else next(iter(delays), None)
+    delay = next(iter(delays), None)
     waits = list({call.key: call.wait for call in waiting}.values())
     marks = sorted(handler_pass.journal.marks.unsent) or None
     return present(action="suspend", waits=waits if waits or delay == "0s" else None, delay=delay, marks=marks)
@@ -89,8 +89,6 @@ def failure_report(handler_pass: HandlerPass, error: BaseException, report: Json
         if any(map(is_old, revoked)):
             # This pass has only replayed the failure of an earlier attempt.
             return {"action": "suspend", "waits": [], "delay": "0s"}
-    if any(mark[0] in "bxgq" for mark in journal.marks.unsent):
-        handler_pass.flush()
     return report
 
 
@@ -112,9 +110,9 @@ def _revoke(handler_pass: HandlerPass, failures: list[Call], final_attempt: int 
         if each.since < rank and each.rank >= int(rank) and not journal.is_permanent(each.key)
     ]
     if keys := sorted({key for each in stored for key in journal.last_failures(each.key)}):
-        for call_id, values in journal.marks["c"].items():
-            if float(values[0]) >= start:
-                journal.marks.add("f", call_id)
+        for subject, value in (journal.marks["call"] | journal.marks["end"] | journal.marks["wake"]).items():
+            if float(value.partition(" ")[0]) >= start:
+                journal.marks.add("void", subject)
         retried = [{"name": name, "use": use} for name, use in keys]
         note = present(name="Retry", message="these failed steps run again", retried=retried, final=final_attempt)
         handler_pass.store_entry(Call("step", (RETRY_NOTE, journal.next_note)), note, "failure")

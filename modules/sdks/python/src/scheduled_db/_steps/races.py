@@ -1,171 +1,91 @@
-"""Keeps the winner of a race that work outside steps has decided, which the order of results doesn't show.
-
-A branch *wins* if it has ended when its watcher continues without the others. In later passes, a branch that is ready
-to end waits for the winners that preceded it. A race is identified by its watcher's name and last result.
-"""
+"""Keeps the order in which branches end, which decides a race if they work outside steps after their last results."""
 
 import asyncio
 import math
-from collections.abc import Coroutine
-from typing import Any
+from itertools import islice
 
-from .._errors import JobFailure
-from .activity import Activity
-from .branches import CALLBACK_ITERATIONS, Branch
-from .journal import id_of
+from .._errors import chain_of
+from .branches import Branch, Branches
+from .handler_pass import HandlerPass
+from .marks import id_of
+from .order import Order
+from .states import State, may_call, only_loops
 
-
-def _race_of(watcher: Branch) -> str:
-    return id_of(watcher.name, float(watcher.own_rank))
-
-
-def _label_of(branch: Branch) -> str:
-    """Identify a branch by the rank of its last result, or by its name if it has none."""
-    rank = branch.last_result
-    return f"{float(rank)}/{'' if rank else id_of(branch.name, '')}"
-
-
-def _rank_in(label: str) -> float:
-    return float(label.partition("/")[0])
+# Delayed branches read one after another, which would slow down the replay of a wide fan-out.
+_MAX_DELAYED_SIBLINGS = 8
 
 
 class Races:
-    def __init__(self, activity: Activity) -> None:
-        self._activity = activity
-        self._live = activity.branches.live
-        self._marks = activity.handler_pass.journal.marks
-        self.held: dict[Branch, asyncio.Future[None]] = {}
-        self._arrived: set[str] = set()
-        # The place of each race's winners, and those of earlier passes that haven't ended in this one.
-        self._places = {
-            race: {label: int(place) for place, _, label in (each.partition(":") for each in values)}
-            for race, values in self._marks["w"].items()
-        }
-        self._due = {race: set(places) for race, places in self._places.items() if race not in self._marks["g"]}
+    def __init__(self, handler_pass: HandlerPass, branches: Branches, order: Order) -> None:
+        self._pass = handler_pass
+        self._marks = handler_pass.journal.marks
+        self._branches = branches
+        self._order = order
+        # For each branch, the first of its tasks that has ended since it last returned from `asyncio.wait`.
+        self._winners: dict[Branch, str] = {}
+        # The positions of branches that may have announced their end too early, and the places that would prevent it.
+        self.early: dict[str, float] = {}
+        self._starts = dict(self._marks["delay"])
+        branches.before_resuming, branches.before_ending = self.before_resuming, self.before_ending
 
-    def record(self, watcher: Branch) -> bool:
-        """Mark the winners that a watcher is about to see. Return whether it was in a race."""
-        is_tie = sum(each.was_done_when_watched for each in watcher.ended) > 1
-        if not (watcher.watching or is_tie) or not self._activity.is_concurrent:
-            return False
-        losers = [each for each in self._live.values() if watcher in each.watched_by and not each.task.done()]
-        callers = {each for branch in self._live.values() if branch.call for each in branch.lineage}
-        if not any(each.last_result or each in callers for each in (*watcher.ended, *losers)):
-            return False  # These tasks belong to a read.
-        places = self._places.setdefault(race := _race_of(watcher), {})
-        first = len(places)
-        for label in map(_label_of, watcher.ended):
-            self._marks.add("w", race, f"{places.setdefault(label, first if is_tie else len(places))}:{label}")
-        for each in losers:
-            if not each.last_result and each not in callers:
-                self._marks.add("e", race, _label_of(each))
-        return True
-
-    def _watcher(self, branch: Branch) -> Branch | None:
-        """Return the branch that may be racing this one against others, or may be about to."""
-        watchers = branch.watched_by or branch.lineage[1:2]
-        if any(each.call for each in watchers):
-            return None  # A step may be awaiting it.
-        for each in watchers:
-            is_entrant = branch.last_result or _label_of(branch) in self._marks["e"].get(_race_of(each), ())
-            if is_entrant and not each.is_join:
-                return each
+    def before_resuming(self, branch: Branch) -> asyncio.Future[None] | None:
+        if not self._pass.is_active:
+            return None
+        if place := self._starts.pop(branch.id, None):
+            return self._order.hold(branch, float(place))
+        if branch in self._winners and any(each.f_code is asyncio.wait.__code__ for each in branch.frames):
+            wake = id_of(self._winners.pop(branch), "wake")
+            if wake in self._order.unclaimed:
+                return self._order.hold(branch, self._order.records[wake].place, wake)
+            self._order.record("wake", wake, branch)
         return None
 
-    def _place(self, branch: Branch) -> float:
-        watcher = self._watcher(branch)
-        return self._places.get(_race_of(watcher), {}).get(_label_of(branch), math.inf) if watcher else -1
-
-    def _ahead(self, branch: Branch) -> list[str]:
-        """Return the winners that a branch has to wait for."""
-        if not (watcher := self._watcher(branch)) or (race := _race_of(watcher)) not in self._due:
-            return []
-        places, place = self._places[race], self._place(branch)
-        if place == math.inf and not branch.watchers:
-            return list(places)  # The race has yet to begin.
-        # The winners of a tie wait for each other.
-        return [each for each in self._due[race] if (places[each], each in self._arrived) < (place, True)]
-
-    def _tied(self, branch: Branch) -> list[Branch]:
-        """Return the held winners that share a branch's place."""
-        if not 0 <= (place := self._place(branch)) < math.inf:
-            return []
-        return [
-            each for each in self.held if self._place(each) == place and self._watcher(each) is self._watcher(branch)
-        ]
-
-    def hold(self, branch: Branch, has_failed: bool) -> Coroutine[Any, Any, None] | None:
-        """Return what a branch must await before it ends, if anything."""
-        if self._due:
-            self._arrived.add(_label_of(branch))
-        watcher = self._watcher(branch)
-        if watcher and (self._ahead(branch) or self._tied(branch) or (watcher.ended and not has_failed)):
-            return self._wait(branch)
-        self._claim(branch)
+    def before_ending(self, branch: Branch, end: Exception) -> asyncio.Future[None] | None:
+        order, parent = self._order, branch.parent
+        if not parent or not self._pass.is_active or branch.limit or branch.id in self._marks["void"]:
+            return None
+        if not isinstance(end, StopIteration) and any(each.error in chain_of(end) for each in self._pass.failures):
+            return None  # After a retry, the branch will end elsewhere.
+        record = order.records.get(branch.id)
+        is_racing = record or branch.id in self._marks["rival"]
+        if is_racing and not (order.is_next(record.place) if record else not order.is_replaying):
+            if self._may_have_announced(branch, parent):
+                place = math.nextafter(record.place, -1) if record else math.nextafter(order.horizon, math.inf)
+                self.early[branch.position] = place
+            return order.hold(branch, record.place if record else math.inf, branch.id)
+        if record:
+            order.reach(record.place, record.id)
+        if is_racing or self._is_contested(branch, parent):
+            self.on_end(branch)
         return None
 
-    async def _wait(self, branch: Branch) -> None:
-        if self._ahead(branch) or self._tied(branch):
-            self.held[branch], branch.is_held = self._activity.branches.loop.create_future(), True
-            try:
-                await self.held[branch]
-            finally:
-                del self.held[branch]
-        else:
-            # To avoid a tie, the watcher first sees the branch that has just ended.
-            for _ in range(CALLBACK_ITERATIONS // 2):
-                await asyncio.sleep(0)
-        self._claim(branch)
+    def on_end(self, branch: Branch) -> None:
+        """Note an end that may decide a race."""
+        for parent in branch.ancestors[:1]:
+            self._winners.setdefault(parent, branch.id)
+            if self._order.record("end", branch.id, branch):
+                rivals = self._marks["rival"]
+                for each in parent.children:
+                    if each.id not in rivals and each is not branch and self._can_compete(each, parent):
+                        self._marks.add("rival", each.id)
 
-    def _claim(self, branch: Branch) -> None:
-        for each in (branch.watched_by or branch.lineage[1:2]) if self._due else ():
-            self._due.get(_race_of(each), set()).discard(_label_of(branch))
+    def has_lost(self, branch: Branch) -> bool:
+        return any(each.id in self._marks["rival"] and each.id not in self._marks["end"] for each in branch.lineage)
 
-    def advance(self) -> float:
-        """Let one branch end, unless its winners can still arrive. Return how long to wait for a change."""
-        if not self.held:
-            return math.inf
-        checked = set()
-        for branch in sorted(self.held, key=self._place):
-            watcher = self._watcher(branch)
-            if watcher and (watcher in checked or self._awaits(branch, watcher)):
-                checked.add(watcher)
-                continue
-            for each in (branch, *self._tied(branch)):
-                if not self.held[each].done():
-                    self.held[each].set_result(None)
-            return 0
-        return self._activity.left() or 1
+    def _can_compete(self, branch: Branch, parent: Branch) -> bool:
+        return branch.has_calls or (parent.state in (State.RACING, State.IDLE) and not only_loops(branch.frames))
 
-    def _awaits(self, branch: Branch, watcher: Branch) -> bool:
-        if not (winners := self._ahead(branch)):
+    def _is_contested(self, branch: Branch, parent: Branch) -> bool:
+        """Return whether the time of an end can matter. It doesn't within a read, or if all branches are joined."""
+        siblings = islice(parent.children, _MAX_DELAYED_SIBLINGS)
+        has_calls = parent.calling_children or any(may_call(each.frames) for each in siblings)
+        if not has_calls or not self._can_compete(branch, parent):
             return False
-        activity, order, ranks = self._activity, self._activity.order, set(map(_rank_in, winners))
-        live = self._live.values()
-        rivals = {each for each in live if any(watcher in (up, *up.watched_by) for up in each.lineage)}
-        calls = [each.call for each in rivals if each.call]
-        if any(each.is_added or order.rank(each) <= max(ranks) for each in calls):
-            return True
-        busy = rivals.intersection(activity.busy())
-        # A result has already waited a whole period for these.
-        overdue = [each.on_abandoned for each in busy if each.on_abandoned]
-        if not busy or (activity.left() and not overdue):
-            return bool(busy)
-        for abandon in overdue:
-            abandon()
-        late = [each for each in ranks if order.is_unclaimed(each)]
-        if late := late or [each.last_result for each in rivals if _label_of(each) in winners]:
-            message = (
-                f"the branch with {order.describe(branch.last_result)} ended before the one with "
-                f"{order.describe(late[0])}, which won their race in an earlier pass; "
-                "move the slow work of concurrent branches into steps"
-            )
-            activity.handler_pass.fail(JobFailure(message))
-        else:
-            self._marks.add("g", _race_of(watcher))
-            del self._due[_race_of(watcher)]
-        return False
+        return not branch.is_joined or self._may_have_announced(branch, parent)
 
-    def cancel(self) -> None:
-        for each in self.held.values():
-            each.cancel()
+    def _may_have_announced(self, branch: Branch, parent: Branch) -> bool:
+        if branch.rank != branch.own_rank:
+            return False  # Delaying it would also delay the calls of its tasks, or an added step.
+        if parent.started.get(branch.name, len(parent.children)) > _MAX_DELAYED_SIBLINGS:
+            return False
+        return parent.state not in (State.JOINING, State.RACING) or any(self._branches.outside_calls(State.IDLE))

@@ -79,7 +79,8 @@ class Invocation:
                         stack.enter_context(manager)
                 with self._suspendable():
                     self._job._async_steps = AsyncSteps(handler_pass)
-                    self._keep(await self._job._async_steps.run(self._call))
+                    module = self._task.function.__module__ if self._task else ""
+                    self._keep(await self._job._async_steps.run(self._call, str(module).partition(".")[0]))
         except BaseException as error:
             raised = error
         if (
