@@ -468,6 +468,8 @@ paths:
         After the response, no call starts with the old definition, but calls in flight finish. Sending the
         stored content again changes nothing, but a `delay` counts from each request unless it repeats an
         `Idempotency-Key`. Read-only fields are ignored, so you can send back the response of a `GET`.
+        A recurring schedule that has already ended is stored with a warning, unless the job still runs. Purging keeps
+        the definition and status of a recurring job, so the request can be repeated at any later time.
       parameters:
         - name: dry_run
           in: query

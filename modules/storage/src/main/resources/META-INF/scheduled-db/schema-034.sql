@@ -1,11 +1,15 @@
 -- See HealthRecord. The other two columns repeat its reason and the job's own overdue_after, for searches.
+-- The column declaration is a DeclarationState: NULL, 1 if declared, or 2 for a marker.
 PRAGMA writable_schema = ON;
 UPDATE sqlite_schema SET sql = replace(sql, 'checksum INTEGER', 'checksum INTEGER,
   health BLOB,
   stall TEXT,
-  overdue_after_ms INTEGER') WHERE name = 'job';
+  overdue_after_ms INTEGER,
+  declaration INTEGER') WHERE name = 'job';
 PRAGMA writable_schema = RESET;
 CREATE INDEX job_unhealthy ON job (number) WHERE failures > 0 OR stall IS NOT NULL;
+DROP INDEX job_finished;
+CREATE INDEX job_finished ON job (updated_at) WHERE status >= 10 AND declaration IS NOT 2;
 
 -- The tickets that wait for a job's concurrency key or for its turn. Shared turns begin with a NUL.
 CREATE INDEX ticket_by_handler ON slot_entry (queue, key, handler, level, since, job, due)

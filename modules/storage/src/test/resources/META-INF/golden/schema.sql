@@ -180,7 +180,8 @@ CREATE TABLE job (
 , zone_data TEXT, pause_until INTEGER, pause_misfire INTEGER, last_outcome INTEGER, failures INTEGER NOT NULL DEFAULT 0, told INTEGER NOT NULL DEFAULT 0, checksum INTEGER,
   health BLOB,
   stall TEXT,
-  overdue_after_ms INTEGER) STRICT;
+  overdue_after_ms INTEGER,
+  declaration INTEGER) STRICT;
 CREATE TABLE job_behind (
   job INTEGER PRIMARY KEY
 ) STRICT;
@@ -472,7 +473,7 @@ CREATE INDEX incident_over ON incident (over_in) WHERE over_in IS NOT NULL;
 CREATE INDEX incident_queued ON incident (recipient, queued, number) WHERE queued IS NOT NULL;
 CREATE INDEX job_by_last_outcome ON job (last_outcome) WHERE last_outcome IS NOT NULL;
 CREATE INDEX job_by_state ON job (status, recurring);
-CREATE INDEX job_finished ON job (updated_at) WHERE status >= 10;
+CREATE INDEX job_finished ON job (updated_at) WHERE status >= 10 AND declaration IS NOT 2;
 CREATE INDEX job_pause_end ON job (pause_until) WHERE status = 2 AND pause_until IS NOT NULL;
 CREATE INDEX job_unhealthy ON job (number) WHERE failures > 0 OR stall IS NOT NULL;
 CREATE INDEX key_limit_by_check ON key_limit (queue, check_at);

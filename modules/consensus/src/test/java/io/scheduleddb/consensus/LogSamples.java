@@ -13,6 +13,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
@@ -617,7 +618,11 @@ public final class LogSamples {
     IdempotencyKey key = new IdempotencyKey("k-1", "sha256:00ff");
     all.put(
         "replace-job-with-key",
-        new JobCommand.ReplaceJob(job, TIME, List.of(), List.of(), List.of(), key));
+        new JobCommand.ReplaceJob(job, TIME, List.of(), List.of(), List.of()).withKey(key));
+    JobCommand.ReplaceJob replace =
+        new JobCommand.ReplaceJob(job, TIME, List.of(), List.of(), List.of());
+    all.put("replace-job-declared", replace.withDeclaration(DeclarationState.DECLARED));
+    all.put("replace-job-ended", replace.withDeclaration(DeclarationState.MARKER));
     all.put(
         "trigger-job",
         new ManualRunCommand.TriggerJob(

@@ -91,12 +91,12 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   }
 
   @Override
-  public boolean removeIfWithoutHistory(Job job) {
+  public boolean removeIfWithoutHistory(Job job, boolean leavesMarker) {
     if (table.hasHistory(job.number())) {
       return false;
     }
     history.attempts(job.number(), Integer.MAX_VALUE); // Only its inputs are left.
-    writer.forget(job);
+    writer.purgeJob(job, leavesMarker);
     return true;
   }
 }

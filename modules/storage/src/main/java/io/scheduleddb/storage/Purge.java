@@ -8,6 +8,7 @@ import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Deletes expired rows. Every replica deletes the same rows, because each query is ordered by
 /// stored values. Every query uses an index.
@@ -22,7 +23,7 @@ final class Purge {
   private static final String FINISHED =
       """
       SELECT number FROM job INDEXED BY job_finished
-      WHERE status >= 10 AND updated_at < ?
+      WHERE status >= 10 AND declaration IS NOT 2 AND updated_at < ?
         AND NOT EXISTS (SELECT 1 FROM slot_entry INDEXED BY lease_by_kind
           WHERE lease_kind IN (0, 1) AND slot_entry.job = number)
         AND NOT EXISTS (SELECT 1 FROM slot_entry e CROSS JOIN execution_input i USING (job, due)
@@ -59,17 +60,17 @@ final class Purge {
     this.rows = rows;
   }
 
-  Purged run(Instant before, Instant keysBefore, int limit) {
+  Purged run(Instant before, Instant keysBefore, int limit, Predicate<Job> leavesMarker) {
     int left = limit;
     jobs = 0;
-    left = finishedJobs(before, left);
+    left = finishedJobs(before, left, leavesMarker);
     left = deletedJobs(left);
     left = oldExecutions(before, left);
     left -= keys.purge(keysBefore, left);
     return new Purged(limit - left, jobs);
   }
 
-  private int finishedJobs(Instant before, int budget) {
+  private int finishedJobs(Instant before, int budget, Predicate<Job> leavesMarker) {
     int left = budget;
     for (long number : session.sql(FINISHED).instant(before).number(left).all(Row::number)) {
       left -= history(number, left);
@@ -77,7 +78,7 @@ final class Purge {
       if (job == null) {
         break;
       }
-      writer.forget(job);
+      writer.purgeJob(job, leavesMarker.test(job));
       jobs++;
       left--;
     }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -72,6 +73,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The write side of the store, which accesses all tables through the writer's session. Usable only
@@ -327,7 +329,7 @@ final class SqliteWriter implements JobStore.Writer {
     usage.addJob(job.number(), jobs.insert(job, fingerprint, zones.current()));
     executions.created(job.number());
     recent.inserted(job);
-    counts.add(job.number(), job.status(), 1);
+    counts.add(job, 1);
   }
 
   @Override
@@ -339,9 +341,9 @@ final class SqliteWriter implements JobStore.Writer {
   public void update(Job before, Job after) {
     jobs.update(before, after, zones.current());
     recent.updated(after);
-    if (before.status() != after.status()) {
-      counts.add(before.number(), before.status(), -1);
-      counts.add(after.number(), after.status(), 1);
+    if (before.status() != after.status() || before.isMarker() != after.isMarker()) {
+      counts.add(before, -1);
+      counts.add(after, 1);
     }
   }
 
@@ -352,8 +354,8 @@ final class SqliteWriter implements JobStore.Writer {
     String zoneData = stays ? zones.of(before.number()) : zones.current();
     usage.removeJob(before.number(), jobs.delete(before));
     usage.addJob(after.number(), jobs.insert(after, fingerprint, zoneData));
-    counts.add(before.number(), before.status(), -1);
-    counts.add(after.number(), after.status(), 1);
+    counts.add(before, -1);
+    counts.add(after, 1);
   }
 
   @Override
@@ -362,8 +364,26 @@ final class SqliteWriter implements JobStore.Writer {
     session.sql(MARK_DELETED).number(job.number()).run();
   }
 
+  /// Removes a job that has no history, or reduces it to a marker.
+  void purgeJob(Job job, boolean leavesMarker) {
+    if (leavesMarker) {
+      release(job);
+      update(job, job.withDeclaration(DeclarationState.MARKER));
+    } else {
+      forget(job);
+    }
+  }
+
   /// Removes a job but keeps its history.
-  void forget(Job job) {
+  private void forget(Job job) {
+    release(job);
+    dependencies.removeAll(job.number());
+    usage.removeJob(job.number(), jobs.delete(job));
+    counts.add(job, -1);
+  }
+
+  /// Removes what a job needs only for its executions.
+  private void release(Job job) {
     if (job.spec().policies().unique() != null) {
       uniqueKeys().release(job.number());
     }
@@ -371,9 +391,6 @@ final class SqliteWriter implements JobStore.Writer {
     backlogs.forget(job.number());
     executions.removeAll(job.number());
     pastSpecs.removeAll(job.number());
-    dependencies.removeAll(job.number());
-    usage.removeJob(job.number(), jobs.delete(job));
-    counts.add(job.number(), job.status(), -1);
   }
 
   @Override
@@ -532,7 +549,8 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
-  public JobStore.Purged purge(Instant before, Instant keysBefore, int limit) {
-    return purge.run(before, keysBefore, limit);
+  public JobStore.Purged purge(
+      Instant before, Instant keysBefore, int limit, Predicate<Job> leavesMarker) {
+    return purge.run(before, keysBefore, limit, leavesMarker);
   }
 }

@@ -53,12 +53,6 @@ public final class StoreRepair {
           "dependent_run",
           "past_spec");
 
-  private static final String RECOUNT =
-      """
-      DELETE FROM status_count;
-      INSERT INTO status_count SELECT number >> 40, status, count(*) FROM job GROUP BY 1, 2\
-      """;
-
   private final Session session;
   private final List<String> changes = new ArrayList<>();
   private final Set<Long> deleted = new HashSet<>();
@@ -80,6 +74,17 @@ public final class StoreRepair {
       session.emptyLog();
       return changes;
     }
+  }
+
+  private void recountJobs() {
+    boolean hasMarkers =
+        CheckedTables.JOB.asStoredIn(session).orElseThrow().covered().contains("declaration");
+    session.run(
+        """
+        DELETE FROM status_count;
+        INSERT INTO status_count SELECT number >> 40, status, count(*) FROM job WHERE %s GROUP BY 1, 2\
+        """
+            .formatted(hasMarkers ? "declaration IS NOT 2" : "true"));
   }
 
   private List<String> run() {
@@ -111,7 +116,7 @@ public final class StoreRepair {
     }
     entries.forEach(this::deleteOwner);
     halfJobs().forEach(this::deleteJob);
-    session.run(RECOUNT);
+    recountJobs();
     if (hasLongValues) {
       new LongValueCounts(session, CheckedTables.storedIn(session)).recount();
     }

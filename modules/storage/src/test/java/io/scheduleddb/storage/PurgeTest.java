@@ -80,6 +80,24 @@ class PurgeTest {
   }
 
   @Test
+  void aMarkerIsPurgedOnceAndStaysUncountedAfterARepair() {
+    write(writer -> finish(writer, once(1), 10));
+    assertEquals(
+        new JobStore.Purged(4, 1),
+        store.write(writer -> writer.purge(at(20), at(20), 100, _ -> true)));
+    store.close();
+    assertEquals(
+        List.of(), StoreRepair.discardDamaged(StorageOptions.of(directory.resolve("a.db"))));
+    open();
+
+    assertEquals(0, purge(at(20), 100));
+    assertEquals(
+        List.of(true),
+        store.reader().jobs(JobFilter.ALL, 0, 10).stream().map(Job::isMarker).toList());
+    assertEquals(0, store.reader().counts().get(JobStatus.COMPLETED));
+  }
+
+  @Test
   void purgesTheOldHistoryOfAnActiveJobButKeepsTheJob() {
     write(writer -> {
       writer.insert(hourly(1), null);

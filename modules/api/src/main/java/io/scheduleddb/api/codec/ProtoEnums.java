@@ -4,6 +4,7 @@ import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditMode;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Outcome;
@@ -54,6 +55,9 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
       new ProtoEnums<>(List.of(JobExclusions.Policy.SKIP, JobExclusions.Policy.NEXT_DAY));
   public static final ProtoEnums<IdOrigin> ID_ORIGIN =
       new ProtoEnums<>(List.of(IdOrigin.CALLER, IdOrigin.SERVER, IdOrigin.LIBRARY));
+  public static final ProtoEnums<DeclarationState> DECLARATION =
+      new ProtoEnums<>(
+          List.of(DeclarationState.NONE, DeclarationState.DECLARED, DeclarationState.MARKER));
   public static final ProtoEnums<AuditMode> AUDIT_MODE =
       new ProtoEnums<>(
           List.of(

@@ -33,9 +33,10 @@ public record Job(
     @Nullable TraceContext trace,
     @Nullable Pause pause,
     Streak streak,
-    HealthRecord healthRecord) {
+    HealthRecord healthRecord,
+    DeclarationState declaration) {
 
-  /// Creates a job without a record of its health.
+  /// Creates a job without a record of its health or declaration.
   public Job(
       long number,
       JobSpec spec,
@@ -62,11 +63,22 @@ public record Job(
         trace,
         pause,
         streak,
-        HealthRecord.NONE);
+        HealthRecord.NONE,
+        DeclarationState.NONE);
   }
 
   public JobId id() {
     return spec.id();
+  }
+
+  /// Returns whether only the marker of an ended declaration is left of the job.
+  public boolean isMarker() {
+    return declaration == DeclarationState.MARKER;
+  }
+
+  /// Returns a copy with the given state and the same revision.
+  public Job withDeclaration(DeclarationState declaration) {
+    return copy(it -> it.declaration = declaration);
   }
 
   /// Returns the next revision, with a new status and next scheduled time.
@@ -174,12 +186,15 @@ public record Job(
     @Nullable Pause pause = Job.this.pause;
     Streak streak = Job.this.streak;
     HealthRecord healthRecord = Job.this.healthRecord;
+    DeclarationState declaration = Job.this.declaration;
   }
 
-  /// Returns a copy with the fields that `change` assigns. All other fields keep their values.
+  /// Returns a copy with the fields that `change` assigns. All other fields keep their values,
+  /// except that a marker that runs again is no longer one.
   private Job copy(Consumer<Changes> change) {
     Changes it = new Changes();
     change.accept(it);
+    boolean isRevived = it.declaration == DeclarationState.MARKER && !it.status.isFinal();
     return new Job(
         number,
         it.spec,
@@ -193,6 +208,7 @@ public record Job(
         trace,
         it.pause,
         it.streak,
-        it.healthRecord);
+        it.healthRecord,
+        isRevived ? DeclarationState.DECLARED : it.declaration);
   }
 }

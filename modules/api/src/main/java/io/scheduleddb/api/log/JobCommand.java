@@ -9,6 +9,7 @@ import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
@@ -96,13 +97,16 @@ public sealed interface JobCommand extends Command {
   ///   policy drops
   /// @param key the client's key, or null. Without one, a repeated request with a `delay` is a new
   ///   request, because its scheduled time differs
+  /// @param declaration the state of a job that this creates. `MARKER` means that the schedule has
+  ///   ended, so that a finished job stays finished
   record ReplaceJob(
       CreateJob job,
       Instant from,
       List<Instant> inFlight,
       List<Instant> due,
       List<Instant> missed,
-      @Nullable IdempotencyKey key)
+      @Nullable IdempotencyKey key,
+      DeclarationState declaration)
       implements JobCommand, ClientCommand<Reply>, StoringCommand {
     public ReplaceJob {
       inFlight = List.copyOf(inFlight);
@@ -117,7 +121,7 @@ public sealed interface JobCommand extends Command {
         List<Instant> inFlight,
         List<Instant> due,
         List<Instant> missed) {
-      this(job, from, inFlight, due, missed, null);
+      this(job, from, inFlight, due, missed, null, DeclarationState.NONE);
     }
 
     public JobId id() {
@@ -126,12 +130,17 @@ public sealed interface JobCommand extends Command {
 
     /// Returns a copy with a different idempotency key.
     public ReplaceJob withKey(@Nullable IdempotencyKey other) {
-      return new ReplaceJob(job, from, inFlight, due, missed, other);
+      return new ReplaceJob(job, from, inFlight, due, missed, other, declaration);
+    }
+
+    /// Returns a copy with a different state of the declaration.
+    public ReplaceJob withDeclaration(DeclarationState other) {
+      return new ReplaceJob(job, from, inFlight, due, missed, key, other);
     }
 
     /// Returns a copy with a different spec.
     public ReplaceJob with(JobSpec other) {
-      return new ReplaceJob(job.with(other), from, inFlight, due, missed, key);
+      return new ReplaceJob(job.with(other), from, inFlight, due, missed, key, declaration);
     }
 
     /// Returns a copy with a different one-time schedule.
@@ -143,7 +152,7 @@ public sealed interface JobCommand extends Command {
               job.fingerprint(),
               null,
               job.trace());
-      return new ReplaceJob(other, from, inFlight, due, missed, key);
+      return new ReplaceJob(other, from, inFlight, due, missed, key, declaration);
     }
   }
 
@@ -243,6 +252,7 @@ public sealed interface JobCommand extends Command {
                   out.times(4, it.due());
                   out.times(5, it.missed());
                   out.maybeMessage(6, it.key(), Types::writeKey);
+                  out.number(7, ProtoEnums.DECLARATION.number(it.declaration()));
                 })
                 .read(in ->
                     new ReplaceJob(
@@ -251,9 +261,14 @@ public sealed interface JobCommand extends Command {
                         in.times(3),
                         in.times(4),
                         in.times(5),
-                        in.maybeMessage(6, Types::readKey)))
+                        in.maybeMessage(6, Types::readKey),
+                        in.constant(7, ProtoEnums.DECLARATION)))
                 .since(it ->
-                    Math.max(it.key() == null ? VERSION_0_1 : VERSION_1_1, LogFormat.of(it.job())))
+                    Math.max(
+                        it.declaration() != DeclarationState.NONE
+                            ? LogFormat.VERSION_1_4
+                            : it.key() == null ? VERSION_0_1 : VERSION_1_1,
+                        LogFormat.of(it.job())))
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
@@ -264,7 +279,8 @@ public sealed interface JobCommand extends Command {
                             calls.of(it.id()),
                             it.due(),
                             it.missed(),
-                            it.key()))
+                            it.key(),
+                            it.declaration()))
                 .stores(it -> it.job().weight())
                 .advancesNoJob(),
             CommandType.define(2, CancelJob.class)

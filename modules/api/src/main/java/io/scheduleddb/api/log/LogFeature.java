@@ -158,6 +158,9 @@ public enum LogFeature {
   /// A create makes its own room at `max_jobs`, so the leader needn't keep any in advance.
   ROOM_ON_DEMAND(VERSION_1_4),
 
+  /// Purging leaves a marker for a declaration.
+  DECLARATION_MARKERS(VERSION_1_4),
+
   /// A one-time job keeps events before it is due, and while it waits for predecessors. A wait that
   /// ends early leaves the deadline of its execution as it is, if others are open.
   EARLY_EVENTS(VERSION_1_4);

@@ -10,24 +10,31 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param fingerprint a digest of the request; required with an `id` or an `idempotencyKey`
 /// @param namespace the job's namespace; the names in `values` are already qualified
+/// @param isDeclaration whether the sender may repeat the request with each deployment
 public record JobDraft(
     JobValues values,
     @Nullable String fingerprint,
     @Nullable String idempotencyKey,
     NamespaceName namespace,
-    boolean hasGeneratedId) {
+    boolean hasGeneratedId,
+    boolean isDeclaration) {
   /// Creates a draft whose ID, if it has one, the caller chose.
   public JobDraft(
       JobValues values,
       @Nullable String fingerprint,
       @Nullable String idempotencyKey,
       NamespaceName namespace) {
-    this(values, fingerprint, idempotencyKey, namespace, false);
+    this(values, fingerprint, idempotencyKey, namespace, false, false);
   }
 
   /// Returns a copy whose ID a client library has generated.
   public JobDraft withGeneratedId() {
-    return new JobDraft(values, fingerprint, idempotencyKey, namespace, true);
+    return new JobDraft(values, fingerprint, idempotencyKey, namespace, true, isDeclaration);
+  }
+
+  /// Returns a copy that is a declaration.
+  public JobDraft asDeclaration() {
+    return new JobDraft(values, fingerprint, idempotencyKey, namespace, hasGeneratedId, true);
   }
 
   public IdOrigin idOrigin() {
@@ -47,7 +54,12 @@ public record JobDraft(
   /// Returns a copy with one field changed.
   public <T> JobDraft with(JobField<T> field, @Nullable T value) {
     return new JobDraft(
-        values.copy().set(field, value), fingerprint, idempotencyKey, namespace, hasGeneratedId);
+        values.copy().set(field, value),
+        fingerprint,
+        idempotencyKey,
+        namespace,
+        hasGeneratedId,
+        isDeclaration);
   }
 
   /// Returns the ID that the client chose, if any.

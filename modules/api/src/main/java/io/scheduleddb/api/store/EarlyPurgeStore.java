@@ -93,7 +93,9 @@ public interface EarlyPurgeStore {
     void removeExecution(long job, Instant due);
 
     /// Removes a job unless it has any history left, and returns whether it did.
-    boolean removeIfWithoutHistory(Job job);
+    ///
+    /// @param leavesMarker whether the job becomes a marker instead
+    boolean removeIfWithoutHistory(Job job, boolean leavesMarker);
   }
 
   /// The result of [Reader#scan].

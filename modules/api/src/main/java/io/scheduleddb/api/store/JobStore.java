@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Port for storing jobs, slot entries, grants and the history.
@@ -218,7 +219,14 @@ public interface JobStore extends AutoCloseable {
     /// - history rows of other jobs, recorded before `before`
     /// - the history of deleted jobs
     /// - idempotency keys used before `keysBefore`
-    Purged purge(Instant before, Instant keysBefore, int limit);
+    ///
+    /// @param leavesMarker selects the jobs that become markers instead. Markers are never purged
+    Purged purge(Instant before, Instant keysBefore, int limit, Predicate<Job> leavesMarker);
+
+    /// Purges without leaving markers.
+    default Purged purge(Instant before, Instant keysBefore, int limit) {
+      return purge(before, keysBefore, limit, _ -> false);
+    }
   }
 
   /// Read operations. Thread-safe.
@@ -382,7 +390,7 @@ public interface JobStore extends AutoCloseable {
     /// claim.
     @Nullable Long claimFence(SlotEntry entry);
 
-    /// Returns the number of jobs by status. Reads counters, so it is cheap.
+    /// Returns the number of jobs by status, without markers. Reads counters, so it is cheap.
     Map<JobStatus, Long> counts();
 
     /// Counts the entries in the slots from `from` to `to` (both inclusive), up to `limit`.

@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.apply;
 
+import io.scheduleddb.api.job.Declarations;
 import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.connection.ServerConnection;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Uses dry runs to determine what `apply` would change and what the server would reject.
 final class ChangePlanner {
   /// The label that assigns a job to a set.
-  static final String SET_LABEL = "apply-set";
+  static final String SET_LABEL = Declarations.SET_LABEL;
 
   private final ServerConnection server;
   private final Terminal terminal;
@@ -74,9 +75,9 @@ final class ChangePlanner {
     }
   }
 
-  private JsonObject preview(Resource resource, JsonObject body) {
+  private JsonObject preview(Resource resource, JsonObject body, String... headers) {
     RequestUrl url = RequestUrl.of(resource.kind().list, resource.name()).with("dry_run", true);
-    return server.send("PUT", url, body).body();
+    return server.send("PUT", url, body, headers).body();
   }
 
   private Change calendar(Resource calendar) {
@@ -129,13 +130,15 @@ final class ChangePlanner {
     ServerResponse stored = stored(job);
     JsonObject before = stored == null ? null : JobDocuments.editable(stored.body());
     JsonObject body = withSetLabel(job, before);
+    // The server recognizes a declaration by this condition, which the real request has too.
+    String[] condition = stored == null ? new String[] {"If-None-Match", "*"} : new String[0];
     JsonObject after =
         graph.followsMoved(body)
             ? previewDependent(body, before)
             : withCalendarsOf(
                 body,
                 JobDocuments.editable(
-                    preview(job, withoutNewCalendars(body)).getJsonObject("job")));
+                    preview(job, withoutNewCalendars(body), condition).getJsonObject("job")));
     Change change =
         new Change(
             job.with(body),

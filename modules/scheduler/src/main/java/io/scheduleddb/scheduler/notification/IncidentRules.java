@@ -200,9 +200,11 @@ public record IncidentRules(
         : incident;
   }
 
-  /// Returns whether a job has ended in a way that leaves nothing to repair.
-  private static boolean isMoot(Job job, Notification latest) {
+  /// Returns whether a job has ended in a way that leaves nothing to repair. A marker is never
+  /// purged, so its incidents expire instead.
+  private boolean isMoot(Job job, Notification latest) {
     return job.status() == JobStatus.CANCELLED
+        || (job.isMarker() && latest.at().plus(MAX_AGE).isBefore(now))
         || (job.status().isFinal() && latest.kind() == Kind.OVERDUE);
   }
 

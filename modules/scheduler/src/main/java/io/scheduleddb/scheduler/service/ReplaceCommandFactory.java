@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
@@ -24,10 +25,28 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the commands that replace a job's spec.
-record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes, JobStore.Reader reader) {
+record ReplaceCommandFactory(
+    JobAdmission admission, DueTimes dueTimes, JobStore.Reader reader, Duration retention) {
   /// How far the retries of a stale replacement advance, past any executions in that time.
   private static final Duration RETRY_REACH =
       DeliveryFence.CLOCKS_APART.multipliedBy(ReplicatedJobService.MAX_TRIES - 1);
+
+  /// Returns the command of [#replacement], with the rules for declarations.
+  JobCommand.ReplaceJob declaration(
+      JobDraft draft, @Nullable Job stored, Instant from, @Nullable TraceContext trace) {
+    JobSpec spec = spec(draft, stored, from);
+    if (new EndedDeclarations(dueTimes, reader, retention).hasEnded(draft, spec, stored, from)) {
+      JobCommand.CreateJob job =
+          new JobCommand.CreateJob(spec, asBefore(spec, from), draft.fingerprint(), null, trace);
+      return new JobCommand.ReplaceJob(job, from, List.of(), List.of(), List.of())
+          .withDeclaration(DeclarationState.MARKER);
+    }
+    return command(draft, spec, stored, from, trace)
+        .withDeclaration(
+            stored == null && draft.isDeclaration()
+                ? DeclarationState.DECLARED
+                : DeclarationState.NONE);
+  }
 
   /// Returns the command that replaces `stored`, or creates the job if `stored` is null.
   ///
@@ -36,7 +55,20 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes, JobStore
   /// @throws ProblemException if a field is invalid
   JobCommand.ReplaceJob replacement(
       JobDraft draft, @Nullable Job stored, Instant from, @Nullable TraceContext trace) {
+    return command(draft, spec(draft, stored, from), stored, from, trace);
+  }
+
+  private JobSpec spec(JobDraft draft, @Nullable Job stored, Instant from) {
     JobSpec spec = keepStoredSchedule(draft, admission.spec(draft, stored, from), stored);
+    return stored == null ? spec : ImplicitAnchors.keep(draft, spec, stored.spec(), from);
+  }
+
+  private JobCommand.ReplaceJob command(
+      JobDraft draft,
+      JobSpec spec,
+      @Nullable Job stored,
+      Instant from,
+      @Nullable TraceContext trace) {
     boolean dueAsBefore = stored != null && spec.isDueAs(stored.spec());
     MisfireRules.@Nullable Overdue overdue =
         stored == null || dueAsBefore

@@ -7,6 +7,7 @@ import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.ScanBudget;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.PendingRetry;
+import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
@@ -108,7 +109,8 @@ public final class ReplicatedJobService implements JobService {
     this.calls = calls;
     this.clock = clock;
     this.admission = admission;
-    this.replaceCommands = new ReplaceCommandFactory(admission, dueTimes, commandClient.reader());
+    this.replaceCommands =
+        new ReplaceCommandFactory(admission, dueTimes, reader, options.retention());
     this.log = log;
     this.vitals = vitals;
     this.refusals = new RecentRefusals(clock);
@@ -292,27 +294,34 @@ public final class ReplicatedJobService implements JobService {
     if (rejectionReason != null) {
       throw new ProblemException(Problem.Kind.PRECONDITION_FAILED, rejectionReason);
     }
-    Preview preview = stored == null ? preview(draft, count) : previewChange(draft, stored, count);
+    JobCommand.ReplaceJob replace =
+        replacement(draft, stored, clock.instant().truncatedTo(ChronoUnit.MILLIS));
+    boolean hasEnded = replace.declaration() == DeclarationState.MARKER;
+    Preview preview = previewChange(replace.job(), stored, hasEnded, count);
     Problem conflict =
-        UniqueJobs.replacementConflict(
-            stored, preview.spec(), uniqueHolder(draft, Consistency.LOCAL));
+        stored == null && hasEnded
+            ? null
+            : UniqueJobs.replacementConflict(
+                stored, preview.spec(), uniqueHolder(draft, Consistency.LOCAL));
     if (conflict != null) {
       throw new ProblemException(conflict);
     }
     return preview;
   }
 
-  private Preview previewChange(JobDraft draft, Job stored, int count) {
-    Instant from = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    JobCommand.CreateJob job = replaceCommands.replacement(draft, stored, from, null).job();
+  private Preview previewChange(
+      JobCommand.CreateJob job, @Nullable Job stored, boolean hasEnded, int count) {
     if (!job.spec().schedule().hasInstants()) {
       return previewWithoutInstants(job.spec(), stored);
     }
-    boolean over = stored.nextDue() == null;
+    if (hasEnded) {
+      return new Preview(job.spec(), outlook(job.spec(), List.of()));
+    }
+    long executions = stored == null ? 1 : stored.executions() + (stored.nextDue() == null ? 1 : 0);
     List<Instant> next =
-        job.spec().isDueAs(stored.spec())
+        stored != null && job.spec().isDueAs(stored.spec())
             ? upcoming(stored, count)
-            : upcoming(job.spec(), job.firstDue(), stored.executions() + (over ? 1 : 0), count);
+            : upcoming(job.spec(), job.firstDue(), executions, count);
     return new Preview(job.spec(), outlook(job.spec(), next));
   }
 
@@ -366,8 +375,11 @@ public final class ReplicatedJobService implements JobService {
       Instant from,
       Precondition expected) {
     long index = dueTimes.index();
-    JobCommand.ReplaceJob replace =
-        replaceCommands.replacement(draft, stored, from, CommandClient.trace());
+    JobCommand.ReplaceJob replace = replacement(draft, stored, from);
+    boolean needsRoom =
+        replace.declaration() != DeclarationState.MARKER
+            && (stored == null
+                || (stored.isMarker() && !replace.job().spec().isDueAs(stored.spec())));
     Precondition pinned = stored == null ? expected : expected.pinnedTo(stored);
     if (stored != null && !replace.job().spec().isDueAs(stored.spec())) {
       pauseSettler.settle(replace.id(), pinned, from);
@@ -375,19 +387,27 @@ public final class ReplicatedJobService implements JobService {
     JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
     try {
       return submit(
-          draft,
-          (debounced == null ? replace : debounced).withKey(key),
-          pinned,
-          index,
-          stored == null);
+          draft, (debounced == null ? replace : debounced).withKey(key), pinned, index, needsRoom);
     } catch (ProblemException refusal) {
-      if ((debounced == null && key == null)
+      if ((debounced == null && key == null && replace.declaration() == DeclarationState.NONE)
           || refusal.problem().kind() != Problem.Kind.NOT_UPGRADED) {
         throw refusal;
       }
-      // Older nodes accept this request too, but can't debounce it or record its key.
-      return submit(draft, replace, pinned, index, stored == null);
+      // Older nodes accept this request too, but can't debounce it, or record its key or
+      // declaration.
+      return submit(
+          draft,
+          replaceCommands.replacement(draft, stored, from, CommandClient.trace()),
+          pinned,
+          index,
+          stored == null);
     }
+  }
+
+  private JobCommand.ReplaceJob replacement(JobDraft draft, @Nullable Job stored, Instant from) {
+    return log.isKnownToLack(LogFeature.DECLARATION_MARKERS)
+        ? replaceCommands.replacement(draft, stored, from, CommandClient.trace())
+        : replaceCommands.declaration(draft, stored, from, CommandClient.trace());
   }
 
   private Reply submit(
@@ -395,14 +415,15 @@ public final class ReplicatedJobService implements JobService {
       JobCommand.ReplaceJob replace,
       Precondition pinned,
       long index,
-      boolean isNew) {
+      boolean needsRoom) {
     Command command = CommandClient.given(replace.id(), pinned, replace);
     List<JobDraft> drafts = List.of(draft);
     var proposal =
         commandClient
             .storing(drafts)
             .proposal(replace, dueTimes.withCalendarCheck(index, replace.job().spec(), command));
-    return CommandClient.await((isNew ? creator.create(drafts, proposal) : proposal.get())::join);
+    return CommandClient.await(
+        (needsRoom ? creator.create(drafts, proposal) : proposal.get())::join);
   }
 
   @Override

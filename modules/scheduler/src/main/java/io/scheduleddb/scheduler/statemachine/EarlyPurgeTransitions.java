@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.job.Declarations;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -11,6 +12,7 @@ import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.EarlyPurgeStore;
@@ -143,6 +145,11 @@ public final class EarlyPurgeTransitions {
         && !context.hasOpen(job.number());
   }
 
+  /// Returns whether a job stays as a marker when it is purged, early or after its retention.
+  static boolean leavesMarker(Job job, ApplyContext context) {
+    return Declarations.needsMarker(job) && context.has(LogFeature.DECLARATION_MARKERS);
+  }
+
   private static IdOrigin origin(Job job, ApplyContext context) {
     return IdOrigin.of(context.writer().fingerprint(job.number()));
   }
@@ -153,7 +160,7 @@ public final class EarlyPurgeTransitions {
     store.removeExecution(job.number(), execution.due());
     boolean isOver = isOver(job, stage, context);
     IdOrigin origin = isOver ? origin(job, context) : IdOrigin.CALLER;
-    boolean isRemoved = isOver && store.removeIfWithoutHistory(job);
+    boolean isRemoved = isOver && store.removeIfWithoutHistory(job, leavesMarker(job, context));
     switch (isRemoved ? origin : IdOrigin.CALLER) {
       case CALLER -> mark(job, execution, context);
       case LIBRARY -> markForRetries(job, through(execution, context), context);

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.dependency.Dependency;
 import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.dependency.GraphNode;
+import io.scheduleddb.api.job.Declarations;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
@@ -75,8 +76,17 @@ final class GraphTransitions {
         && context.dependencies().predecessors(stored.number()).stream()
             .allMatch(edge -> {
               GraphNode node = context.dependencies().node(spec.id().sibling(edge.name()));
-              return node == null || node.job() == edge.predecessor();
+              return node == null
+                  || node.job() == edge.predecessor()
+                  || standsForPurgedJob(node, context);
             });
+  }
+
+  /// Returns whether a one-time job only took the place of one that was purged without a marker.
+  /// Dependents of that job have its outcome, and must not wait or run again.
+  private static boolean standsForPurgedJob(GraphNode node, ApplyContext context) {
+    Job job = Objects.requireNonNull(context.writer().job(node.job()));
+    return !node.recurring() && job.isMarker() && Declarations.wasCreatedEnded(job);
   }
 
   /// Stores the edges of a job that has just been stored, and returns the job as it is afterward.
@@ -111,7 +121,7 @@ final class GraphTransitions {
           links.depth(),
           job.revision());
     }
-    if (names.isEmpty() || recurring) {
+    if (names.isEmpty() || recurring || job.isMarker()) {
       return DependencyTransitions.refreshStatus(job, context);
     }
     new DependentRunTransitions(job, context).begin();

@@ -105,7 +105,8 @@ final class JobLimitPurge {
       PurgeStage stage, List<Recorded> executions, ApplyContext context) {
     Recorded last = executions.getLast();
     Job job = Objects.requireNonNull(context.writer().job(last.job()));
-    return !context.hasOpen(last.job())
+    return !job.isMarker()
+        && !context.hasOpen(last.job())
         && !context.writer().earlyPurge().hasLaterOutcome(last.job(), last.due())
         && executions.stream()
             .allMatch(each -> EarlyPurgeTransitions.isRemovable(stage, job, each, context));

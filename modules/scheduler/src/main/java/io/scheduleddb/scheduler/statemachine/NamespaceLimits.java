@@ -64,6 +64,15 @@ public final class NamespaceLimits {
     return quota.createRate() == null ? null : pace(name, quota.createRate(), more, context);
   }
 
+  /// Returns a refusal if a namespace can't accept a new marker, or null.
+  static Reply.@Nullable Refused markerRejectionReason(NamespaceName name, ApplyContext context) {
+    if (!exists(name, context)) {
+      return refused(Problem.namespaceNotFound(name));
+    }
+    Queue.Rate rate = context.quota(name).createRate();
+    return rate == null ? null : pace(name, rate, 1, context);
+  }
+
   /// Returns by how many jobs `more` new ones would exceed `max_jobs`, or 0.
   static long excessJobs(NamespaceName name, int more, ApplyContext context) {
     Quota quota = context.quota(name);

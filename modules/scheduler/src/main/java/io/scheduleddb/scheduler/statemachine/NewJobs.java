@@ -2,6 +2,9 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.job.DeclarationState;
+import io.scheduleddb.api.job.Declarations;
+import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
@@ -29,24 +32,39 @@ final class NewJobs {
 
   /// Stores a new job.
   static Reply.Stored store(JobCommand.CreateJob create, ApplyContext context) {
+    return store(create, DeclarationState.NONE, context);
+  }
+
+  /// Stores a new job, which has no execution if it is a marker.
+  static Reply.Stored store(
+      JobCommand.CreateJob create, DeclarationState declaration, ApplyContext context) {
+    boolean hasEnded = declaration == DeclarationState.MARKER;
+    // For a one-time job, `completed` would claim a delivery.
+    JobStatus ended =
+        create.spec().schedule().recurring() ? JobStatus.COMPLETED : JobStatus.CANCELLED;
     Instant now = context.now();
-    Instant first = create.spec().schedule().hasInstants() ? create.firstDue() : null;
+    Instant first = create.spec().schedule().hasInstants() && !hasEnded ? create.firstDue() : null;
     Job job =
         new Job(
             context.writer().nextNumber(create.spec().id().namespace()),
             create.spec(),
-            JobStatus.PENDING,
+            hasEnded ? ended : JobStatus.PENDING,
             first,
             first == null ? 0 : 1,
             now,
             now,
             1,
-            null,
+            hasEnded ? Declarations.ALREADY_ENDED : null,
             create.trace(),
             null,
-            Streak.NONE);
+            Streak.NONE,
+            HealthRecord.NONE,
+            declaration);
     IdOrigin origin = RequestRecords.areBounded(context) ? create.idOrigin() : IdOrigin.CALLER;
     context.writer().insert(job, origin.stored(create.fingerprint()));
+    if (hasEnded) {
+      return new Reply.Stored(job, true);
+    }
     UniqueJobs.take(job, context);
     if (first != null && isReadyForWorker(create.spec(), first, context)) {
       QueueTicketTransitions.enqueueNew(job, first, context);

@@ -7,6 +7,8 @@ import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
+import io.scheduleddb.api.job.DeclarationState;
+import io.scheduleddb.api.job.Declarations;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
@@ -57,9 +59,12 @@ final class ReplacementTransitions {
       return repeated;
     }
     Job job = context.writer().job(request.id());
+    boolean createsMarker = job == null && request.declaration() == DeclarationState.MARKER;
     Problem conflict =
-        UniqueJobs.replacementConflict(
-            job, request.job().spec(), UniqueJobs.holder(request.job().spec(), context));
+        createsMarker
+            ? null
+            : UniqueJobs.replacementConflict(
+                job, request.job().spec(), UniqueJobs.holder(request.job().spec(), context));
     if (conflict == null && job != null) {
       conflict = StepTransitions.replacementConflict(job, request.job().spec(), context);
     }
@@ -124,6 +129,9 @@ final class ReplacementTransitions {
           .leaveOldSpec(!request.job().spec().isDueAs(job.spec()));
       return replaceKeepingSchedule(job, replace, context);
     }
+    if (replace.declaration() == DeclarationState.MARKER) {
+      return storeEnded(replace, job, context);
+    }
     if (spec.schedule().recurring()
         && spec.schedule().hasInstants()
         && !replace.job().firstDue().isAfter(replace.from())) {
@@ -131,14 +139,34 @@ final class ReplacementTransitions {
       return new Reply.Stale();
     }
     if (job != null) {
-      return reschedule(job, replace, context);
+      Reply full =
+          job.isMarker()
+              ? NamespaceLimits.rejectionReason(spec.id().namespace(), 1, context)
+              : null;
+      return full != null ? full : reschedule(job, replace, context);
     }
     if (spec.schedule().hasInstants()
         && EarlyPurgeTransitions.mayHaveRun(spec.id(), replace.job().firstDue(), context)) {
       return Objects.requireNonNull(EarlyPurgeTransitions.rejectionReason(spec.id(), context));
     }
     Reply rejectionReason = NamespaceLimits.rejectionReason(spec.id().namespace(), 1, context);
-    return rejectionReason != null ? rejectionReason : NewJobs.store(replace.job(), context);
+    return rejectionReason != null
+        ? rejectionReason
+        : NewJobs.store(replace.job(), replace.declaration(), context);
+  }
+
+  /// Stores a declaration whose schedule has ended, without an execution.
+  private static Reply storeEnded(
+      JobCommand.ReplaceJob replace, @Nullable Job job, ApplyContext context) {
+    if (job != null) {
+      return Declarations.canStayEnded(job, replace.job().spec())
+          ? replaceKeepingSchedule(job, replace, context)
+          : new Reply.Stale();
+    }
+    Reply refusal = NamespaceLimits.markerRejectionReason(replace.id().namespace(), context);
+    return refusal != null
+        ? refusal
+        : NewJobs.store(replace.job(), DeclarationState.MARKER, context);
   }
 
   /// Replaces a spec that has the same due instants. Pending entries are kept. So is the job's next

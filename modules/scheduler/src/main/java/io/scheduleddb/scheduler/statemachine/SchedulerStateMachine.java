@@ -409,7 +409,13 @@ public final class SchedulerStateMachine implements StateMachine {
 
   private Reply purge(HistoryCommand.PurgeHistory command, ApplyContext context) {
     JobStore.Purged purged =
-        context.writer().purge(command.before(), command.keysBefore(), command.limit());
+        context
+            .writer()
+            .purge(
+                command.before(),
+                command.keysBefore(),
+                command.limit(),
+                job -> EarlyPurgeTransitions.leavesMarker(job, context));
     telemetry.purged(purged.jobs());
     context.writer().queues().settings().forgetHolds(context.now());
     int rows = purged.rows();

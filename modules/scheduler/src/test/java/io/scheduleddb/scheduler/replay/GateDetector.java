@@ -61,6 +61,7 @@ public final class GateDetector implements Predicate<String> {
           "Format21UpgradeTest#anyStepResetsTheBudgetAndNoMarksAreOfferedDuringARollingUpgrade",
           "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",
           "JobLimitsTest#createsKeepATenthFreeDuringARollingUpgrade",
+          "DeclarationMarkerTest#markersAreLeftOnlyAfterARollingUpgrade",
           "EventRulesTest#anEarlyEventIsKeptOnlyAfterARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",

@@ -16,18 +16,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class NinetyDaysTest {
   private Shop shop;
+  private Campaign campaign;
   private int day;
 
   @Test
   void everyIncidentAndNothingElseIsReported(@TempDir Path directory) throws IOException {
     try (Shop started = new Shop(directory)) {
       shop = started;
+      campaign = new Campaign(shop, directory);
       days(3);
       stalls();
       failures();
       harmlessChanges();
       days(90 - day);
       assertEquals(90, day);
+      campaign.assertCalls();
     }
   }
 
@@ -111,6 +114,9 @@ class NinetyDaysTest {
   private void days(int count, String... expected) {
     for (int i = 0; i < count; i++, day++) {
       shop.apply();
+      if (day % 10 == 5) {
+        assertEquals(List.of(), campaign.apply(), "on day " + day);
+      }
       shop.cli("jobs", "trigger", "reindex");
       shop.advance(Duration.ofDays(1));
     }

@@ -53,6 +53,11 @@ final class Shop implements AutoCloseable {
   /// The status of the paths that don't respond with 200.
   final Map<String, Integer> statuses = new ConcurrentHashMap<>();
 
+  /// The paths of all requests, in order.
+  final List<String> paths = new CopyOnWriteArrayList<>();
+
+  final String url;
+
   volatile boolean areStatementsReady = true;
   volatile Duration snapshotTime = Duration.ZERO;
   String invoiceHandler = "invoice";
@@ -68,7 +73,7 @@ final class Shop implements AutoCloseable {
     receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     receiver.createContext("/", this::receive);
     receiver.start();
-    String url = "http://127.0.0.1:" + receiver.getAddress().getPort();
+    url = "http://127.0.0.1:" + receiver.getAddress().getPort();
     file = Files.writeString(directory.resolve("jobs.yaml"), DECLARATIONS.replace("RECEIVER", url));
     Path key = Files.writeString(directory.resolve("key"), "1f".repeat(32));
     DevSettings settings =
@@ -90,6 +95,7 @@ final class Shop implements AutoCloseable {
   private void receive(HttpExchange exchange) throws IOException {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
+      paths.add(path);
       String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
       int status = statuses.getOrDefault(path, 200);
       if (path.equals("/alarms") && status == 200) {

@@ -27,7 +27,7 @@ public final class CheckedTables {
               "number",
               "number, status, next_due, occurrences, created_at, updated_at, revision, reason,"
                   + " pause_until, pause_misfire, last_outcome, failures, told")
-          .searchedBy("id, recurring, health, stall, overdue_after_ms");
+          .searchedBy("id, recurring, health, stall, overdue_after_ms, declaration");
   public static final CheckedTable SPEC =
       CheckedTable.of("spec", "number", "number, trace, body, url, handler")
           .searchedBy("size, fingerprint, zone, queue, name")

@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.dependency.DependentRun;
+import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
@@ -171,6 +172,17 @@ public final class EnumCodes<E extends Enum<E>> {
                 case DONE -> 0;
                 case UNAUTHORIZED -> 1;
                 case FORBIDDEN -> 2;
+              });
+
+  /// The index `job_finished` and the queries that use it contain the code of a marker.
+  static final EnumCodes<DeclarationState> DECLARATION =
+      new EnumCodes<>(
+          DeclarationState.class,
+          state ->
+              switch (state) {
+                case NONE -> 0;
+                case DECLARED -> 1;
+                case MARKER -> 2;
               });
 
   public static final EnumCodes<Policies.Misfire> MISFIRE =

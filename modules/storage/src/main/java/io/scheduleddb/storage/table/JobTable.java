@@ -3,6 +3,7 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -78,6 +79,8 @@ public final class JobTable {
   /// failure streak unchanged.
   private static final String STREAK =
       "UPDATE job SET last_outcome = ?, failures = ?, told = ? WHERE number = ?";
+
+  private static final String DECLARE = "UPDATE job SET declaration = ? WHERE number = ?";
 
   /// The `WHERE` condition must match that of the partial index exactly, or SQLite won't use the
   /// index.
@@ -205,7 +208,24 @@ public final class JobTable {
     if (!job.streak().equals(Streak.NONE)) {
       streak(job);
     }
+    if (job.declaration() != DeclarationState.NONE) {
+      declare(job);
+    }
     return specBytes;
+  }
+
+  private void declare(Job job) {
+    session
+        .sql(DECLARE)
+        .values(new @Nullable Object[] {declaration(job)}, 0, 1)
+        .number(job.number())
+        .run();
+  }
+
+  private static @Nullable Long declaration(Job job) {
+    return job.declaration() == DeclarationState.NONE
+        ? null
+        : (long) EnumCodes.DECLARATION.of(job.declaration());
   }
 
   private void streak(Job job) {
@@ -259,6 +279,9 @@ public final class JobTable {
     if (!before.streak().equals(after.streak())) {
       streak(after);
     }
+    if (before.declaration() != after.declaration()) {
+      declare(after);
+    }
   }
 
   /// Deletes a job, and returns the length of its encoded spec.
@@ -302,7 +325,8 @@ public final class JobTable {
       inserted.spec().schedule().recurring() ? 1L : 0L,
       health[0],
       health[1],
-      overdueAfter == null ? null : overdueAfter.toMillis()
+      overdueAfter == null ? null : overdueAfter.toMillis(),
+      declaration(job)
     };
     return CheckedTables.JOB.checksum(values);
   }
@@ -328,6 +352,7 @@ public final class JobTable {
     Streak streak = readStreak(row);
     String id = row.text();
     HealthRecord health = HealthCodec.fromBytes(row.skip(1).bytesOrNull());
+    Long declaration = row.skip(2).numberOrNull();
     String trace = row.verify(CheckedTables.SPEC).skip(1).textOrNull();
     JobSpec spec = SplitSpec.join(id, row.bytes(), row.textOrNull(), row.textOrNull());
     return new Job(
@@ -343,7 +368,10 @@ public final class JobTable {
         trace == null ? null : TraceContext.parse(trace),
         pause,
         streak,
-        health);
+        health,
+        declaration == null
+            ? DeclarationState.NONE
+            : EnumCodes.DECLARATION.word(declaration.intValue()));
   }
 
   private static Streak readStreak(Row row) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.storage.sqlite.Session;
 import java.util.Collections;
@@ -79,12 +80,15 @@ public final class StatusCountTable {
     return others.values().stream().reduce(first, Counts::plus);
   }
 
-  /// @param job the number of any job in the namespace
-  public void add(long job, JobStatus status, long jobs) {
+  /// Changes the count of a job's status, unless the job is a marker.
+  public void add(Job job, long jobs) {
+    if (job.isMarker()) {
+      return;
+    }
     changes
-        .computeIfAbsent(JobNumbers.namespace(job), _ -> new Counts())
+        .computeIfAbsent(JobNumbers.namespace(job.number()), _ -> new Counts())
         .jobs
-        .merge(status, jobs, Long::sum);
+        .merge(job.status(), jobs, Long::sum);
   }
 
   /// Stores the changes since the last call to [#committed] or [#forget].

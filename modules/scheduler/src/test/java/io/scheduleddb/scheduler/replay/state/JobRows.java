@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.replay.state;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
@@ -47,6 +48,9 @@ final class JobRows {
             // Release 1.0 stores this flag for a streak without an outcome, but doesn't read it.
             .add("notified", job.streak().notified() && job.streak().last() != null)
             .add("health", HealthCodec.toBytes(job.healthRecord()), HexFormat.of()::formatHex)
+            .add(
+                "declaration",
+                job.declaration() == DeclarationState.NONE ? null : job.declaration().name())
             .add("next_due", job.nextDue())
             .add("executions", job.executions())
             .add("updated", job.updatedAt())

@@ -40,6 +40,7 @@ public enum HistoryKind {
   /// The order of early purging, and outbox rows that are resent after it.
   PURGE_ORDER(40, 25, setup -> new PurgeOrderHistory(setup).play()),
   JOB_LIMIT(160, 90, setup -> new JobLimitHistory(setup).play()),
+  DECLARATIONS(160, 74, setup -> new DeclarationsHistory(setup).play()),
   STEP_BACKLOG(40, 31, setup -> new StepBacklogHistory(setup).play()),
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play()),
   LATE_CALLS(160, 42, setup -> new LateCallsHistory(setup).play()),

@@ -166,7 +166,12 @@ final class SteadyStateHistory implements SimulationObserver {
     JobValues job = job();
     if (random.nextInt(3) == 0) {
       return new JobDraft(
-          job.set(JobSchema.ID, name), name, null, NamespaceName.DEFAULT, random.nextBoolean());
+          job.set(JobSchema.ID, name),
+          name,
+          null,
+          NamespaceName.DEFAULT,
+          random.nextBoolean(),
+          false);
     }
     job.set(JobSchema.UNIQUE_KEY, "key-" + random.nextInt(2))
         .set(

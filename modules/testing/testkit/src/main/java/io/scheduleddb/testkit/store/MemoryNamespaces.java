@@ -56,7 +56,9 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
         counts.put(status, 0L);
       }
       return store.committed(tables -> {
-        of(tables, name).forEach(job -> counts.merge(job.status(), 1L, Long::sum));
+        of(tables, name)
+            .filter(job -> !job.isMarker())
+            .forEach(job -> counts.merge(job.status(), 1L, Long::sum));
         return counts;
       });
     }
@@ -101,7 +103,7 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
 
   @Override
   public long jobs(NamespaceName name) {
-    return of(tables, name).count();
+    return of(tables, name).filter(job -> !job.isMarker()).count();
   }
 
   @Override

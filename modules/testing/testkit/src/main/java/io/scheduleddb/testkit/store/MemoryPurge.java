@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /// Purges old data in the same order as every other store: finished jobs, the history of deleted
 /// jobs, old executions, and then old idempotency keys. Attempts are removed before their outcome,
@@ -30,9 +31,10 @@ final class MemoryPurge {
     this.limit = limit;
   }
 
-  Purged run(Instant before, Instant keysBefore) {
+  Purged run(Instant before, Instant keysBefore, Predicate<Job> leavesMarker) {
     tables.jobs.values().stream()
-        .filter(job -> job.status().isFinal() && job.updatedAt().isBefore(before))
+        .filter(
+            job -> job.status().isFinal() && !job.isMarker() && job.updatedAt().isBefore(before))
         .filter(job ->
             Tables.of(job.number(), tables.leases).values().stream()
                 .noneMatch(lease -> lease.phase().isOpen()))
@@ -43,7 +45,7 @@ final class MemoryPurge {
                         == null))
         .sorted(OLDEST)
         .toList()
-        .forEach(this::finished);
+        .forEach(job -> finished(job, leavesMarker.test(job)));
     for (long number : List.copyOf(tables.deleted.keySet())) {
       String prefix = ExecutionNote.CANCELLATION_PREFIX;
       if (writer.notes().range(number, Instant.EPOCH, prefix, prefix + '~', 1).isEmpty()) {
@@ -79,10 +81,10 @@ final class MemoryPurge {
         .forEach(this::execution);
   }
 
-  private void finished(Job job) {
+  private void finished(Job job, boolean leavesMarker) {
     history(job.number());
     if (rows < limit) {
-      writer.forget(job);
+      writer.purgeJob(job, leavesMarker);
       jobs++;
       rows++;
     }

@@ -390,7 +390,9 @@ final class MemoryReader implements JobStore.Reader {
       counts.put(status, 0L);
     }
     store.committed(tables -> {
-      tables.jobs.values().forEach(job -> counts.merge(job.status(), 1L, Long::sum));
+      tables.jobs.values().stream()
+          .filter(job -> !job.isMarker())
+          .forEach(job -> counts.merge(job.status(), 1L, Long::sum));
       return true;
     });
     return counts;

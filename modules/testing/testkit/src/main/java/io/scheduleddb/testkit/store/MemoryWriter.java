@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
@@ -38,6 +39,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The writer of one transaction.
@@ -234,20 +236,35 @@ final class MemoryWriter implements JobStore.Writer {
     set(tables.deleted, job.number(), true);
   }
 
+  /// Removes a job that has no history, or reduces it to a marker.
+  void purgeJob(Job job, boolean leavesMarker) {
+    if (leavesMarker) {
+      release(job);
+      update(job, job.withDeclaration(DeclarationState.MARKER));
+    } else {
+      forget(job);
+    }
+  }
+
   /// Removes a job but keeps its history.
-  void forget(Job job) {
-    uniqueKeys().release(job.number());
-    entries(job.number()).forEach(this::remove);
-    List.copyOf(Tables.of(job.number(), tables.tickets).keySet())
-        .forEach(execution -> set(tables.tickets, execution, null));
-    List.copyOf(Tables.of(job.number(), tables.leases).keySet())
-        .forEach(execution -> set(tables.leases, execution, null));
+  private void forget(Job job) {
+    release(job);
     dependencies().removeAll(job.number());
     set(tables.jobs, job.number(), null);
     set(tables.ids, job.id().value(), null);
     set(tables.prints, job.number(), null);
     set(tables.behind, job.number(), null);
     set(tables.jobZoneData, job.number(), null);
+  }
+
+  /// Removes what a job needs only for its executions.
+  private void release(Job job) {
+    uniqueKeys().release(job.number());
+    entries(job.number()).forEach(this::remove);
+    List.copyOf(Tables.of(job.number(), tables.tickets).keySet())
+        .forEach(execution -> set(tables.tickets, execution, null));
+    List.copyOf(Tables.of(job.number(), tables.leases).keySet())
+        .forEach(execution -> set(tables.leases, execution, null));
     set(tables.pastSpecs, job.number(), null);
   }
 
@@ -435,7 +452,8 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
-  public JobStore.Purged purge(Instant before, Instant keysBefore, int limit) {
-    return new MemoryPurge(tables(), this, limit).run(before, keysBefore);
+  public JobStore.Purged purge(
+      Instant before, Instant keysBefore, int limit, Predicate<Job> leavesMarker) {
+    return new MemoryPurge(tables(), this, limit).run(before, keysBefore, leavesMarker);
   }
 }

@@ -47,7 +47,9 @@ public final class JobReplaceEndpoints {
   public static ApiResponse put(ApiRequest exchange) {
     JobId id = exchange.id();
     String body = exchange.content().requiredText();
-    JobDraft draft = draft(body, id, JobFields.READER_IGNORING_READ_ONLY);
+    JobDraft draft =
+        DeclarationRequests.classified(
+            draft(body, id, JobFields.READER_IGNORING_READ_ONLY), exchange);
     Precondition expected = exchange.ifMatchOrAbsent();
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
@@ -69,6 +71,7 @@ public final class JobReplaceEndpoints {
           .warned(
               JobWriteEndpoints.preview(
                   scheduling, preview, out -> writeProgress(current, exchange, out)))
+          .warning(DeclarationRequests.warnings(preview, current))
           .warning(JobWarnings.ofIgnoredPause(body, current));
     }
     IdempotencyKey key = exchange.key(body);

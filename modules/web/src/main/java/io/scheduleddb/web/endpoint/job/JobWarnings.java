@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint.job;
 
+import io.scheduleddb.api.job.Declarations;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -92,6 +93,9 @@ final class JobWarnings {
 
   /// Returns a warning with a remedy if a declared job won't run in its current status.
   static List<String> ofStatus(Job job) {
+    if (Declarations.wasCreatedEnded(job)) {
+      return List.of(DeclarationRequests.endedWarning(job.id()));
+    }
     String subject = "job " + job.id().name();
     return switch (job.status()) {
       case PENDING, IN_PROGRESS -> List.of();

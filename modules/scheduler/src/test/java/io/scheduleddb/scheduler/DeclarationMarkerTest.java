@@ -1,0 +1,176 @@
+package io.scheduleddb.scheduler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.DeclarationState;
+import io.scheduleddb.api.job.Declarations;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What purging leaves of a declaration, on SQLite.
+class DeclarationMarkerTest {
+  private static final NamespaceName TEAM = new NamespaceName("team");
+  private static final Duration TWO_MINUTES = Duration.ofMinutes(2);
+
+  private Simulation simulation;
+
+  @BeforeEach
+  void start(@TempDir Path directory) {
+    simulation = new Simulation(directory, 1);
+  }
+
+  @AfterEach
+  void stop() {
+    simulation.close();
+  }
+
+  private static JobDraft once(String id, int second) {
+    JobValues job =
+        new JobValues().set(JobSchema.ID, id).set(JobSchema.TIMESTAMP, Simulation.in(second));
+    return new JobDraft(job, id, null, NamespaceName.of(id));
+  }
+
+  private Job put(JobDraft draft) {
+    return simulation.ask(jobs -> jobs.replace(draft, Precondition.none())).job();
+  }
+
+  private @Nullable Job job(String id) {
+    return simulation.store().reader().job(new JobId(id));
+  }
+
+  private void limit(int jobs, long bytes) {
+    simulation.apply(
+        new NamespaceCommand.PutNamespace(TEAM, new Quota(jobs, null, null, 0, bytes)));
+  }
+
+  private void passRetention() {
+    simulation.advance(TWO_MINUTES);
+    simulation.sleep(Duration.ofDays(31));
+    simulation.advance(TWO_MINUTES);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"retention", "disk", "max_bytes", "max_jobs"})
+  void everyPurgeLeavesAMarkerOnlyForADeclaration(String cause) {
+    limit(2, 0);
+    JobDraft declared = once("team/declared", 5).asDeclaration();
+    put(declared);
+    put(once("team/ordinary", 5));
+    simulation.advance(TWO_MINUTES);
+    switch (cause) {
+      case "disk" -> simulation.diskPressure = true;
+      case "max_bytes" -> limit(2, 1);
+      case "max_jobs" -> List.of("team/a", "team/b").forEach(id -> put(once(id, 9_000)));
+      default -> passRetention();
+    }
+    simulation.advance(TWO_MINUTES);
+
+    assertNull(job("team/ordinary"));
+    assertEquals(List.of(), simulation.outcomes("team/declared"));
+    assertEquals(0, simulation.store().reader().counts().get(JobStatus.COMPLETED));
+    passRetention();
+    assertTrue(put(declared).isMarker());
+  }
+
+  @Test
+  void aMarkerTakesBytesUntilItIsDeletedAndNeedsRoomToRunAgain() {
+    limit(1, 0);
+    put(once("team/a", 5).asDeclaration());
+    passRetention();
+    put(once("team/b", 9_000_000));
+
+    assertEquals(
+        Problem.Code.MAX_JOBS_REACHED,
+        assertThrows(ProblemException.class, () -> put(once("team/a", 9_000_000)))
+            .problem()
+            .code());
+    assertTrue(put(once("team/old", 5).asDeclaration()).isMarker());
+    simulation.apply(new JobCommand.DeleteJob(new JobId("team/b")));
+    assertEquals(DeclarationState.DECLARED, put(once("team/a", 9_000_000)).declaration());
+    assertEquals(1, simulation.store().reader().counts().get(JobStatus.PENDING));
+
+    simulation.apply(new JobCommand.DeleteJob(new JobId("team/a")));
+    assertTrue(simulation.store().reader().namespaces().usage(TEAM).total() > 0);
+    simulation.apply(new NamespaceCommand.DeleteNamespace(TEAM, false));
+    assertNull(job("team/old"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aJobThatWasPurgedWithoutAMarkerRunsNeitherItselfNorItsDependentAgain(boolean isEarly) {
+    simulation.format = LogFormat.VERSION_1_3;
+    simulation.diskPressure = isEarly;
+    JobDraft first = once("first", 5).asDeclaration();
+    JobDraft second =
+        once("second", 0)
+            .with(JobSchema.TIMESTAMP, null)
+            .with(JobSchema.AFTER, List.of("first"))
+            .with(JobSchema.DELAY, Duration.ofDays(20));
+    put(first);
+    put(second);
+    simulation.advance(TWO_MINUTES);
+    if (!isEarly) {
+      passRetention();
+    }
+    assertNull(job("first"));
+    simulation.format = LogFormat.NEWEST;
+    limit(0, 0);
+
+    assertTrue(Declarations.wasCreatedEnded(put(first)));
+    assertEquals(job("second"), put(second));
+  }
+
+  @Test
+  void markersAreLeftOnlyAfterARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_3;
+    cancelSchedule("before");
+    passRetention();
+    assertNull(job("before"));
+    JobDraft old = once("old", 5).asDeclaration();
+    var preview = simulation.ask(jobs -> jobs.previewReplacement(old, Precondition.none(), 1));
+    assertEquals(List.of(put(old).nextDue()), preview.outlook().next());
+
+    String generated = "0190a1b2-0000-7000-8000-000000000001";
+    cancelSchedule(generated);
+    cancelSchedule("after");
+    simulation.format = LogFormat.NEWEST;
+    passRetention();
+    assertNull(job(generated));
+    assertTrue(Objects.requireNonNull(job("after")).isMarker());
+  }
+
+  private void cancelSchedule(String id) {
+    put(
+        once(id, 0)
+            .with(JobSchema.TIMESTAMP, null)
+            .with(JobSchema.CRON_EXPRESSION, "0 9 * * *")
+            .asDeclaration());
+    simulation.apply(new JobCommand.CancelJob(new JobId(id), null, List.of()));
+  }
+}
