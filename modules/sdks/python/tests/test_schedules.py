@@ -1,3 +1,5 @@
+from contextlib import ExitStack
+
 import pytest
 from support import until
 
@@ -10,9 +12,9 @@ def frequent_comparisons(monkeypatch):
     monkeypatch.setattr(dispatcher, "_SYNC_SECONDS", 0.2)
 
 
-def version(cron, **options):
-    app = App("shop")
-    app.schedule(cron, name="nightly", **options)(lambda: None)
+def version(cron, queue="shop", name="nightly", **options):
+    app = App(queue)
+    app.schedule(cron, name=name, **options)(lambda: None)
     return app
 
 
@@ -60,3 +62,48 @@ def test_an_invalid_schedule_and_a_foreign_job_are_reported(app, scheduled_db):
     app.jobs.put("nightly", {"manual": True})
     with pytest.raises(ScheduledDbError, match="did not declare it"):
         deploy(scheduled_db, version("0 1 * * *"))
+
+
+def test_a_schedule_follows_its_application_once_the_old_queue_has_no_worker(scheduled_db):
+    old, new = version("0 1 * * *"), version("0 1 * * *", queue="store")
+    due = deploy(scheduled_db, old)["next_due"]
+    with ExitStack() as running:
+        with old.worker():
+            deploy(scheduled_db, old)
+            running.enter_context(new.worker())
+            assert deploy(scheduled_db, new)["queue"] == "shop"
+        until(lambda: new.jobs.get("nightly")["queue"] == "store")
+    job = deploy(scheduled_db, version("0 1 * * *"))
+    assert (job["queue"], job["next_due"]) == ("shop", due)
+
+
+def test_the_schedule_of_another_task_is_not_taken_over(scheduled_db):
+    deploy(scheduled_db, version("0 1 * * *"))
+    with pytest.raises(ScheduledDbError, match="did not declare it"):
+        deploy(scheduled_db, version("0 1 * * *", queue="store", name="other", id="nightly"))
+
+
+def test_the_rollback_of_a_new_name_repeats_no_run(scheduled_db):
+    runs = []
+    old, new = App("shop"), App("shop")
+    old.schedule("0 1 * * *", name="nightly")(lambda: runs.append("old"))
+    new.schedule("0 1 * * *", name="daily")(lambda: runs.append("new"))
+    deploy(scheduled_db, old)
+    with new.worker():
+        until(lambda: new.jobs.get("nightly")["paused"])
+    deploy(scheduled_db, new)
+    scheduled_db.advance("2d")
+    deploy(scheduled_db, old)
+    scheduled_db.advance("1d")
+    assert runs == ["new", "new", "old"]
+
+
+def test_a_cancelled_schedule_stays_cancelled_after_the_retention(app, scheduled_db):
+    deploy(scheduled_db, version("0 1 * * *"))
+    app.jobs.cancel("nightly")
+    scheduled_db.advance("40d")
+    assert deploy(scheduled_db, version("0 1 * * *"))["status"] == "cancelled"
+
+
+def test_a_schedule_that_has_ended_is_no_problem(scheduled_db):
+    assert deploy(scheduled_db, version(None, rrule="FREQ=DAILY;UNTIL=20200101"))["status"] == "completed"
