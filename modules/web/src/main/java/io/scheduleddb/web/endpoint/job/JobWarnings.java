@@ -116,10 +116,10 @@ final class JobWarnings {
   /// A trigger or a new time would repeat a failed execution's finished work under another ID.
   private static String remedyForFinished(Job job) {
     Schedule schedule = job.spec().schedule();
-    boolean hasFailed =
-        job.status() != JobStatus.COMPLETED
+    // A marker has no execution left to redeliver.
+    boolean hasFailed = !job.isMarker() && (job.status() != JobStatus.COMPLETED
             || job.lastOutcome() == Outcome.FAILED
-            || job.lastOutcome() == Outcome.TIMEOUT;
+            || job.lastOutcome() == Outcome.TIMEOUT);
     if (schedule instanceof Schedule.After) {
       return hasFailed
           ? "redeliver it, or the predecessor whose failure kept it from running"
