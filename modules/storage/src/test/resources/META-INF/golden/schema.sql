@@ -493,6 +493,8 @@ CREATE INDEX slot_entry_repair ON slot_entry (job, at, due) WHERE origin >= 2;
 CREATE INDEX slot_entry_retry ON slot_entry (job, at) WHERE attempt > tried + 1;
 CREATE INDEX spec_by_queue ON spec (queue) WHERE queue IS NOT NULL;
 CREATE INDEX ticket_by_deadline ON slot_entry (deadline, job, due) WHERE deadline IS NOT NULL;
+CREATE INDEX ticket_by_handler ON slot_entry (queue, key, handler, level, since, job, due)
+  WHERE stage IN (1, 7) AND key >= char(1);
 CREATE INDEX ticket_by_key ON slot_entry (queue, key, stage, level, since, job, due) WHERE key IS NOT NULL;
 CREATE INDEX ticket_by_stage ON slot_entry (stage, queue, level, rank, job, due) WHERE stage IS NOT NULL;
 CREATE INDEX ticket_ready ON slot_entry (queue, handler, level, rank, job, due) WHERE stage = 5;
