@@ -4,7 +4,7 @@ export interface Preview {
   /** The job, without its status, timestamps and revision. For a replacement, it shows the current retry or sleep */
   job: Record<string, unknown>;
   next: string[];
-  /** The retry policy in words, such as `5 attempts over 15 seconds` */
+  /** The attempts that the next execution would get if each failed at once, such as `5 attempts over 15 seconds` */
   retry_summary?: string;
 }
 
@@ -530,6 +530,8 @@ export interface Job {
   attempts_limit?: number;
   /** Present and true if a create returns this job because it holds the `unique_key` */
   duplicate?: boolean;
+  /** Present and true in the response to a retry that ends sleeps instead of starting a retry */
+  sleep_ended?: boolean;
   /** The key of a child in its group. Only in responses to `GET` */
   child_key?: string;
   /** The number of consecutive failed executions. Omitted if the latest one didn't fail */
@@ -548,7 +550,7 @@ export interface Job {
   reason?: string;
   /** Present and true if the job has a sleeping execution and no running one. Only in responses to `GET` */
   sleeping?: boolean;
-  /** What a sleeping job waits for: `sleep`, `event` or `children` */
+  /** What a sleeping job waits for: `sleep`, `event` or `children`. `job_paused` if a pause holds a retry */
   waiting_for?: string;
   /** When a sleeping job wakes up at the latest */
   resumes_at?: string;
@@ -612,6 +614,8 @@ export interface BulkRequest {
   reason?: string;
   /** With `move`: the duration by which to postpone one-time jobs. A negative value moves them earlier */
   by?: string;
+  /** With `pause`: whether retries wait for the resume too, as for a single job */
+  hold_retries?: boolean;
   /** The jobs to change. Can't be combined with a filter, `cursor` or `limit` */
   ids?: string[];
 }
@@ -662,6 +666,11 @@ export interface PauseRequest {
   until?: string | number;
   /** As for `/resume`, which can override it */
   misfire_policy?: 'fire_all' | 'fire_last' | 'skip';
+  /**
+   * Whether the retries of open executions wait for the resume too. By default they continue, and the response warns if
+   * one is pending
+   */
+  hold_retries?: boolean;
   reason?: string;
 }
 
@@ -730,6 +739,8 @@ export interface DueInstants {
   /** Omitted in the default namespace */
   namespace?: string;
   time_zone: string;
+  /** The attempts that the next execution would get, as in a dry run */
+  retry_summary?: string;
   next: DueInstant[];
 }
 
@@ -1331,8 +1342,9 @@ export interface OAuth2Credentials {
 /**
  * If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9 s and
  * so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its next
- * scheduled time, and a job with a `concurrency_key` or a `fixed_delay` gets five attempts within seconds. If any field
- * other than `on` is set, the others take the defaults listed here
+ * scheduled time, and a job with a `concurrency_key` or a `fixed_delay` gets five attempts within seconds. With
+ * `max_age` alone, any job keeps trying for that long. If you choose the attempts or the backoffs, the other fields
+ * take the defaults listed here
  */
 export interface RetryRequest {
   /** The maximum number of attempts, including the first. Default: `5` */

@@ -607,7 +607,7 @@ paths:
       tags: [jobs]
       operationId: pauseJob
       summary: Pause a job
-      description: No execution starts until the job is resumed, unless it is triggered during the pause. Pausing a paused job changes when and how it resumes.
+      description: No execution starts until the job is resumed, unless it is triggered during the pause. Retries continue unless you set `hold_retries`. Pausing a paused job changes when and how it resumes.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
       requestBody:
@@ -709,8 +709,11 @@ paths:
       summary: Start a job's pending retries now
       description: |
         Ends the backoff of every execution of the job that is waiting for a retry. The attempt keeps its `webhook-id` and counts against
-        `max_attempts`. Queues, concurrency keys and a delivery pause still apply. 409 if no execution is waiting for a retry.
+        `max_attempts`. Queues, concurrency keys and a delivery pause still apply. If no execution is waiting for a retry, this ends
+        the job's sleeps and snoozes instead, and the response has `sleep_ended`. 409 if it has neither. The action `retry` of
+        `POST /jobs/bulk` never ends a sleep.
       parameters:
+        - {name: dry_run, in: query, description: 'Return the status and `sleep_ended` that the request would have now, with the unchanged job', schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/ifMatch'}
         - {$ref: '#/components/parameters/idempotencyKey'}
       responses:
@@ -3901,6 +3904,7 @@ components:
         attempts_made: {type: integer, format: int32, description: 'While `retrying`: the failed attempts of that execution'}
         attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
         duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
+        sleep_ended: {type: boolean, description: 'Present and true in the response to a retry that ends sleeps instead of starting a retry'}
         child_key: {type: string, description: 'The key of a child in its group. Only in responses to `GET`'}
         consecutive_failures: {type: integer, format: int32, description: The number of consecutive failed executions. Omitted if the latest one didn't fail}
         health: {$ref: '#/components/schemas/JobHealth'}
@@ -3912,7 +3916,7 @@ components:
         resume_policy: {type: string, x-extensible-enum: [fire_all, fire_last, skip], description: 'How scheduled times during the pause are handled, if the pause request set it: `fire_all`, `fire_last` or `skip`'}
         reason: {type: string}
         sleeping: {type: boolean, description: 'Present and true if the job has a sleeping execution and no running one. Only in responses to `GET`'}
-        waiting_for: {type: string, description: 'What a sleeping job waits for: `sleep`, `event` or `children`'}
+        waiting_for: {type: string, description: 'What a sleeping job waits for: `sleep`, `event` or `children`. `job_paused` if a pause holds a retry'}
         resumes_at: {type: string, format: date-time, description: 'When a sleeping job wakes up at the latest'}
     JobHealth:
       type: object
@@ -4045,7 +4049,7 @@ components:
         last_ended_at: {type: string, format: date-time}
         outcome: {$ref: '#/components/schemas/Outcome'}
         sleeping: {type: boolean, description: 'Present and true if the job has a sleeping execution and no running one. Only in responses to `GET`'}
-        waiting_for: {type: string, description: 'What a sleeping job waits for: `sleep`, `event` or `children`'}
+        waiting_for: {type: string, description: 'What a sleeping job waits for: `sleep`, `event` or `children`. `job_paused` if a pause holds a retry'}
         resumes_at: {type: string, format: date-time, description: 'When a sleeping job wakes up at the latest'}
     Outcome: {type: string, x-extensible-enum: [completed, failed, timeout, cancelled, skipped, missed, unknown], description: '`completed`, `failed`, `timeout`, `cancelled`, `skipped`, `missed` or `unknown`'}
     ExecutionPage:
@@ -4398,6 +4402,7 @@ components:
           description: |
             When to resume automatically, as a time or as a duration from now. By default, the job stays paused
         misfire_policy: {type: string, enum: [fire_all, fire_last, skip], description: 'As for `/resume`, which can override it'}
+        hold_retries: {type: boolean, description: 'Whether the retries of open executions wait for the resume too. By default they continue, and the response warns if one is pending'}
         reason: {type: string, maxLength: 500}
     ResumeRequest:
       type: object
@@ -5240,6 +5245,7 @@ components:
         action: {type: string, enum: [pause, resume, trigger, retry, cancel, delete, move]}
         reason: {type: string, maxLength: 500}
         by: {type: string, description: 'With `move`: the duration by which to postpone one-time jobs. A negative value moves them earlier', example: 1h}
+        hold_retries: {type: boolean, description: 'With `pause`: whether retries wait for the resume too, as for a single job'}
         ids:
           type: array
           maxItems: 1000

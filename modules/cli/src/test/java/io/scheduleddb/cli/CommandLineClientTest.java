@@ -60,7 +60,7 @@ class CommandLineClientTest extends CommandLineTest {
     assertEquals("job/-sexample.com\nb\n", out());
     String[] listed = out().split("\n");
     assertEquals(0, run("jobs", "pause", listed[0], listed[1]), this::err);
-    assertEquals("POST /jobs/-sexample.com/pause {}", requests.get(1));
+    assertEquals("POST /jobs/-sexample.com/pause {\"hold_retries\":true}", requests.get(1));
   }
 
   @Test

@@ -39,7 +39,7 @@ class RescheduleCommandTest extends CommandLineTest {
   void aDryRunOnlyReads() {
     responses.put(LIST, page("2026a", ""));
     assertEquals(0, run("cluster", "reschedule", "--dry-run"), this::err);
-    assertEquals(List.of(LIST), requests);
+    assertEquals(List.of(LIST, LIST), requests);
     assertEquals("1 job would be rescheduled with time zone data 2026f.\n", err());
   }
 
@@ -51,6 +51,7 @@ class RescheduleCommandTest extends CommandLineTest {
     assertEquals(1, run("cluster", "reschedule"));
     assertTrue(err().contains("scheduled with the newer 2027a"), this::err);
     assertEquals(List.of(LIST, LIST + "?cursor=c"), requests);
+    assertEquals(1, run("cluster", "reschedule", "--dry-run"));
     assertEquals(0, run("cluster", "reschedule", "--force"), this::err);
   }
 

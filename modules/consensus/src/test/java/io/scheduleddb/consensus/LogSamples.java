@@ -675,6 +675,7 @@ public final class LogSamples {
     all.put(
         "end-pause",
         new PauseCommand.EndPause(ID, TIME, Policies.Misfire.FIRE_ALL, "maintenance over"));
+    all.put("pause-job-holding", new PauseCommand.PauseJob(ID, null, List.of(), null, true));
     all.put("end-pause-least", new PauseCommand.EndPause(ID, null, null, null));
     all.put("pass-pause", new PauseCommand.PassPause(ID, List.of(TIME), TIME.plusSeconds(60)));
     JobCommand.DeleteJob delete = new JobCommand.DeleteJob(ID);

@@ -102,7 +102,7 @@ class RetryNowTest {
   void aJobShowsItsNextAttemptAndKeepsItsStatus() {
     failOnce();
     int limit = simulation.job("a").spec().retry().maxAttempts();
-    assertEquals(new PendingRetry(in(1_801).plusMillis(3), 1, limit), pending());
+    assertEquals(new PendingRetry(in(1_801).plusMillis(3), 1, limit, false), pending());
     assertEquals(JobStatus.IN_PROGRESS, simulation.job("a").status());
   }
 

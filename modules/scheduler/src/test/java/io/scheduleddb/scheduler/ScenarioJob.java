@@ -156,6 +156,10 @@ final class ScenarioJob {
     return refusal;
   }
 
+  void pauseHoldingRetries() {
+    request(it -> it.pauses().pause(id, null, null, true, null, ANY));
+  }
+
   void trigger(Policies.@Nullable Overlap overlap) {
     request(it -> it.jobs().trigger(id, overlap, null, null, ANY));
   }

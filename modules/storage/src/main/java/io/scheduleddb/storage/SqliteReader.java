@@ -231,6 +231,11 @@ record SqliteReader(SqliteJobStore store) implements JobStore.Reader {
   }
 
   @Override
+  public @Nullable String fingerprint(long number) {
+    return store.<@Nullable String>ask(session -> new JobTable(session).fingerprint(number));
+  }
+
+  @Override
   public @Nullable SlotEntry nextRetry(long job) {
     return store.<@Nullable SlotEntry>ask(session -> new SlotTable(session).nextRetry(job));
   }

@@ -42,6 +42,7 @@ import io.scheduleddb.web.endpoint.job.JobReadEndpoints;
 import io.scheduleddb.web.endpoint.job.JobReplaceEndpoints;
 import io.scheduleddb.web.endpoint.job.JobSchemaEndpoint;
 import io.scheduleddb.web.endpoint.job.JobWriteEndpoints;
+import io.scheduleddb.web.endpoint.job.RetryEndpoints;
 import io.scheduleddb.web.endpoint.job.TestCallEndpoints;
 import io.scheduleddb.web.http.Endpoint;
 import io.scheduleddb.web.http.QueryParameters;
@@ -82,7 +83,7 @@ final class Endpoints {
         Endpoint.post("/jobs/{id}/resume", Set.of(), JobControlEndpoints::resume),
         Endpoint.post("/jobs/{id}/trigger", Set.of(), JobControlEndpoints::trigger)
             .needing(Permission.TRIGGER),
-        Endpoint.post("/jobs/{id}/retry", Set.of(), DeliveryEndpoints::retryNow)
+        Endpoint.post("/jobs/{id}/retry", Set.of("dry_run"), RetryEndpoints::retryNow)
             .needing(Permission.TRIGGER),
         Endpoint.post("/jobs/{id}/backfill", Set.of("dry_run"), BackfillEndpoints::backfill)
             .needing(Permission.TRIGGER),

@@ -1,8 +1,9 @@
 // Sends the paged requests of a bulk action or its dry run, and reports their totals.
-import { request } from '../lib/api.js';
+import { post } from '../lib/api.js';
 import { count, plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
 import { toast } from './dialogs.js';
+import { pause } from './job-controls.js';
 
 /** A dry run stops counting here. */
 const MAX_COUNTED = 10_000;
@@ -24,7 +25,7 @@ const MAX_LISTED_REFUSALS = 3;
  * @property {Error} [error] a request failed, so the rest weren't sent
  */
 
-/** @type {(targets: Target[], body: object|undefined, dryRun: boolean) => Promise<Totals>} */
+/** @type {(targets: Target[], body: Record<string, unknown>|undefined, dryRun: boolean) => Promise<Totals>} */
 export async function send(targets, body, dryRun) {
   /** @type {Totals} */
   const totals =
@@ -38,7 +39,7 @@ export async function send(targets, body, dryRun) {
       let page;
       try {
         const url = `${path}${query({ ...filter, dry_run: dryRun, cursor })}`;
-        page = await request('POST', url, body && { ...body, ids });
+        page = await (body?.action === 'pause' ? pause : post)(url, body && { ...body, ids });
       } catch (error) {
         if (dryRun || totals.done === 0 || !(error instanceof Error)) {
           throw error;

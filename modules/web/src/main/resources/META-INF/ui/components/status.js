@@ -58,6 +58,9 @@ export function JobStatus({ job }) {
     return html`<${Status} of=${job.status} />`;
   }
   const attempt = `attempt ${(job.attempts_made ?? 0) + 1} of ${job.attempts_limit}`;
+  if (job.waiting_for === 'job_paused') {
+    return html`<${Status} of="paused" /> <span class="state wrap">${icon('retry')}Retry held, ${attempt}</span>`;
+  }
   // The time is in the past while the attempt is in flight, or is delayed by a queue or a pause.
   const when = Date.parse(job.next_attempt_at) > Date.now() ? 'next at' : 'due since';
   return html`

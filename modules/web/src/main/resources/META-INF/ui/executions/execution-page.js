@@ -3,6 +3,7 @@ import { html, useState } from '../standalone.module.js';
 import { ActionButton, CopyButton } from '../components/controls.js';
 import { facts, muted } from '../components/data.js';
 import { confirmAction, toast } from '../components/dialogs.js';
+import { retryNow } from '../components/job-controls.js';
 import { titleOf } from '../components/job-summary.js';
 import { loaded, Page, Panel } from '../components/page.js';
 import { stateOf, Status } from '../components/status.js';
@@ -10,7 +11,7 @@ import { DependencyGraph } from '../jobs/dependency-graph.js';
 import { loadExplanation } from '../jobs/explain.js';
 import { post } from '../lib/api.js';
 import { dateTime, inLocalTime, readableLimits, relative } from '../lib/format.js';
-import { executionPath, jobLink, jobPath, query, queuePath } from '../lib/links.js';
+import { executionPath, jobLink, query, queuePath } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
 import { Waterfall } from '../waterfall/waterfall.js';
 import { AttemptDetails, traceOf } from './attempts.js';
@@ -98,7 +99,7 @@ function Actions({ execution, steps, can, onChange }) {
   const hasFailed = outcome && outcome !== 'completed';
   const openChildren = steps.reduce((sum, step) => sum + (step.done ? 0 : step.open ?? 0), 0);
   const retry = async () => {
-    await post(`${jobPath(id)}/retry`).finally(onChange);
+    await retryNow(id, can).finally(onChange);
     toast('The retry was started.');
   };
   const wake = () => confirmWake(execution, onChange);

@@ -46,8 +46,10 @@ export const confirmWake = (execution, onChange) => confirmAction({
   text: 'The handler continues early. This ends all sleeps of all of the job\'s executions.',
   action: 'End sleep',
   run: async () => {
-    await post(pathOf(execution, `${jobPath(execution.job_id)}/retry`)).finally(onChange);
-    toast('The sleep was ended.');
+    const job = await post(pathOf(execution, `${jobPath(execution.job_id)}/retry`)).finally(onChange);
+    toast(job.retrying && !job.sleep_ended
+      ? 'The job had a pending retry, which was started instead. No sleep was ended.'
+      : 'The sleep was ended.');
   },
 });
 

@@ -2,6 +2,7 @@
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { confirmAction, toast } from '../components/dialogs.js';
+import { pause, retryNow } from '../components/job-controls.js';
 import { loadSteps } from '../executions/execution-api.js';
 import { confirmRedelivery } from '../executions/redelivery.js';
 import { validJson } from '../forms/field-values.js';
@@ -98,11 +99,13 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
   const path = jobPath(job.id);
   const isChild = job.child_key !== undefined;
   const active = hasOpen || !FINAL_STATUSES.includes(job.status);
-  /** @type {(action: string, result: string, body?: string) => Promise<void>} */
-  const send = async (action, result, body) => {
-    await post(`${path}/${action}`, body).finally(onChange);
+  /** @type {(sent: Promise<unknown>, result: string) => Promise<void>} */
+  const report = async (sent, result) => {
+    await sent.finally(onChange);
     toast(`${name}: ${result}.`);
   };
+  /** @type {(action: string, result: string, body?: string) => Promise<void>} */
+  const send = (action, result, body) => report(post(`${path}/${action}`, body), result);
   /** @type {(label: string, run: () => Promise<void>) => View} */
   const button = (label, run) => html`<${ActionButton} run=${run}>${label}<//>`;
   const trigger = async () => {
@@ -141,10 +144,12 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
   // Triggering a retrying or failed job would add a second execution. A retry or redelivery keeps its ID.
   const repair = job.type === 'one_time' && !active && failure && html`
     <${ActionButton} class="first" run=${() => confirmRedelivery(failure, onChange)}>Redeliver<//>`;
-  const run = job.retrying ? button('Retry now', () => send('retry', 'retry started')) : button('Run now', trigger);
+  const run = job.retrying
+    ? button('Retry now', () => report(retryNow(job.id, can), 'retry started'))
+    : button('Run now', trigger);
   const toggle = job.status === 'paused'
     ? button('Resume', () => send('resume', 'resumed'))
-    : button('Pause', () => send('pause', 'paused'));
+    : button('Pause', () => report(pause(`${path}/pause`), 'paused'));
   return html`
     ${can.trigger && job.status !== 'cancelled' && html`
       ${repair || ((job.retrying || !isChild) && run)}

@@ -94,6 +94,13 @@ final class CopiedJobsTest {
   }
 
   @Test
+  void anEarlierClientCanCompareAndCopyAJobWithAHeldRetry() {
+    http.report(200, worker.start("a", ""), "fail", "{'retry_after':'1h'}");
+    worker.post("/jobs/a/pause", "{'hold_retries':true}");
+    assertComparesAndCopies("retrying");
+  }
+
+  @Test
   void anEarlierClientCanCompareAndCopyAJobWithAHealth() {
     http.send(201, "PUT", "/jobs/a", "{'interval':'1h','queue':'q','handler':'h'}");
     JsonObject job = editable(http.get("/jobs/a")).build();

@@ -38,6 +38,14 @@ public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) 
   public static final ExecutionNote<NoteType.PausedCall> PAUSED =
       declare("!paused", NoteType.PAUSED_CALL, Lifetime.DELIVERY);
 
+  /// Its job's pause holds the retries that have a higher attempt number than this.
+  public static final ExecutionNote<Integer> RETRIES_HELD_AFTER =
+      declare("!retryhold", NoteType.INTEGER, Lifetime.DELIVERY);
+
+  /// A pause has held its retries, so another execution of its job may have started meanwhile.
+  public static final ExecutionNote<Boolean> RETRY_WAS_HELD =
+      declare("!retryheld", NoteType.FLAG, Lifetime.DELIVERY);
+
   /// A call may have been made before a pause held it.
   public static final ExecutionNote<Boolean> TRIED =
       declare("!tried", NoteType.FLAG, Lifetime.DELIVERY);

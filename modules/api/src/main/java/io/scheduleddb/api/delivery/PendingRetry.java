@@ -11,4 +11,6 @@ import java.time.Instant;
 /// @param attemptsLimit the job's `max_attempts`, or `attemptsMade + 1` if that is higher. The
 ///   attempts can exceed `max_attempts` because a 429 response with `Retry-After` doesn't count
 ///   toward that limit
-public record PendingRetry(Instant nextAttemptAt, int attemptsMade, int attemptsLimit) {}
+/// @param isHeld whether the attempt also waits for its job to be resumed
+public record PendingRetry(
+    Instant nextAttemptAt, int attemptsMade, int attemptsLimit, boolean isHeld) {}

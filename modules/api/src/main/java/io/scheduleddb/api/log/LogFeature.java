@@ -155,6 +155,9 @@ public enum LogFeature {
   /// budget.
   CHECKED_REPLAY(VERSION_1_4),
 
+  /// The idempotency key of a "retry now" records whether it has ended a sleep.
+  RECORDED_SLEEP_ENDS(VERSION_1_4),
+
   /// A create makes its own room at `max_jobs`, so the leader needn't keep any in advance.
   ROOM_ON_DEMAND(VERSION_1_4),
 

@@ -20,10 +20,22 @@ public sealed interface PauseCommand extends Command {
   /// already started continues. `inFlight` is as in [JobCommand.CancelJob].
   ///
   /// @param pause when and how the job resumes automatically; null to wait for a user
-  record PauseJob(JobId id, @Nullable String reason, List<Instant> inFlight, @Nullable Pause pause)
+  /// @param holdsRetries whether the retries of the open executions wait for the resume
+  record PauseJob(
+      JobId id,
+      @Nullable String reason,
+      List<Instant> inFlight,
+      @Nullable Pause pause,
+      boolean holdsRetries)
       implements PauseCommand, ClientCommand<Reply.Changed> {
     public PauseJob {
       inFlight = List.copyOf(inFlight);
+    }
+
+    /// Creates a pause during which retries continue.
+    public PauseJob(
+        JobId id, @Nullable String reason, List<Instant> inFlight, @Nullable Pause pause) {
+      this(id, reason, inFlight, pause, false);
     }
 
     /// Creates a pause that lasts until a user resumes the job.
@@ -75,12 +87,16 @@ public sealed interface PauseCommand extends Command {
             CommandType.define(4, PauseJob.class)
                 .write(Types::writePause)
                 .read(Types::readPause)
-                .since(it -> it.pause() == null ? FIRST : VERSION_0_1)
+                .since(it ->
+                    it.holdsRetries()
+                        ? LogFormat.VERSION_1_4
+                        : it.pause() == null ? FIRST : VERSION_0_1)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
                     (it, calls) ->
-                        new PauseJob(it.id(), it.reason(), calls.of(it.id()), it.pause()))
+                        new PauseJob(
+                            it.id(), it.reason(), calls.of(it.id()), it.pause(), it.holdsRetries()))
                 .exemptFromStorageLimits()
                 .advancesNoJob(),
             CommandType.define(5, ResumeJob.class)
@@ -178,12 +194,13 @@ public sealed interface PauseCommand extends Command {
         out.maybeTime(5, end.until());
         out.maybeConstant(6, end.misfire(), ProtoEnums.MISFIRE);
       }
+      out.flag(7, pause.holdsRetries());
     }
 
     private static PauseJob readPause(ProtoFields in) {
       Instant until = in.maybeTime(5);
       Pause end = until == null ? null : new Pause(until, in.maybeConstant(6, ProtoEnums.MISFIRE));
-      return new PauseJob(new JobId(in.text(1)), in.maybeText(2), in.times(3), end);
+      return new PauseJob(new JobId(in.text(1)), in.maybeText(2), in.times(3), end, in.flag(7));
     }
   }
 }

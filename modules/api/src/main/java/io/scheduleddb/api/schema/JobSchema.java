@@ -67,6 +67,7 @@ public final class JobSchema {
           "sleeping",
           "waiting_for",
           "resumes_at",
+          "sleep_ended",
           "attempts_made",
           "child_key",
           "attempts_limit",

@@ -10,6 +10,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.step.ParentLink;
@@ -48,6 +49,19 @@ public interface ExecutionService {
   /// Like [#countOpen], for the outcomes of the filter.
   OverviewService.Matches countFinished(
       HistoryEntry.Filter filter, int limit, BooleanSupplier hasTime);
+
+  /// What "retry now" does to a job.
+  enum RetryEffect {
+    STARTS_RETRY,
+    ENDS_SLEEP
+  }
+
+  /// Returns the effect that "retry now" would have on a job that the caller may read, or throws
+  /// its refusal. For a key that was used before, returns the effect of that request.
+  RetryEffect previewRetry(Job job, boolean keepsSleeps, @Nullable IdempotencyKey key);
+
+  /// Throws the refusal that a trigger of a job that the caller may read would get.
+  void previewTrigger(Job job);
 
   /// Returns the suspension that ends first, if a job has sleeping executions and no running one.
   ExecutionProgress.@Nullable Suspended sleep(Job job);

@@ -128,6 +128,10 @@ public interface JobService {
   /// Returns the job's next retry from the local store, or null if it isn't retrying.
   @Nullable PendingRetry pendingRetry(Job job);
 
+  /// Returns the job that a create would find under its ID on this node, or null. Throws the
+  /// refusal of the create if the ID belongs to a different job.
+  Reply.@Nullable Stored previewSameId(JobDraft draft);
+
   /// Returns the job's health. Returns null if it has none, and until all nodes are upgraded,
   /// because those before release 1.4 reject a copy of a job that has the field.
   @Nullable JobHealth health(Job job);

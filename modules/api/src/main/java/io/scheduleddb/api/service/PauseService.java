@@ -16,12 +16,24 @@ public interface PauseService {
   /// @param until when the job resumes automatically; null to wait for a user
   /// @param misfire the policy for scheduled times during the pause, unless the resume request
   ///   overrides it; null for the default of [#resume]
+  /// @param holdsRetries whether the retries of its open executions wait for the resume too
   Job pause(
       JobId id,
       @Nullable Instant until,
       @Nullable Misfire misfire,
+      boolean holdsRetries,
       @Nullable String reason,
       Precondition expected);
+
+  /// Pauses a job without holding its retries.
+  default Job pause(
+      JobId id,
+      @Nullable Instant until,
+      @Nullable Misfire misfire,
+      @Nullable String reason,
+      Precondition expected) {
+    return pause(id, until, misfire, false, reason, expected);
+  }
 
   /// Resumes a paused job.
   ///

@@ -358,6 +358,9 @@ public interface JobStore extends AutoCloseable {
     /// Like [#hasOpenExecutionBefore], for at least `count` executions.
     boolean hasOpenExecutionsBefore(long job, Instant due, int count);
 
+    /// See [Writer#fingerprint].
+    @Nullable String fingerprint(long number);
+
     /// Returns whether a redelivery or backfill must wait at `now`. It waits for any scheduled or
     /// triggered execution that is due, and for any earlier redelivery or backfill that isn't
     /// parked or queued.

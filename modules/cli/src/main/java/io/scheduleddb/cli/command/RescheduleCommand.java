@@ -53,7 +53,7 @@ final class RescheduleCommand {
 
   private int run() {
     boolean dryRun = invocation.has(DRY_RUN);
-    if (!dryRun && !invocation.has(FORCE)) {
+    if (!invocation.has(FORCE)) {
       forEachJob(false, this::requireCurrentData);
     }
     try (ResultPrinter printer = invocation.printer(JOBS)) {
@@ -67,7 +67,7 @@ final class RescheduleCommand {
           });
     }
     summarize(dryRun);
-    return dryRun || moved == listed ? 0 : CliException.REFUSED;
+    return (dryRun ? unknownZone == 0 : moved == listed) ? 0 : CliException.REFUSED;
   }
 
   /// Passes each affected job to `action`. A page can be empty even if more pages follow, because

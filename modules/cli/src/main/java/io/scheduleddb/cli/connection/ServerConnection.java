@@ -73,6 +73,11 @@ public final class ServerConnection implements AutoCloseable {
     warnings.ignore(prefix);
   }
 
+  /// Reports a warning about the server, once per command.
+  public void warn(String text) {
+    warnings.report(text);
+  }
+
   /// Rewrites the messages of errors that concern fields.
   public void onFieldError(UnaryOperator<String> rewrite) {
     fieldErrors = rewrite;

@@ -35,7 +35,7 @@ final class ServerWarnings {
         .forEach(this::report);
   }
 
-  private void report(String text) {
+  synchronized void report(String text) {
     if (reported.size() <= MAX_REPORTED && reported.add(text)) {
       sink.accept(reported.size() > MAX_REPORTED ? "further warnings are omitted" : text);
     }

@@ -69,11 +69,15 @@ public final class JobChangeCommands {
                 "scheduled-db jobs trigger nightly-report",
                 "scheduled-db jobs trigger reindex --payload @customer.json --wait")
             .runsAgainstServer(invocation -> run(Change.TRIGGER, invocation)),
-        selecting(Change.RETRY, "Start pending retries now, with the same execution ID.")
+        selecting(
+                Change.RETRY,
+                "Start pending retries now. A job given by ID that has none ends its sleeps.")
             .examples("scheduled-db jobs retry invoice-42", "scheduled-db jobs retry --retrying")
             .runsAgainstServer(invocation -> run(Change.RETRY, invocation)),
         BackfillCommand.command(),
-        command(Change.PAUSE, "Pause jobs. They make no calls until they are resumed.")
+        command(
+                Change.PAUSE,
+                "Pause jobs. They start no executions or retries until they are resumed.")
             .option("--until", "TIME", "resume automatically at this time, or after this duration")
             .examples(
                 "scheduled-db jobs pause nightly-report --until 2h --reason maintenance",
@@ -134,7 +138,7 @@ public final class JobChangeCommands {
       throw CliException.usage("--payload and --wait require exactly one job ID");
     }
     if (invocation.has("--dry-run")) {
-      return count(change, ids, invocation);
+      return preview(change, ids, invocation);
     }
     if (waits) {
       TriggerAndWait waiter = new TriggerAndWait(invocation);
@@ -162,9 +166,21 @@ public final class JobChangeCommands {
     return ids;
   }
 
-  private static int count(Change change, List<String> ids, Invocation invocation) {
+  /// Previews a command. Without a filter, retries and moves have other rules than a bulk action.
+  private static int preview(Change change, List<String> ids, Invocation invocation) {
+    if (invocation.has("--until")) {
+      var _ = TimeArgument.future(invocation.required("--until"), invocation);
+    }
+    if (invocation.has("--payload")) {
+      var _ = JobFlags.payload(invocation.required("--payload"), invocation);
+    }
+    boolean hasOwnRules =
+        change == Change.RETRY || (change == Change.MOVE && !invocation.has("--reason"));
+    if (hasOwnRules && !ids.isEmpty()) {
+      return each(change, ids, invocation);
+    }
     try {
-      bulk(change, ids, invocation);
+      return bulk(change, ids, invocation);
     } catch (RefusedException e) {
       // Release 1.0 has no dry run for bulk actions, so the CLI can only count the matching jobs.
       if (!e.concerns("?dry_run")) {
@@ -186,8 +202,10 @@ public final class JobChangeCommands {
             .progress("Jobs " + change.done, started - 1L - refusals.size(), ids.size());
       }
       try {
-        one(change, id, invocation);
-        invocation.terminal().out().println("job/" + id + " " + change.done);
+        String tense = invocation.has("--dry-run") ? " would be " : " ";
+        String result =
+            one(change, id, invocation) ? ": sleep" + tense + "ended" : tense + change.done;
+        invocation.terminal().out().println("job/" + id + result);
       } catch (RefusedException e) {
         refusals.put(id, e.detail());
       }
@@ -196,10 +214,11 @@ public final class JobChangeCommands {
     return refusals.isEmpty() ? 0 : CliException.REFUSED;
   }
 
-  private static void one(Change change, String id, Invocation invocation) {
+  /// Changes one job, and returns whether that ends a sleep.
+  private static boolean one(Change change, String id, Invocation invocation) {
     if (change.logsReason() && invocation.has("--reason")) {
       oneWithLoggedReason(change, id, invocation);
-      return;
+      return false;
     }
     JsonObjectBuilder body = JsonDocuments.JSON.createObjectBuilder();
     add(body, "reason", invocation.option("--reason"));
@@ -209,11 +228,15 @@ public final class JobChangeCommands {
       case PAUSE -> {
         String until = invocation.option("--until");
         add(body, "until", until == null ? null : TimeArgument.future(until, invocation));
-        post(id, change, body, invocation);
+        PauseRequest.send(RequestUrl.of("jobs", id, change.verb), body.build(), invocation);
       }
       case TRIGGER -> trigger(id, invocation);
-      case RETRY, RESUME, CANCEL -> post(id, change, body, invocation);
+      case RETRY -> {
+        return RetryRequest.send(id, invocation);
+      }
+      case RESUME, CANCEL -> post(id, change, body, invocation);
     }
+    return false;
   }
 
   private static JsonObject trigger(String id, Invocation invocation) {
@@ -307,6 +330,9 @@ public final class JobChangeCommands {
   /// Sends one bulk request. The server ignores idempotency keys on this route.
   private static JsonObject sendBulk(
       Change change, RequestUrl url, JsonObject body, Invocation invocation) {
+    if (change == Change.PAUSE) {
+      return PauseRequest.send(url, body, invocation);
+    }
     return change.isIdempotent() || invocation.has("--dry-run")
         ? invocation.server().send("POST", url, body).body()
         : invocation.server().postOnce(url, body).body();

@@ -81,7 +81,8 @@ final class JobListing {
   }
 
   private static String next(JsonObject job, Instant now) {
-    return JsonFields.isTrue(job, "paused") && !JsonFields.isTrue(job, "retrying")
+    return JsonFields.isTrue(job, "paused")
+            && (!JsonFields.isTrue(job, "retrying") || PendingRetryText.isHeld(job))
         ? ""
         : TimeText.until(now, nextCall(job));
   }

@@ -1,6 +1,7 @@
 package io.scheduleddb.cli.job;
 
 import io.scheduleddb.api.DurationParser;
+import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.invocation.Invocation;
@@ -24,9 +25,13 @@ final class JobMove {
     ServerResponse job = invocation.server().get(RequestUrl.of("jobs", id));
     Instant due = JsonFields.instant(job.body(), "next_due");
     if (due == null || !isMovable(job.body(), due, invocation)) {
-      throw new CliException(
-          CliException.REFUSED,
-          "job/" + id + ": only a one-time job that isn't due yet can be moved");
+      throw RefusedException.conflict("only a one-time job that isn't due yet can be moved");
+    }
+    if (job.body().containsKey("child_key")) {
+      throw RefusedException.conflict("a child job can't be moved");
+    }
+    if (invocation.has("--dry-run")) {
+      return;
     }
     Instant moved = earlier ? due.minus(by) : due.plus(by);
     invocation

@@ -17,20 +17,33 @@ final class PendingRetryText {
       return status + " (sleeping)";
     }
     return JsonFields.isTrue(job, "retrying")
-        ? "%s (retrying %d/%d)"
-            .formatted(status, nextAttempt(job), JsonFields.number(job, "attempts_limit"))
+        ? "%s (%s %d/%d)"
+            .formatted(
+                status,
+                isHeld(job) ? "holding retry" : "retrying",
+                nextAttempt(job),
+                JsonFields.number(job, "attempts_limit"))
         : status;
   }
 
   /// Returns the number and time of the next attempt, or an empty string if there is none.
   static String describe(JsonObject job, Terminal terminal) {
     return JsonFields.isTrue(job, "retrying")
-        ? "attempt %d of %d at %s"
+        ? "attempt %d of %d %s"
             .formatted(
                 nextAttempt(job),
                 JsonFields.number(job, "attempts_limit"),
-                TimeText.local(JsonFields.instant(job, "next_attempt_at"), terminal.zone()))
+                isHeld(job)
+                    ? "is held until the job is resumed"
+                    : "at "
+                        + TimeText.local(
+                            JsonFields.instant(job, "next_attempt_at"), terminal.zone()))
         : "";
+  }
+
+  /// Returns whether the job's pause holds its retry.
+  static boolean isHeld(JsonObject job) {
+    return JsonFields.text(job, "waiting_for").equals("job_paused");
   }
 
   private static long nextAttempt(JsonObject job) {

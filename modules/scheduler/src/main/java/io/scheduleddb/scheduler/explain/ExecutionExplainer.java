@@ -26,6 +26,7 @@ import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.OverlapRules;
+import io.scheduleddb.scheduler.policy.PauseRules;
 import io.scheduleddb.scheduler.policy.Reservations;
 import java.time.Instant;
 import java.util.List;
@@ -176,6 +177,12 @@ public final class ExecutionExplainer {
     }
     boolean deliveriesPaused =
         !calls.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
+    if (PauseRules.holdsRetry(job, entry, reader.notes())
+        && !calls.isInFlight(job.id(), entry.due())) {
+      String text = "attempt " + entry.attempt() + " is held until the job is resumed";
+      reasons.add(withJobReason(Code.PAUSED, text, job).with("attempt", entry.attempt()));
+      return Verdict.OPEN;
+    }
     if (entry.state() == PARKED || entry.state() == HELD) {
       boolean held = job.status() == JobStatus.PAUSED;
       reasons.add(

@@ -315,7 +315,7 @@ public final class DispatchRules {
             && !entry.cause().origin().isRedeliveryOrBackfill()
             && OverlapRules.waitsInMemory(entry, job)
         ? overlaps.afterLater(entry, job, now)
-        : new DispatchDecision.Deliver();
+        : overlaps.retryAfterPause(entry, job, ticket != null, now);
   }
 
   /// Decides on a first attempt by applying the misfire policy and then the overlap policy.

@@ -142,6 +142,27 @@ public final class OverlapRules {
         : new DispatchDecision.Wait();
   }
 
+  /// Makes a retry wait while another execution is running, if a pause has let both start.
+  ///
+  /// @param hasTicket whether it may hold a key or capacity that a queued or suspended execution
+  ///   needs, in which case it waits only for calls
+  DispatchDecision retryAfterPause(SlotEntry entry, Job job, boolean hasTicket, Instant now) {
+    if (!job.spec().schedule().recurring()
+        || entry.cause().origin().isRedeliveryOrBackfill()
+        || entry.cause().overlapOr(job.spec().policies().overlap()) == Overlap.ALLOW
+        || calls.isInFlight(job.id(), entry.due())
+        || !PauseRules.mayBeOutOfOrder(entry, reader.notes())) {
+      return new DispatchDecision.Deliver();
+    }
+    OpenExecutions open = OpenExecutions.of(reader, entry.job()).regular();
+    if (calls.dues(job.id()).stream().anyMatch(due -> !open.at(due).isEmpty())) {
+      return new DispatchDecision.Later(now.plus(OneTimeOverlapRules.POLL));
+    }
+    return hasTicket || open.in(QUEUED, LEASED).isEmpty()
+        ? new DispatchDecision.Deliver()
+        : new DispatchDecision.Wait();
+  }
+
   private OpenExecutions earlier(SlotEntry entry) {
     return OpenExecutions.of(reader, entry.job()).before(entry.due());
   }

@@ -1,5 +1,8 @@
 package io.scheduleddb.scheduler.service;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
+
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -22,7 +25,7 @@ final class PendingRetries {
     }
     int made = ShutdownReturns.countedAttempt(reader.notes(), entry) - 1;
     int limit = Math.max(job.spec().retry().maxAttempts(), made + 1);
-    return new PendingRetry(backoffEnd(job, entry, reader), made, limit);
+    return new PendingRetry(backoffEnd(job, entry, reader), made, limit, entry.state() == HELD);
   }
 
   /// Returns when the backoff of a retry ends. The start time of a queued or parked entry is only a
@@ -30,6 +33,10 @@ final class PendingRetries {
   private static Instant backoffEnd(Job job, SlotEntry entry, JobStore.Reader reader) {
     if (entry.state() instanceof Timed) {
       return entry.at();
+    }
+    Instant beforePause = reader.notes().note(entry.job(), entry.due(), ExecutionNote.NOT_BEFORE);
+    if (beforePause != null) {
+      return beforePause;
     }
     QueueTicket ticket =
         reader.queues().standing(job.spec().placement(), job.number(), entry.due()).ticket();

@@ -7,9 +7,11 @@ import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
 import io.scheduleddb.scheduler.policy.ParentRules;
-import io.scheduleddb.scheduler.statemachine.UniqueJobs;
+import io.scheduleddb.scheduler.statemachine.ConflictForecast;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 
 /// Chooses the finished executions that one bulk redelivery takes. It lasts for one request.
@@ -17,6 +19,7 @@ final class RedeliverySelection {
   private final JobStore.Reader reader;
   private final Instant now;
   private final Set<Long> oneTimeJobs = new HashSet<>();
+  private final Map<String, Long> keyHolders = new HashMap<>();
   private int superseded;
   private int paused;
 
@@ -28,15 +31,19 @@ final class RedeliverySelection {
   /// Returns whether an execution is taken. Executions must be offered newest first.
   boolean offer(long number, Execution execution) {
     Job job = reader.job(number);
+    ConflictForecast forecast = new ConflictForecast(reader, now);
     if (job == null
         || job.status() == JobStatus.CANCELLED
         || execution.due().isAfter(now)
-        || hasLostUniqueKey(job)) {
+        || !forecast.canRedeliverInBulk(job, execution)) {
       return false;
     }
     if (isSuperseded(job, execution)
         || (!job.spec().schedule().recurring() && !oneTimeJobs.add(number))) {
       superseded++;
+      return false;
+    }
+    if (!takesUniqueKey(job)) {
       return false;
     }
     if (job.status() == JobStatus.PAUSED) {
@@ -45,11 +52,12 @@ final class RedeliverySelection {
     return true;
   }
 
-  private boolean hasLostUniqueKey(Job job) {
+  /// Of several finished jobs with one key, the first that is redelivered takes it.
+  private boolean takesUniqueKey(Job job) {
     Uniqueness unique = job.spec().policies().unique();
-    Job holder =
-        unique == null ? null : UniqueJobs.holder(job.id().namespace(), unique.key(), reader, now);
-    return holder != null && holder.number() != job.number();
+    return unique == null
+        || keyHolders.computeIfAbsent(job.id().namespace() + "/" + unique.key(), _ -> job.number())
+            == job.number();
   }
 
   private boolean isSuperseded(Job job, Execution execution) {

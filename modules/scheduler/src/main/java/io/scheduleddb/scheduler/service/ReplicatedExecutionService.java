@@ -15,9 +15,11 @@ import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
@@ -39,6 +41,8 @@ import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
+import io.scheduleddb.scheduler.statemachine.ConflictForecast;
+import io.scheduleddb.scheduler.statemachine.RetryForecast;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.tracing.AttemptTraces;
 import java.time.Duration;
@@ -111,6 +115,11 @@ public record ReplicatedExecutionService(
     if (!(job.spec().target() instanceof Target.Worker) || log.isKnownToLack(LogFeature.PASSES)) {
       return null;
     }
+    // A job has one `waiting_for`, and a held retry takes precedence.
+    SlotEntry retry = job.status() == JobStatus.PAUSED ? reader().nextRetry(job.number()) : null;
+    if (retry != null && retry.state() == ExecutionState.Untimed.HELD) {
+      return null;
+    }
     List<ExecutionProgress> leased =
         OpenExecutions.of(reader(), job.number()).in(ExecutionState.Untimed.LEASED).stream()
             .limit(MAX_EXAMINED_SLEEPERS)
@@ -123,6 +132,20 @@ public record ReplicatedExecutionService(
             .map(ExecutionProgress.Suspended.class::cast)
             .min(Comparator.comparing(ExecutionProgress.Suspended::until))
             .orElse(null);
+  }
+
+  @Override
+  public RetryEffect previewRetry(Job job, boolean keepsSleeps, @Nullable IdempotencyKey key) {
+    JobStore.KeyUse use = key == null ? null : reader().idempotencyKey(key.value());
+    if (use != null) {
+      return use.due() == null ? RetryEffect.STARTS_RETRY : RetryEffect.ENDS_SLEEP;
+    }
+    return new RetryForecast(rules()).of(job, keepsSleeps);
+  }
+
+  @Override
+  public void previewTrigger(Job job) {
+    new ConflictForecast(reader(), clock.instant()).checkTrigger(job);
   }
 
   @Override

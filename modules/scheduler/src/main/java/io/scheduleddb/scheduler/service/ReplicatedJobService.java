@@ -48,6 +48,7 @@ import io.scheduleddb.scheduler.policy.FollowingExecutions;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.RetrySummary;
 import io.scheduleddb.scheduler.policy.UnknownZones;
+import io.scheduleddb.scheduler.statemachine.ConflictForecast;
 import io.scheduleddb.scheduler.statemachine.UniqueJobs;
 import java.time.Duration;
 import java.time.Instant;
@@ -311,6 +312,9 @@ public final class ReplicatedJobService implements JobService {
 
   private Preview previewChange(
       JobCommand.CreateJob job, @Nullable Job stored, boolean hasEnded, int count) {
+    if (stored != null) {
+      new ConflictForecast(reader, clock.instant()).checkReplacement(stored, job.spec());
+    }
     if (!job.spec().schedule().hasInstants()) {
       return previewWithoutInstants(job.spec(), stored);
     }
@@ -433,6 +437,14 @@ public final class ReplicatedJobService implements JobService {
     return use != null && key.fingerprint().equals(use.fingerprint())
         ? reader.job(use.job())
         : null;
+  }
+
+  @Override
+  public Reply.@Nullable Stored previewSameId(JobDraft draft) {
+    JobId id = draft.id();
+    return id == null || reader.job(id) == null
+        ? null
+        : new ConflictForecast(reader, clock.instant()).sameId(command(draft));
   }
 
   @Override

@@ -30,6 +30,7 @@ public record ReplicatedPauseService(
       JobId id,
       @Nullable Instant until,
       @Nullable Misfire misfire,
+      boolean holdsRetries,
       @Nullable String reason,
       Precondition expected) {
     if (until != null && !until.isAfter(clock.instant())) {
@@ -41,7 +42,7 @@ public record ReplicatedPauseService(
             : new Pause(until == null ? Pause.OPEN : until, misfire);
     return changed(
         commandClient.submit(
-            id, expected, new PauseCommand.PauseJob(id, reason, List.of(), pause)));
+            id, expected, new PauseCommand.PauseJob(id, reason, List.of(), pause, holdsRetries)));
   }
 
   /// Returns the changed job. The reply omits the job's spec, so this reads it from the store.

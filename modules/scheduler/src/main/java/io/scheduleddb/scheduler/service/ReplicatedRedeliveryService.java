@@ -22,6 +22,7 @@ import io.scheduleddb.scheduler.policy.Descendants;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.search.DueSource;
+import io.scheduleddb.scheduler.statemachine.ConflictForecast;
 import io.scheduleddb.scheduler.statemachine.EarlyPurgeTransitions;
 import io.scheduleddb.scheduler.statemachine.RedeliveryTransitions;
 import java.time.Instant;
@@ -190,10 +191,11 @@ public record ReplicatedRedeliveryService(
         commandClient.reader().entries(job.number()).stream()
             .map(SlotEntry::due)
             .collect(Collectors.toSet());
+    ConflictForecast forecast = new ConflictForecast(commandClient.reader(), clock.instant());
     Instant purgedThrough = commandClient.reader().earlyPurge().purgedThrough(id);
     List<Instant> taken =
         span.times.stream()
-            .filter(due -> !open.contains(due))
+            .filter(due -> !open.contains(due) && forecast.canRepeat(job, due))
             .filter(due ->
                 RedeliveryTransitions.isMissing(
                     job,

@@ -127,5 +127,6 @@ final class AttemptTransitions {
     context.executions().restore(job, entry, entry.attempt() + 1, new Timed(at));
     OneTimeOverlapTransitions.startNext(job, context);
     ExecutionTransitions.markInProgress(job, context);
+    HeldRetries.retryStored(job, entry.due(), context);
   }
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.Problem;
@@ -246,6 +247,16 @@ final class LeaseReportTransitions {
     if (retry == null) {
       return new ReportResult.Accepted(
           true, context.writer().outcome(lease.job(), lease.due()), null);
+    }
+    if (retry.state() == HELD) {
+      if (place != null) {
+        // It has left its queue, so it keeps the requested delay itself.
+        context.putNote(
+            retry,
+            ExecutionNote.NOT_BEFORE,
+            context.now().plus(Objects.requireNonNull(fail.retryAfter())));
+      }
+      return new ReportResult.Accepted(true, null, context.note(retry, ExecutionNote.NOT_BEFORE));
     }
     if (place == null) {
       return new ReportResult.Accepted(true, null, retry.at());

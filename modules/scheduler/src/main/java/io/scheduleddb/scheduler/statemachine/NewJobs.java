@@ -124,11 +124,13 @@ final class NewJobs {
     if (holder != null && (job == null || job.number() == holder.number())) {
       return Reply.Stored.found(holder, Reply.Match.UNIQUE_KEY);
     }
-    return job == null ? null : sameIdReply(create, job, context);
+    return job == null
+        ? null
+        : sameIdReply(create, job, context.writer().fingerprint(job.number()));
   }
 
-  private static Reply sameIdReply(JobCommand.CreateJob create, Job job, ApplyContext context) {
-    String stored = context.writer().fingerprint(job.number());
+  /// Returns the reply to a create with the ID of `job`, whose fingerprint is `stored`.
+  static Reply sameIdReply(JobCommand.CreateJob create, Job job, @Nullable String stored) {
     IdOrigin origin = IdOrigin.of(stored);
     return stored != null
             && origin != IdOrigin.SERVER

@@ -54,6 +54,9 @@ final class PauseTransitions {
       if (!UnknownZones.isAutomatic(pause)) {
         PausedWaits.hold(job, context);
       }
+      if (pause.holdsRetries()) {
+        HeldRetries.begin(job, pause.inFlight(), context);
+      }
     }
     HealthRecord health = job.healthRecord().restarted();
     if (!wasRunning && Objects.equals(job.pause(), pause.pause())) {
@@ -115,6 +118,7 @@ final class PauseTransitions {
     }
     PausedExecutions.resume(after, context);
     PausedWaits.release(after, context);
+    HeldRetries.end(after, context);
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryPacing.fill(after, context);
     // The job's calendars may have changed during the pause, which can move or remove its next
@@ -191,6 +195,7 @@ final class PauseTransitions {
     }
     PausedExecutions.resume(after, context);
     PausedWaits.release(after, context);
+    HeldRetries.end(after, context);
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryPacing.fill(after, context);
     return new Reply.Changed(after);

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Invariant: while a job is paused, each of its executions has started, was triggered during the
 /// pause, or can't start. No other transition therefore has to check for a pause, except for the
-/// [PausedWaits] of executions that have started.
+/// [PausedWaits] and [HeldRetries] of executions that have started.
 ///
 /// An execution whose first call may be in flight keeps its start time, and gets a note. If that
 /// call is never recorded, the dispatcher passes the execution to [#stop] instead of calling it. By
@@ -111,6 +111,11 @@ final class PausedExecutions {
     if (!PauseRules.stops(job, entry, context.notes())) {
       return false;
     }
+    if (!entry.isFirst()) {
+      hold(job, entry, context);
+      startWaiting(job, context);
+      return true;
+    }
     // The dispatcher ends an at-most-once execution that may have been called.
     boolean wasTried =
         job.spec().policies().delivery() != Guarantee.AT_MOST_ONCE
@@ -132,7 +137,7 @@ final class PausedExecutions {
   }
 
   /// An execution that was triggered during the pause may have waited for the one that was held.
-  private static void startWaiting(Job job, ApplyContext context) {
+  static void startWaiting(Job job, ApplyContext context) {
     ParkedExecutions.startParked(job.number(), context);
     OneTimeOverlapTransitions.startNext(job, context);
   }
@@ -198,7 +203,7 @@ final class PausedExecutions {
   }
 
   /// Holds an execution. It leaves its queue, so that it blocks no other job.
-  private static void hold(Job job, SlotEntry entry, ApplyContext context) {
+  static void hold(Job job, SlotEntry entry, ApplyContext context) {
     if (entry.state() instanceof Timed(Instant at) && at.isAfter(context.now())) {
       context.putNote(entry, ExecutionNote.NOT_BEFORE, at);
     }

@@ -13,6 +13,7 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.policy.PauseRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Calling;
@@ -30,6 +31,8 @@ import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// "Retry now": ends the backoff of a job's pending retries, and the delay of a released lease. If
 /// the job has neither, it ends its sleeps.
@@ -66,45 +69,58 @@ final class RetryTransitions {
         waiting.isEmpty() && !retry.keepsSleeps()
             ? context.open(job.number()).in(LEASED).stream().toList()
             : List.of();
-    if (hasTooManyWaits(leased, context)) {
-      return Refusals.refused(
-          Problem.Kind.CONFLICT,
-          "the executions of job \"%s\" have more than %d concurrent waits, which is too many to end at once; nothing was changed"
-              .formatted(job.id(), MAX_FURTHER_WAITS));
+    Problem tooMany = tooManyWaits(job, leased, entry -> context.steps(entry.job(), entry.due()));
+    if (tooMany != null) {
+      return new Reply.Refused(tooMany);
     }
     List<SlotEntry> sleeping =
         leased.stream().filter(entry -> Suspensions.isSleeping(entry, context)).toList();
     if (job.status() == JobStatus.CANCELLED || (waiting.isEmpty() && sleeping.isEmpty())) {
-      return Refusals.refused(
-          Problem.Kind.CONFLICT,
-          "job \"" + job.id() + "\" isn't waiting for a retry: " + whyNot(job, retry, context));
+      List<SlotEntry> open = context.entries(job);
+      boolean isRunning =
+          !retry.inFlight().isEmpty() || open.stream().anyMatch(entry -> entry.state() == LEASED);
+      return new Reply.Refused(
+          noRetry(
+              job, retry.keepsSleeps(), open.stream().anyMatch(context::isSuspended), isRunning));
     }
     List<SlotEntry> movable =
-        waiting.stream().filter(each -> isDelayed(job, each, retry, context)).toList();
+        waiting.stream()
+            .filter(each ->
+                (each.state() == HELD && PauseRules.holdsRetry(job, each, context.notes()))
+                    || isDelayed(job, each, retry, context))
+            .toList();
     if (movable.stream().anyMatch(entry -> wouldBeLost(job, entry, context))) {
       return Refusals.refused(
           Problem.Kind.UNAVAILABLE,
           "a failover is in progress, and job \"%s\" is at_most_once; nothing was changed"
               .formatted(job.id()));
     }
+    waiting.forEach(entry -> HeldRetries.allow(job, entry, context));
     for (SlotEntry entry : movable) {
       context.executions().move(job, entry, moved(entry, context).state());
     }
     sleeping.forEach(entry -> Suspensions.endSleeps(entry, context));
-    IdempotencyTransitions.note(retry.key(), job, null, context);
+    boolean recordsSleep =
+        retry.key() != null && !sleeping.isEmpty() && context.has(LogFeature.RECORDED_SLEEP_ENDS);
+    IdempotencyTransitions.note(
+        retry.key(), job, recordsSleep ? sleeping.getFirst().due() : null, context);
     return new Reply.Changed(job);
   }
 
-  private static boolean hasTooManyWaits(List<SlotEntry> entries, ApplyContext context) {
+  static @Nullable Problem tooManyWaits(
+      Job job, List<SlotEntry> entries, Function<SlotEntry, @Nullable StepRecords> steps) {
     int further = 0;
     for (SlotEntry entry : entries) {
-      StepRecords records = context.steps(entry.job(), entry.due());
+      StepRecords records = steps.apply(entry);
       further += records == null ? 0 : Math.max(0, records.openWaits().size() - 1);
       if (further > MAX_FURTHER_WAITS) {
-        return true;
+        return Problem.of(
+            Problem.Kind.CONFLICT,
+            "the executions of job \"%s\" have more than %d concurrent waits, which is too many to end at once; nothing was changed"
+                .formatted(job.id(), MAX_FURTHER_WAITS));
       }
     }
-    return false;
+    return null;
   }
 
   private static boolean awaitsRetry(
@@ -118,14 +134,23 @@ final class RetryTransitions {
     };
   }
 
-  private static String whyNot(Job job, ManualRunCommand.RetryJob retry, ApplyContext context) {
-    if (context.entries(job).stream().anyMatch(context::isSuspended)) {
-      return retry.keepsSleeps()
+  static Problem noRetry(Job job, boolean keepsSleeps, boolean isSuspended, boolean isRunning) {
+    return Problem.of(
+        Problem.Kind.CONFLICT,
+        "job \""
+            + job.id()
+            + "\" isn't waiting for a retry: "
+            + whyNot(job, keepsSleeps, isSuspended, isRunning));
+  }
+
+  private static String whyNot(
+      Job job, boolean keepsSleeps, boolean isSuspended, boolean isRunning) {
+    if (isSuspended) {
+      return keepsSleeps
           ? "it is suspended"
           : "it is waiting for its children, for an event, or for a worker to resume it";
     }
-    boolean leased = context.entries(job).stream().anyMatch(entry -> entry.state() == LEASED);
-    if (job.status() != JobStatus.CANCELLED && (leased || !retry.inFlight().isEmpty())) {
+    if (job.status() != JobStatus.CANCELLED && isRunning) {
       return "an attempt is in flight";
     }
     return switch (job.status()) {

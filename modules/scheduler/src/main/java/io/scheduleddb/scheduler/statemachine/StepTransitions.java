@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StoredStep;
+import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
 import io.scheduleddb.scheduler.step.LegacyWaits;
@@ -18,6 +19,8 @@ import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What the end of an execution, and operations on its job, do to its parent, steps and children.
@@ -86,38 +89,50 @@ final class StepTransitions {
 
   /// Returns why a job can't be replaced by `spec`, or null if it can.
   static @Nullable Problem replacementConflict(Job job, JobSpec spec, ApplyContext context) {
+    return replacementConflict(
+        job,
+        spec,
+        () -> context.entries(job),
+        context.notes(),
+        () -> context.has(LogFeature.RESUMABLE_RULES));
+  }
+
+  static @Nullable Problem replacementConflict(
+      Job job,
+      JobSpec spec,
+      Supplier<List<SlotEntry>> open,
+      NoteStore.Reader notes,
+      BooleanSupplier canKeepHandler) {
     String handler = JobSchema.HANDLER.of(job.spec());
     boolean staysResumable =
         handler == null
             || (handler.equals(JobSchema.HANDLER.of(spec))
                 && spec.policies().delivery() == job.spec().policies().delivery());
-    for (SlotEntry entry : staysResumable ? List.<SlotEntry>of() : context.entries(job)) {
-      if (StepRecords.stateOf(context.notes(), entry).hasProgress()
-          && !keepsHandler(job, entry, spec, context)) {
+    for (SlotEntry entry : staysResumable ? List.<SlotEntry>of() : open.get()) {
+      if (StepRecords.stateOf(notes, entry).hasProgress()
+          && !(keepsHandler(job, entry, spec) && canKeepHandler.getAsBoolean())) {
         return Problem.of(
             Problem.Kind.CONFLICT,
             "the handler and delivery of job \"%s\" can't change, because its execution at %s has steps or has been suspended; cancel that execution, or let it finish"
                 .formatted(job.id(), entry.due()));
       }
     }
-    return childConflict(job, "changed", context);
+    return childConflict(job, "changed", notes);
   }
 
   /// Returns whether an execution can continue with its handler, because the job's new one is for
   /// another execution.
-  private static boolean keepsHandler(
-      Job job, SlotEntry entry, JobSpec spec, ApplyContext context) {
+  private static boolean keepsHandler(Job job, SlotEntry entry, JobSpec spec) {
     return spec.target() instanceof Target.Worker
         && spec.policies().delivery() == job.spec().policies().delivery()
         && (spec.schedule().recurring()
             || !spec.isDueAs(job.spec())
-            || (job.nextDue() != null && !entry.due().equals(job.nextDue())))
-        && context.has(LogFeature.RESUMABLE_RULES);
+            || (job.nextDue() != null && !entry.due().equals(job.nextDue())));
   }
 
   /// Returns a problem if the job is a child, whose parent counts on its having one execution.
-  static @Nullable Problem childConflict(Job job, String operation, ApplyContext context) {
-    ParentLink link = StepRecords.parentOf(context.notes(), job);
+  static @Nullable Problem childConflict(Job job, String operation, NoteStore.Reader notes) {
+    ParentLink link = StepRecords.parentOf(notes, job);
     return link == null
         ? null
         : Problem.of(

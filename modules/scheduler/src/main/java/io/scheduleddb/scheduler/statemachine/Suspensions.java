@@ -229,9 +229,11 @@ final class Suspensions {
   static boolean isSleeping(SlotEntry entry, ApplyContext context) {
     StepRecords records =
         isWaiting(entry, context) ? context.steps(entry.job(), entry.due()) : null;
-    if (records == null) {
-      return false;
-    }
+    return records != null && hasSleep(records);
+  }
+
+  /// Returns whether the waits of a suspended execution include a sleep or snooze.
+  static boolean hasSleep(StepRecords records) {
     List<StoredStep> waits = records.openWaits();
     return waits.isEmpty()
         || records.state().snoozedUntil != null

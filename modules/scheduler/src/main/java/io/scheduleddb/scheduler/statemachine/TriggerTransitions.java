@@ -62,7 +62,9 @@ final class TriggerTransitions {
     }
     Problem conflict = UniqueJobs.conflict(job.spec(), context);
     conflict =
-        conflict != null ? conflict : StepTransitions.childConflict(job, "triggered", context);
+        conflict != null
+            ? conflict
+            : StepTransitions.childConflict(job, "triggered", context.notes());
     return conflict != null ? new Reply.Refused(conflict) : place(job, trigger, context);
   }
 

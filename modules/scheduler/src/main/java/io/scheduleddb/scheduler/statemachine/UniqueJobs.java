@@ -116,7 +116,7 @@ public final class UniqueJobs {
     return stored != null && isSame(stored.spec(), spec) ? null : conflictWith(holder, spec);
   }
 
-  private static @Nullable Problem conflictWith(@Nullable Job holder, JobSpec spec) {
+  static @Nullable Problem conflictWith(@Nullable Job holder, JobSpec spec) {
     return holder == null || holder.id().equals(spec.id())
         ? null
         : Problem.of(

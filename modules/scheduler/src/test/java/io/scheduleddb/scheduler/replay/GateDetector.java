@@ -60,6 +60,7 @@ public final class GateDetector implements Predicate<String> {
           "HealthWatchTest#healthIsShownOnlyAfterARollingUpgrade",
           "Format21UpgradeTest#anyStepResetsTheBudgetAndNoMarksAreOfferedDuringARollingUpgrade",
           "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",
+          "RetryForecastTest#anEndedSleepIsRecordedOnlyAfterARollingUpgrade",
           "JobLimitsTest#createsKeepATenthFreeDuringARollingUpgrade",
           "DeclarationMarkerTest#markersAreLeftOnlyAfterARollingUpgrade",
           "EventRulesTest#anEarlyEventIsKeptOnlyAfterARollingUpgrade",

@@ -3,6 +3,7 @@ package io.scheduleddb.server.dev;
 import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.service.TestClock;
+import io.scheduleddb.scheduler.testclock.SteppedScheduler;
 import io.scheduleddb.server.command.NodeUrl;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
@@ -51,6 +52,10 @@ final class DevNode implements TestClock, AutoCloseable {
     DevInstance made = new DevInstance(options, own, self, now, web.telemetry(), failStop);
     made.start();
     return made;
+  }
+
+  SteppedScheduler scheduler() {
+    return instance.scheduler();
   }
 
   int port() {

@@ -85,6 +85,7 @@ class DashboardStatusIT {
     browser.type("Payload", "{\"fixed\":true}").click("Save");
     browser.sees("Retrying, attempt 3 of 14, next at ");
     assertFalse(browser.has("Run now"));
+    browser.click("Pause").sees("Retry held, attempt 3 of 14");
     browser.click("Retry now");
     Await.LONG.untilValue(
         "the job completes",

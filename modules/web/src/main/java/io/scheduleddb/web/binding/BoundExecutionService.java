@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ExecutionDetails;
@@ -156,5 +157,15 @@ record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements Ex
   @Override
   public ExecutionProgress.@Nullable Suspended sleep(Job job) {
     return all.sleep(job);
+  }
+
+  @Override
+  public RetryEffect previewRetry(Job job, boolean keepsSleeps, @Nullable IdempotencyKey key) {
+    return all.previewRetry(job, keepsSleeps, key);
+  }
+
+  @Override
+  public void previewTrigger(Job job) {
+    all.previewTrigger(job);
   }
 }

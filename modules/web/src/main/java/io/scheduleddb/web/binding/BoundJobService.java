@@ -62,6 +62,16 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
+  public Reply.@Nullable Stored previewSameId(JobDraft draft) {
+    jobs.require(draft);
+    Reply.Stored same = jobs.all().previewSameId(draft);
+    if (same != null && same.isDuplicate()) {
+      var _ = uniqueHolder(draft, Consistency.LOCAL);
+    }
+    return same;
+  }
+
+  @Override
   public @Nullable Job uniqueHolder(JobDraft draft, Consistency consistency) {
     Job holder = jobs.all().uniqueHolder(draft, consistency);
     jobs.requireHolder(holder);

@@ -15,9 +15,11 @@ record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseServi
       JobId id,
       @Nullable Instant until,
       @Nullable Misfire misfire,
+      boolean holdsRetries,
       @Nullable String reason,
       Precondition expected) {
-    return jobs.shown(all.pause(id, until, misfire, reason, jobs.require(id, expected)));
+    return jobs.shown(
+        all.pause(id, until, misfire, holdsRetries, reason, jobs.require(id, expected)));
   }
 
   @Override

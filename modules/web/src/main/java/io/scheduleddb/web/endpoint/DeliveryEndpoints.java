@@ -2,27 +2,16 @@ package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.DeliveryState;
-import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.service.DeliveryService;
-import io.scheduleddb.web.endpoint.common.PauseWarnings;
 import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
-import io.scheduleddb.web.endpoint.job.JobWriteEndpoints;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.job.ControlForm;
 import java.time.Instant;
 
-/// The endpoints that retry a job now, and that pause and resume deliveries for the whole cluster.
+/// The endpoints that pause and resume deliveries for the whole cluster.
 public final class DeliveryEndpoints {
   private DeliveryEndpoints() {}
-
-  public static ApiResponse retryNow(ApiRequest request) {
-    String body = request.content().text();
-    var _ = ControlForm.read(body);
-    Job job = service(request).retryNow(request.id(), request.key(body), request.ifMatch());
-    return JobWriteEndpoints.job(request.parts().scheduling(), job)
-        .warning(PauseWarnings.of(request, job));
-  }
 
   public static ApiResponse state(ApiRequest request) {
     return response(request, service(request).state(request.awaitConsistency()));

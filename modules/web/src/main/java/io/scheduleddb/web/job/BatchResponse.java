@@ -64,16 +64,23 @@ public final class BatchResponse {
   /// Adds the result of a dry run. Nothing is stored, so the result has an ID only if the client
   /// set one.
   public void previewed(
-      int index, @Nullable JobId id, JobService.Preview preview, boolean isDuplicate) {
+      int index,
+      @Nullable JobId id,
+      JobService.Preview preview,
+      boolean exists,
+      boolean isDuplicate) {
     begin(index, 200);
-    if (isDuplicate) {
+    if (exists || isDuplicate) {
       existing++;
+    }
+    if (isDuplicate) {
       out.name("duplicate").bool(true);
     }
     if (id != null) {
       out.name("id").text(id.name());
     }
-    out.name("next_due").instant(preview.outlook().next().getFirst()).close('}');
+    out.maybeInstant("next_due", preview.outlook().next().stream().findFirst().orElse(null));
+    out.close('}');
   }
 
   /// Adds the result for a rejected job. If the problem is `UNAVAILABLE`, the job may or may not

@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 /// @param by how far `move` shifts each job, negative to move it earlier; null for other actions
 /// @param ids the jobs to change; null if the query selects them with a filter
 public record BulkForm(
-    Action action, @Nullable String reason, @Nullable Duration by, @Nullable List<String> ids) {
+    Action action,
+    @Nullable String reason,
+    @Nullable Duration by,
+    @Nullable List<String> ids,
+    boolean holdsRetries) {
   private static final int MAX_IDS = 1_000;
   private static final Duration MAX_OFFSET = Duration.ofDays(3650);
 
@@ -54,6 +58,8 @@ public record BulkForm(
           field(in -> Scalars.text(in, ControlForm.MAX_REASON), (form, v) -> form.reason = v),
           "by",
           field(BulkForm::by, (form, v) -> form.by = v),
+          "hold_retries",
+          field(Scalars::bool, (form, v) -> form.holdsRetries = v),
           "ids",
           field(in -> Scalars.list(in, MAX_IDS, Scalars::jobName), (form, v) -> form.ids = v));
 
@@ -61,6 +67,7 @@ public record BulkForm(
     private @Nullable Action action;
     private @Nullable String reason;
     private @Nullable Duration by;
+    private boolean holdsRetries;
     private @Nullable List<String> ids;
   }
 
@@ -85,7 +92,11 @@ public record BulkForm(
     } else if (form.by != null) {
       errors.add("/by", "is allowed only with the action move");
     }
+    if (form.holdsRetries && form.action != Action.PAUSE) {
+      errors.add("/hold_retries", "is allowed only with the action pause");
+    }
     errors.refuse();
-    return new BulkForm(Objects.requireNonNull(form.action), form.reason, form.by, form.ids);
+    return new BulkForm(
+        Objects.requireNonNull(form.action), form.reason, form.by, form.ids, form.holdsRetries);
   }
 }

@@ -63,6 +63,7 @@ public final class ControlForm {
               field(
                   in -> Scalars.list(in, MAX_KEYS, ControlForm::outboxKey),
                   (form, v) -> form.keys = v)),
+          Map.entry("hold_retries", field(Scalars::bool, (form, v) -> form.holdsRetries = v)),
           Map.entry("resume", field(Scalars::bool, (form, v) -> form.resume = v)),
           Map.entry("restart", field(Scalars::bool, (form, v) -> form.restart = v)),
           Map.entry("failed_children", field(Scalars::bool, (form, v) -> form.failedChildren = v)));
@@ -76,6 +77,7 @@ public final class ControlForm {
   public boolean completed;
   public boolean dependents;
   public boolean resume;
+  public boolean holdsRetries;
   private boolean restart;
   private boolean failedChildren;
   public @Nullable Misfire misfire;

@@ -50,6 +50,7 @@ public final class JobFields {
   static final List<Set<String>> PROGRESS_GROUPS =
       List.of(
           Set.of("retrying", "next_attempt_at", "attempts_made", "attempts_limit"),
+          Set.of("retrying", "next_attempt_at", "attempts_made", "attempts_limit", "waiting_for"),
           Set.of("sleeping", "waiting_for", "resumes_at"));
 
   public static final ObjectReader<JobForm> READER =

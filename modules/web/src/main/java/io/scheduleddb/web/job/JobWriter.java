@@ -70,7 +70,8 @@ public final class JobWriter {
     }
   }
 
-  private static void writeFields(
+  /// Writes the members of a job, without the enclosing braces.
+  public static void writeFields(
       Job job,
       Outlook outlook,
       @Nullable JobHealth health,
@@ -132,6 +133,9 @@ public final class JobWriter {
       out.name("next_attempt_at").instant(retry.nextAttemptAt());
       out.name("attempts_made").number(retry.attemptsMade());
       out.name("attempts_limit").number(retry.attemptsLimit());
+      if (retry.isHeld()) {
+        out.name("waiting_for").text(ExecutionProgress.Obstacle.JOB_PAUSED.text());
+      }
     }
   }
 

@@ -239,7 +239,8 @@ final class DependenciesHistory {
     int action = random.nextInt(24);
     trace.note(cluster.now(), "disturb", id, action);
     switch (action) {
-      case 0, 1 -> ask(services -> services.pauses().pause(id, null, null, null, any));
+      case 0 -> ask(services -> services.pauses().pause(id, null, null, null, any));
+      case 1 -> ask(services -> services.pauses().pause(id, null, null, true, null, any));
       case 2, 3, 4, 5 -> ask(services -> services.pauses().resume(id, null, null, any));
       case 6, 7, 8 -> trigger(id);
       case 9 -> ask(services -> services.jobs().cancel(id, null, any));

@@ -111,7 +111,8 @@ final class LeaseUsers {
       case 5 -> ask(services -> services.jobs().cancel(id, null, ANY));
       case 6 -> run(services -> services.jobs().delete(id, ANY));
       case 7, 8 -> ask(services -> services.jobs().trigger(id, null, null, null, ANY));
-      case 9, 10 -> ask(services -> services.pauses().pause(id, null, null, null, ANY));
+      case 9 -> ask(services -> services.pauses().pause(id, null, null, null, ANY));
+      case 10 -> ask(services -> services.pauses().pause(id, null, null, true, null, ANY));
       case 11, 12, 13 -> ask(services -> services.pauses().resume(id, null, null, ANY));
       case 14 -> ask(services -> services.queues().pause(queue, null));
       case 15, 16, 17 -> resumeDeliveries();

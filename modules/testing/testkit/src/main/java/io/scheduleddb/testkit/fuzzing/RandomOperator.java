@@ -15,6 +15,7 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.fuzzing.Conditions.Condition;
+import io.scheduleddb.testkit.promises.HeldRetriesNeverStart;
 import io.scheduleddb.testkit.promises.StoppedCallsNeverStart;
 import io.scheduleddb.testkit.promises.StorageHoldsAreSafe;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
@@ -59,7 +60,8 @@ final class RandomOperator {
     this.conditions = conditions;
     this.random = conditions.random;
     this.holds = new StorageHoldsAreSafe(cluster);
-    cluster.checkers = List.of(holds, new StoppedCallsNeverStart(cluster));
+    cluster.checkers =
+        List.of(holds, new StoppedCallsNeverStart(cluster), new HeldRetriesNeverStart(cluster));
     if (!conditions.isEmpty()) {
       trace.note(cluster.now(), "conditions", conditions);
       scheduleStep();

@@ -265,7 +265,8 @@ final class ResumableHistory {
             return id;
           });
       case 2, 3 -> ask(services -> services.executions().cancel(id, open, null, ANY));
-      case 4, 5 -> ask(services -> services.pauses().pause(id, soon, null, null, ANY));
+      case 4 -> ask(services -> services.pauses().pause(id, soon, null, null, ANY));
+      case 5 -> ask(services -> services.pauses().pause(id, soon, null, true, null, ANY));
       case 6 -> ask(services -> services.deliveries().retryNow(id, null, ANY));
       case 7 -> ask(services -> DeliveryActions.retryNow(services, id, List.of(open)));
       case 8 -> ask(services -> services.jobs().trigger(id, null, null, null, ANY));

@@ -143,11 +143,14 @@ final class UserActions {
         users.random().nextBoolean()
             ? users.now().plusMillis(1_000 + users.random().nextInt(15_000))
             : null;
+    boolean holdsRetries = users.random().nextBoolean();
     Misfire misfire = misfire();
     users.requestServices(
         history,
         services ->
-            services.pauses().pause(history.id(), until, misfire, "wait", Precondition.none()));
+            services
+                .pauses()
+                .pause(history.id(), until, misfire, holdsRetries, "wait", Precondition.none()));
   }
 
   /// Triggers an extra execution.

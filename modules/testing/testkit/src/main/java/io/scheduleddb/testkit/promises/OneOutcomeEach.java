@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -23,8 +24,18 @@ final class OneOutcomeEach extends Promise {
   /// For each time that a one-time job was given, the last trigger that may have run in its place.
   private final IdentityHashMap<SpecPhase, Instant> triggered = new IdentityHashMap<>();
 
+  /// The jobs whose current pause holds retries.
+  private final Set<JobHistory> holding = new HashSet<>();
+
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
+    if (logged.reply() instanceof Reply.Changed(Job job)) {
+      if (job.status() != JobStatus.PAUSED) {
+        holding.remove(history);
+      } else if (logged.command() instanceof PauseCommand.PauseJob pause && pause.holdsRetries()) {
+        holding.add(history);
+      }
+    }
     if (logged.command() instanceof ManualRunCommand.TriggerJob
         && logged.reply() instanceof Reply.Placed placed
         && placed.due().equals(placed.job().nextDue())) {
@@ -61,8 +72,9 @@ final class OneOutcomeEach extends Promise {
   void ended(FinalJobState ending, JobHistory history) {
     for (Execution execution : ending.executions()) {
       boolean deferred = !history.recurring() && history.deviations().isDeferred(execution.due());
+      boolean isHeld = holding.contains(history) && ending.held().contains(execution.due());
       boolean waits =
-          (execution.origin().isRedeliveryOrBackfill() || deferred)
+          (execution.origin().isRedeliveryOrBackfill() || deferred || isHeld)
               && ending.job().status() == JobStatus.PAUSED;
       check(
           waits || execution.outcome() != null,

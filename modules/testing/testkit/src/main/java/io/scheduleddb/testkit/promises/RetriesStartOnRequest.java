@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.AttemptHistory;
 import io.scheduleddb.testkit.model.JobHistory;
@@ -41,6 +42,12 @@ final class RetriesStartOnRequest extends Promise {
                   && !retry.inFlight().contains(execution.due)
               ? new Failure(failure.attempt, logged.time())
               : failure);
+    } else if (logged.command() instanceof PauseCommand.PauseJob pause
+        && pause.holdsRetries()
+        && logged.reply() instanceof Reply.Changed changed) {
+      // The pause also holds a retry that was requested, but hasn't started.
+      waiting.replaceAll((execution, failure) ->
+          execution.job == changed.job().number() ? new Failure(failure.attempt, null) : failure);
     } else if (logged.command() instanceof ExecutionCommand.RecordAttempt record
         && logged.reply() instanceof Reply.Done) {
       recorded(record, history);

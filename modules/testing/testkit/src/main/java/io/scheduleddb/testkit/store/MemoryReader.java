@@ -278,6 +278,11 @@ final class MemoryReader implements JobStore.Reader {
   }
 
   @Override
+  public @Nullable String fingerprint(long number) {
+    return store.<@Nullable String>committed(tables -> tables.prints.get(number));
+  }
+
+  @Override
   public @Nullable SlotEntry nextRetry(long job) {
     return store.<@Nullable SlotEntry>committed(tables -> tables.nextRetry(job));
   }

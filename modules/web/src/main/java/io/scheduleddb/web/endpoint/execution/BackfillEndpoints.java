@@ -25,16 +25,25 @@ public final class BackfillEndpoints {
     RedeliveryService.Backfill backfill = read(exchange);
     JobId id = exchange.id();
     RedeliveryService redeliveries = exchange.parts().redeliveries();
+    Job job = exchange.parts().scheduling().job(id, Consistency.LEADER);
     if (dryRun) {
       RedeliveryService.Plan plan = redeliveries.plan(id, backfill);
       JsonBuffer out = write(id, plan.backfilled()).name("first").open('[');
       plan.first().forEach(out::instant);
-      return ApiResponse.ok(out.close(']').close('}'));
+      return warned(ApiResponse.ok(out.close(']').close('}')), plan.backfilled(), job, exchange);
     }
-    Job job = exchange.parts().scheduling().job(id, Consistency.LEADER);
     RedeliveryService.Backfilled backfilled =
         redeliveries.backfill(id, backfill, exchange.ifMatch());
-    return ApiResponse.json(Status.ACCEPTED_202, write(id, backfilled).close('}'))
+    return warned(
+        ApiResponse.json(Status.ACCEPTED_202, write(id, backfilled).close('}')),
+        backfilled,
+        job,
+        exchange);
+  }
+
+  private static ApiResponse warned(
+      ApiResponse response, RedeliveryService.Backfilled backfilled, Job job, ApiRequest exchange) {
+    return response
         .warning(
             backfilled.taken() == 0 && backfilled.left() == 0 && backfilled.next() == null
                 ? List.of("nothing will run, because the job has no scheduled time in this period")

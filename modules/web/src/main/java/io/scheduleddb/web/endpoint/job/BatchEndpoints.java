@@ -7,7 +7,6 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
-import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +53,6 @@ public final class BatchEndpoints {
 
   /// The IDs that were proposed since the window was last emptied.
   private final Set<String> unsettled = new HashSet<>();
-
-  private final Set<String> previewedKeys = new HashSet<>();
 
   private record Proposed(int index, CompletableFuture<Reply.Stored> stored) {}
 
@@ -87,24 +85,23 @@ public final class BatchEndpoints {
   }
 
   private JobDraft draft(int index) {
+    JobDraft draft = parse(index);
+    review.check(draft);
+    return draft;
+  }
+
+  private JobDraft parse(int index) {
     // A client's idempotency key can't contain a backslash, so the derived key can't collide.
     JobDraft draft =
         JobForm.read(body.text(index), key == null ? null : key.value() + "\\" + index);
-    JobDraft qualified = LocalNames.qualified(draft, namespace);
-    review.check(qualified);
-    return qualified;
+    return LocalNames.qualified(draft, namespace);
   }
 
   private ApiResponse preview(boolean atomic) {
-    if (atomic && hasDependents()) {
-      return previewGraph();
-    }
+    BatchPreview preview = new BatchPreview(scheduling, review, response, previewGraph(atomic));
     for (int i = 0; i < body.count(); i++) {
       try {
-        JobDraft draft = draft(i);
-        JobService.Preview preview = scheduling.preview(draft, 1);
-        review.previewedCreation(preview);
-        response.previewed(i, draft.id(), preview, isDuplicate(draft));
+        preview.add(i, draft(i), atomic);
       } catch (ProblemException refusal) {
         if (atomic) {
           throw new ProblemException(refusal.problem().of(i));
@@ -115,38 +112,29 @@ public final class BatchEndpoints {
     return response.respond(Status.OK_200);
   }
 
-  /// Returns whether a stored job or an earlier one of this dry run has the draft's unique key.
-  private boolean isDuplicate(JobDraft draft) {
-    String uniqueKey = draft.get(JobSchema.UNIQUE_KEY);
-    Consistency consistency =
-        previewedKeys.isEmpty() ? Consistency.LINEARIZABLE : Consistency.LOCAL;
-    return uniqueKey != null
-        && (!previewedKeys.add(uniqueKey) || scheduling.uniqueHolder(draft, consistency) != null);
-  }
-
-  private boolean hasDependents() {
-    return IntStream.range(0, body.count())
-        .anyMatch(index -> body.text(index).contains("\"after\""));
-  }
-
-  /// Previews jobs that may depend on each other.
-  private ApiResponse previewGraph() {
-    List<JobDraft> drafts = drafts();
-    List<JobService.Preview> previews = scheduling.previewAll(drafts);
-    for (int i = 0; i < previews.size(); i++) {
-      review.previewedCreation(previews.get(i));
-      response.previewed(i, drafts.get(i).id(), previews.get(i), isDuplicate(drafts.get(i)));
+  /// Previews jobs that depend on each other. Returns an empty list if there are none, or if a
+  /// batch that isn't atomic can't be previewed as a whole.
+  private List<JobService.Preview> previewGraph(boolean atomic) {
+    if (IntStream.range(0, body.count()).noneMatch(i -> body.text(i).contains("\"after\""))) {
+      return List.of();
     }
-    return response.respond(Status.OK_200);
+    try {
+      return scheduling.previewAll(drafts(this::parse));
+    } catch (ProblemException refusal) {
+      if (atomic) {
+        throw refusal;
+      }
+      return List.of();
+    }
   }
 
   /// Parses all jobs of an atomic batch.
-  private List<JobDraft> drafts() {
+  private List<JobDraft> drafts(IntFunction<JobDraft> reader) {
     List<JobDraft> drafts = new ArrayList<>(body.count());
     long bytes = 0;
     for (int i = 0; i < body.count(); i++) {
       try {
-        drafts.add(draft(i));
+        drafts.add(reader.apply(i));
       } catch (ProblemException refusal) {
         throw new ProblemException(refusal.problem().of(i));
       }
@@ -163,7 +151,7 @@ public final class BatchEndpoints {
   }
 
   private ApiResponse storeAll() {
-    List<Reply.Stored> stored = scheduling.createAll(drafts(), key);
+    List<Reply.Stored> stored = scheduling.createAll(drafts(this::draft), key);
     for (int i = 0; i < stored.size(); i++) {
       response.stored(i, review.created(stored.get(i)));
     }

@@ -6,11 +6,12 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.JobService;
-import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.api.service.SelectedJob;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.job.BulkForm;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Applies a bulk action to one job, or predicts the result for a dry run. In either case, a
@@ -27,7 +29,7 @@ record BulkChange(
     ApiRequest request,
     BulkForm form,
     JobService jobs,
-    PauseService pauses,
+    JobPauser pauser,
     DeliveryService deliveries,
     InstantSource clock) {
 
@@ -42,8 +44,8 @@ record BulkChange(
 
   private void apply(JobId id, Precondition expected) {
     switch (form.action()) {
-      case PAUSE -> pauses.pause(id, null, null, form.reason(), expected);
-      case RESUME -> pauses.resume(id, null, form.reason(), expected);
+      case PAUSE -> pauser.pause(id, null, null, form.reason(), expected);
+      case RESUME -> request.parts().pauses().resume(id, null, form.reason(), expected);
       case TRIGGER -> jobs.trigger(id, null, form.reason(), null, expected);
       case RETRY -> deliveries.retryNow(id, true, null, expected);
       case CANCEL -> jobs.cancel(id, form.reason(), expected);
@@ -54,30 +56,55 @@ record BulkChange(
   }
 
   /// Predicts whether the action would succeed, by repeating the scheduler's status checks.
-  /// `BulkActionsIT` verifies that both give the same result. The caller has already waited for
-  /// this node to catch up. Returns the job.
-  Job check(JobId id) {
+  /// `DryRunTest` verifies that both give the same result. The caller has already waited for this
+  /// node to catch up. Returns the job.
+  ///
+  /// @param takenKeys the unique keys that earlier jobs of the request would take
+  Job check(JobId id, Set<String> takenKeys) {
     Job job = jobs.job(id, Consistency.LOCAL);
     JobStatus status = job.status();
-    if (form.action() == BulkForm.Action.RETRY && jobs.pendingRetry(job) == null) {
-      throw new ProblemException(
-          Problem.Kind.CONFLICT, "job \"" + id.name() + "\" isn't waiting for a retry");
-    }
     boolean allowed =
         switch (form.action()) {
-          case DELETE -> true;
+          case DELETE, RETRY -> true;
           case RESUME -> status == JobStatus.PAUSED;
           case PAUSE -> status != JobStatus.CANCELLED && isActive(job);
-          case TRIGGER, RETRY -> status != JobStatus.CANCELLED;
+          case TRIGGER -> status != JobStatus.CANCELLED;
           case CANCEL -> status == JobStatus.CANCELLED || isActive(job);
           case MOVE -> isMovable(job);
         };
     if (!allowed) {
-      throw form.action() == BulkForm.Action.MOVE
-          ? notMovable()
-          : new ProblemException(Problem.Kind.CONFLICT, "the job's status is " + status.text());
+      String detail = "the job's status is " + status.text();
+      throw switch (form.action()) {
+        case MOVE -> notMovable();
+        case PAUSE, CANCEL -> new ProblemException(Problem.of(Problem.Code.JOB_FINISHED, detail));
+        case RESUME, TRIGGER, RETRY, DELETE -> new ProblemException(Problem.Kind.CONFLICT, detail);
+      };
+    }
+    ExecutionService executions = request.parts().services().executions();
+    switch (form.action()) {
+      case PAUSE -> pauser.review(job);
+      case TRIGGER -> {
+        executions.previewTrigger(job);
+        takeUniqueKey(job, takenKeys);
+      }
+      case RETRY -> executions.previewRetry(job, true, null);
+      case MOVE -> {
+        if (request.parts().services().steps().childKey(job) != null) {
+          throw new ProblemException(Problem.Kind.CONFLICT, "a child job can't be moved");
+        }
+      }
+      case RESUME, CANCEL, DELETE -> {}
     }
     return job;
+  }
+
+  private static void takeUniqueKey(Job job, Set<String> takenKeys) {
+    Uniqueness unique = job.spec().policies().unique();
+    if (unique != null && !takenKeys.add(job.id().namespace() + "/" + unique.key())) {
+      throw new ProblemException(
+          Problem.of(
+              Problem.Code.UNIQUE_KEY_HELD, Uniqueness.CONFLICT + "another job of this request"));
+    }
   }
 
   private boolean isActive(Job job) {

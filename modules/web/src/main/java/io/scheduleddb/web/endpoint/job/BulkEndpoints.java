@@ -96,14 +96,10 @@ public final class BulkEndpoints {
             ? new StepWarnings(request).ofTriggers(selection.ids)
             : Map.of();
     NodeServices node = request.parts();
+    JobPauser pauser = new JobPauser(node, form.holdsRetries());
     BulkChange change =
         new BulkChange(
-            request,
-            form,
-            node.scheduling(),
-            node.pauses(),
-            node.services().deliveries(),
-            node.clock());
+            request, form, node.scheduling(), pauser, node.services().deliveries(), node.clock());
     Map<JobId, JobId> ended =
         form.action() == BulkForm.Action.DELETE || form.action() == BulkForm.Action.CANCEL
             ? endedByDeleting(selection, request)
@@ -113,9 +109,10 @@ public final class BulkEndpoints {
     Set<JobId> sleeping = new HashSet<>();
     AffectedWork affected = new AffectedWork(request);
     if (dryRun) {
+      Set<String> takenKeys = new HashSet<>();
       Consumer<JobId> check =
           id -> {
-            Job job = change.check(id);
+            Job job = change.check(id, takenKeys);
             affected.add(job.spec());
             if (node.services().executions().sleep(job) != null) {
               sleeping.add(id);
@@ -142,6 +139,7 @@ public final class BulkEndpoints {
     return ApiResponse.ok(out.close('}'))
         .warning(warnings)
         .warning(StepWarnings.except(repeatedSteps, refusals.keySet()))
+        .warning(pauser.warnings())
         .warning(JobWarnings.ofDeletion(ended, refusals.keySet()));
   }
 

@@ -159,6 +159,17 @@ public final class DraftReview {
     return stored;
   }
 
+  /// Returns whether the create of a dry run would find its job stored, and warns as it would.
+  ///
+  /// @throws io.scheduleddb.api.ProblemException if a different job has the ID
+  boolean exists(JobDraft draft) {
+    Reply.Stored same = scheduling.previewSameId(draft);
+    if (same != null) {
+      var _ = created(same);
+    }
+    return same != null;
+  }
+
   /// Warns about the result that the dry run of a create predicts.
   void previewedCreation(JobService.Preview preview) {
     List<String> past = timestamps.about(preview.spec());

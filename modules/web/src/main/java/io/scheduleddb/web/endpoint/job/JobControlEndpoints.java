@@ -63,20 +63,23 @@ public final class JobControlEndpoints {
 
   public static ApiResponse pause(ApiRequest exchange) {
     ControlForm form =
-        ControlForm.read(exchange.content().text(), "until", "misfire_policy", "reason");
+        ControlForm.read(
+            exchange.content().text(), "until", "misfire_policy", "hold_retries", "reason");
     NodeServices parts = exchange.parts();
     Instant until =
         form.span == null
             ? form.until
             : parts.clock().instant().plus(form.span).truncatedTo(MILLIS);
-    Job job =
-        parts.pauses().pause(exchange.id(), until, form.misfire, form.reason, exchange.ifMatch());
+    JobPauser pauser = new JobPauser(parts, form.holdsRetries);
+    Job job = pauser.pause(exchange.id(), until, form.misfire, form.reason, exchange.ifMatch());
     List<StepService.Resumable> resumable = parts.services().steps().resumableExecutions(job);
     if (TakeoverBarrier.appliesTo(exchange, job.id())
         || resumable.stream().anyMatch(each -> each.openChildren() > 0)) {
       TakeoverBarrier.await(exchange);
     }
-    return JobWriteEndpoints.job(parts.scheduling(), job).warning(held(resumable));
+    return JobWriteEndpoints.job(parts.scheduling(), job)
+        .warning(held(resumable))
+        .warning(pauser.warnings());
   }
 
   /// Describes the work that a pause holds, other than executions that haven't started.

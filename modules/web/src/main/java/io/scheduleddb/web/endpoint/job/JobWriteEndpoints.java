@@ -52,7 +52,9 @@ public final class JobWriteEndpoints {
     DraftReview review = new DraftReview(exchange);
     review.check(draft);
     if (dryRun) {
-      review.previewed(draft, scheduling);
+      if (isStandIn(draft, scheduling) || !review.exists(draft)) {
+        review.previewed(draft, scheduling);
+      }
       Preview preview = scheduling.preview(draft, PREVIEWED);
       review.previewedCreation(preview);
       return review.warned(
@@ -64,14 +66,27 @@ public final class JobWriteEndpoints {
         MinimalResponse.isPreferred(exchange) ? receipt(stored) : stored(scheduling, stored));
   }
 
+  /// Returns whether a draft has the form in which `apply` and `import` preview the replacement of
+  /// a job whose predecessors don't exist yet. Its ID may be in use.
+  private static boolean isStandIn(JobDraft draft, JobService scheduling) {
+    return (draft.get(JobSchema.MANUAL, false) && draft.get(JobSchema.MISFIRE_POLICY) != null)
+        || dependentOf(draft, scheduling) != null;
+  }
+
   /// Repeats the health of the dependent job for which a manual job stands in. `apply` compares the
   /// two, and before release 1.4 doesn't know that `health` is read-only.
   private static void writeStandInHealth(JobDraft draft, JobService scheduling, JsonBuffer out) {
-    JobId id = draft.get(JobSchema.MANUAL, false) ? draft.id() : null;
-    Job job = id == null ? null : JobReplaceEndpoints.find(id, scheduling, Consistency.LOCAL);
-    if (job != null && job.spec().schedule() instanceof Schedule.After) {
+    Job job = dependentOf(draft, scheduling);
+    if (job != null) {
       JobWriter.writeHealth(scheduling.health(job), out);
     }
+  }
+
+  /// Returns the dependent job that has the ID of a manual draft, or null.
+  private static @Nullable Job dependentOf(JobDraft draft, JobService scheduling) {
+    JobId id = draft.get(JobSchema.MANUAL, false) ? draft.id() : null;
+    Job job = id == null ? null : JobReplaceEndpoints.find(id, scheduling, Consistency.LOCAL);
+    return job != null && job.spec().schedule() instanceof Schedule.After ? job : null;
   }
 
   private static ApiResponse receipt(Reply.Stored stored) {
