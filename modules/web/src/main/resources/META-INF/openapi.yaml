@@ -3796,7 +3796,7 @@ components:
           description: |
             `full` or `true`: wait a random time up to the backoff, and at least half of it if
             retries stop at the next execution. `none` or `false`: wait exactly the backoff. Default: `full`
-        max_age: {type: string, description: 'No retry is due later than this after the scheduled time. If only this or `max_backoff` is set, beyond the reach of five quick attempts, the default policy supplies the rest. At most 10 years'}
+        max_age: {type: string, description: 'No retry is due later than this after the scheduled time. Alone, it makes the job keep trying for that long. With `misfire_max_age`, no retry starts later either. At most 10 years'}
         'on':
           type: array
           maxItems: 50
