@@ -41,6 +41,11 @@ final class ProposalQueue {
   /// The `System.nanoTime` at which the last proposal that isn't deferred was queued.
   private volatile long lastArrival = System.nanoTime();
 
+  /// The `System.nanoTime` at which the last entry was committed.
+  private volatile long lastCommit = System.nanoTime();
+
+  private volatile boolean wasCommitFollowed;
+
   /// The `System.nanoTime` until which no proposal is deferred.
   private long expeditedUntil = System.nanoTime();
 
@@ -90,6 +95,9 @@ final class ProposalQueue {
       hasOwnCommand |= isOwn;
       if (!mayDefer) {
         lastArrival = now;
+        if (!isOwn && now - lastCommit <= GroupCommit.TURNAROUND.toNanos()) {
+          wasCommitFollowed = true;
+        }
       }
       if (isGathering ? isOwn : (isUrgent || groups.size() == 1)) {
         changed.signal();
@@ -148,6 +156,21 @@ final class ProposalQueue {
       isGathering = false;
       lock.unlock();
     }
+  }
+
+  /// Records the commit of an entry.
+  void committed() {
+    wasCommitFollowed = false;
+    lastCommit = System.nanoTime();
+  }
+
+  long lastCommit() {
+    return lastCommit;
+  }
+
+  /// Returns whether a request arrived within [GroupCommit#TURNAROUND] after the last commit.
+  boolean wasCommitFollowed() {
+    return wasCommitFollowed;
   }
 
   long lastArrival() {

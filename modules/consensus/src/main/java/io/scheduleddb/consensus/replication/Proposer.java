@@ -136,7 +136,11 @@ public final class Proposer implements AutoCloseable {
         queue.setCutoff();
         long start = System.nanoTime();
         ProposalBatch batch = collect(first, stamper.begin());
-        grouping.started(start, batch.content().commands().size(), batch.getContent().size());
+        grouping.started(
+            start,
+            batch.content().commands().size(),
+            batch.getContent().size(),
+            queue.wasCommitFollowed());
         propose(batch);
       }
     } catch (InterruptedException e) {
@@ -150,7 +154,7 @@ public final class Proposer implements AutoCloseable {
 
   private void gather(boolean overlaps) throws InterruptedException {
     long start = System.nanoTime();
-    long nanos = grouping.waitNanos(start, overlaps);
+    long nanos = grouping.waitNanos(start, overlaps, queue.lastCommit());
     if (nanos > 0 && isReplicated.getAsBoolean() && queue.gather(nanos)) {
       grouping.waited(start, start + nanos, queue.lastArrival());
     }
@@ -220,7 +224,7 @@ public final class Proposer implements AutoCloseable {
       batchPermits.release();
       return;
     }
-    var _ = batch.committed().thenRun(uncommitted::release);
+    var _ = batch.committed().thenRun(queue::committed).thenRun(uncommitted::release);
     open.add(batch);
     var _ = batch.settled().thenRun(() -> release(batch));
     beginAppend();
