@@ -9,7 +9,9 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.step.WaitDeadline;
 import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.LeaseStore;
+import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.LeaseTable;
+import io.scheduleddb.storage.table.QueueTicketTable;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
@@ -23,17 +25,22 @@ record LeaseReader(SqliteJobStore store) implements LeaseStore.Reader {
 
   @Override
   public @Nullable StoredLease lease(long job, Instant due) {
-    return this.<@Nullable StoredLease>read(table -> table.lease(job, due));
+    return store.<@Nullable StoredLease>ask(session -> new LeaseTable(session).lease(job, due));
   }
 
   @Override
   public List<StoredLease> requested(String queue, String requestId) {
-    return read(table -> table.requested(queue, requestId));
+    return store.ask(session -> new LeaseTable(session).requested(queue, requestId));
   }
 
   @Override
   public List<QueueTicket> ready(String queue, List<String> handlers, int limit) {
     return read(table -> table.ready(queue, handlers, limit));
+  }
+
+  @Override
+  public boolean hasReady(String queue, List<String> handlers) {
+    return store.ask(session -> !QueueTicketTable.withReady(session, queue, handlers, 1).isEmpty());
   }
 
   @Override
@@ -43,7 +50,17 @@ record LeaseReader(SqliteJobStore store) implements LeaseStore.Reader {
 
   @Override
   public LeaseLimits limits(String queue, Quota quota) {
-    return read(table -> table.limits(queue, quota));
+    LeaseLimits fixed =
+        quota.limitsCalls()
+            ? null
+            : store.setting(LeaseLimits.class, queue, session -> fixedLimits(queue, session));
+    return fixed != null ? fixed : read(table -> table.limits(queue, quota));
+  }
+
+  /// Returns the limits of a queue if they depend only on settings, and otherwise null.
+  private static @Nullable LeaseLimits fixedLimits(String queue, Session session) {
+    LeaseLimits limits = new LeaseTable(session).limits(queue, Quota.NONE);
+    return limits.room() == Integer.MAX_VALUE && limits.queueRate() == null ? limits : null;
   }
 
   @Override

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 record NamespaceReader(SqliteJobStore store) implements NamespaceStore.Reader {
   @Override
   public @Nullable Namespace namespace(NamespaceName name) {
-    return store.<@Nullable Namespace>ask(session -> NamespaceTable.namespace(session, name));
+    return store.setting(
+        Namespace.class, name.value(), session -> NamespaceTable.namespace(session, name));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.scheduleddb.storage;
 import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.WriteBudget;
 import io.scheduleddb.api.store.JobStore.Size;
 import io.scheduleddb.api.store.JobStore.Writer;
 import io.scheduleddb.api.store.MigrationProgress;
@@ -11,6 +12,7 @@ import io.scheduleddb.storage.image.PageFile;
 import io.scheduleddb.storage.sqlite.LongReads;
 import io.scheduleddb.storage.sqlite.ReaderPool;
 import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.sqlite.SettingsCache;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import io.scheduleddb.storage.sqlite.Stopwatch;
 import io.scheduleddb.storage.sqlite.WalCheckpointer;
@@ -56,6 +58,7 @@ final class OpenDatabase {
             checkpoints);
     writer = session.use(it -> new SqliteWriter(it, new Stopwatch(listeners.telemetry::committed)));
     applied = session.use(_ -> writer.commit());
+    session.cacheSettingsIn(settings);
   }
 
   /// The listeners for failures, timings and migrations.
@@ -113,11 +116,22 @@ final class OpenDatabase {
     }
   }
 
+  /// Returns the committed write budget.
+  WriteBudget writeBudget() {
+    readers.requireOpen();
+    return writer.committedBudget();
+  }
+
+  /// Returns how many statements the writer has run. Only its thread may call this.
+  long writerStatements() {
+    return session.statementCount();
+  }
+
   ReaderPool readers() {
     return readers;
   }
 
-  /// Returns an API key, a secret or a queue, which `query` reads with a single statement.
+  /// Returns a setting, which `query` reads outside a transaction.
   <T> @Nullable T setting(Class<T> type, String name, Function<Session, @Nullable T> query) {
     readers.requireOpen();
     return settings.get(type, name, () -> readers.<@Nullable T>ask(query));

@@ -99,6 +99,16 @@ public final class SqliteJobStore implements JobStore {
     return read(open -> open.readers().ask(statement));
   }
 
+  /// Returns a cached setting, which `statement` reads on a miss.
+  <T> @Nullable T setting(Class<T> type, String name, Function<Session, @Nullable T> statement) {
+    return this.<@Nullable T>read(open -> open.setting(type, name, statement));
+  }
+
+  /// Returns how many statements the writer has run, so that tests can bound the cost of a job.
+  public long writerStatements() {
+    return database.writerStatements();
+  }
+
   /// Runs statements in one read transaction of the reader pool.
   <T extends @Nullable Object> T query(Function<Session, T> statements) {
     CarrierTurns.await();

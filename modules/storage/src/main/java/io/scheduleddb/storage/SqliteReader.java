@@ -222,7 +222,7 @@ record SqliteReader(SqliteJobStore store) implements JobStore.Reader {
 
   @Override
   public WriteBudget writeBudget() {
-    return store.ask(session -> new WriteBudgetTable(session).load()).budget();
+    return store.read(OpenDatabase::writeBudget);
   }
 
   @Override

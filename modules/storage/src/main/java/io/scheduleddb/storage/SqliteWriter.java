@@ -112,8 +112,8 @@ final class SqliteWriter implements JobStore.Writer {
   private final DependencyWriter dependencies;
   private final Purge purge;
   private final EarlyPurgeWriter earlyPurge;
-  private @Nullable DeliveryState deliveryState;
   private WriteBudgetTable.@Nullable State budgetState;
+  private volatile WriteBudget committedBudget;
 
   /// Loads the store's current state. The session must be entered.
   ///
@@ -149,6 +149,7 @@ final class SqliteWriter implements JobStore.Writer {
     leases = new LeaseTable(session, executions);
     earlyPurge = new EarlyPurgeWriter(new EarlyPurgeTable(session), this, meta, historyRows);
     purge = new Purge(session, this, keys, historyRows);
+    committedBudget = new WriteBudgetTable(session).load().budget();
   }
 
   /// Commits the transaction and returns the applied position.
@@ -159,9 +160,17 @@ final class SqliteWriter implements JobStore.Writer {
     namespaces.store();
     meta.store();
     commits.time(session::commit);
+    if (budgetState != null) {
+      committedBudget = budgetState.budget();
+    }
     counts.committed();
     zones.committed();
     return meta.committed();
+  }
+
+  /// Thread-safe.
+  WriteBudget committedBudget() {
+    return committedBudget;
   }
 
   /// Returns the committed number of jobs with each status. Thread-safe.
@@ -187,7 +196,6 @@ final class SqliteWriter implements JobStore.Writer {
     recent.forgetAll();
     executions.forget();
     attempts.forget();
-    deliveryState = null;
     backlogs.forgetAll();
     audit.forget();
     grants.forget();
@@ -256,15 +264,11 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public DeliveryState deliveryState() {
-    if (deliveryState == null) {
-      deliveryState = new DeliveryStateTable(session).load();
-    }
-    return deliveryState;
+    return new DeliveryStateTable(session).load();
   }
 
   @Override
   public void put(DeliveryState state) {
-    deliveryState = null;
     new DeliveryStateTable(session).store(state);
   }
 

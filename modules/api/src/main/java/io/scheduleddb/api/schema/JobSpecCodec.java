@@ -51,9 +51,9 @@ public final class JobSpecCodec {
               .toList();
       MESSAGES.put(part, Message.of(fields));
       if (part == JobPart.SPEC) {
-        fields.forEach(field -> steps.put(number(field), (out, spec) -> write(out, field, spec)));
+        fields.forEach(field -> steps.put(number(field), writer(field)));
       } else {
-        steps.put(part.number, (out, spec) -> write(out, part, spec));
+        steps.put(part.number, writer(part, fields));
       }
     }
     steps.put(ScheduleCodec.FIRST, (out, spec) -> ScheduleCodec.write(out, spec.schedule()));
@@ -82,70 +82,82 @@ public final class JobSpecCodec {
     }
   }
 
-  private static void write(ProtoWriter out, JobPart part, JobSpec spec) {
-    if (part.isIn(spec)) {
-      out.message(
-          part.number,
-          spec,
-          (inner, job) -> {
-            for (JobField<?> field : message(part).fields) {
-              write(inner, field, job);
-            }
-            if (part == JobPart.TARGET) {
-              inner.flag(UNCALLED, job.target() instanceof Target.None);
-            }
-          });
+  private static BiConsumer<ProtoWriter, JobSpec> writer(JobPart part, List<JobField<?>> fields) {
+    FieldWriter[] writers = fields.stream().map(JobSpecCodec::writer).toArray(FieldWriter[]::new);
+    BiConsumer<ProtoWriter, JobSpec> content =
+        (out, spec) -> {
+          for (FieldWriter writer : writers) {
+            writer.accept(out, spec);
+          }
+          if (part == JobPart.TARGET) {
+            out.flag(UNCALLED, spec.target() instanceof Target.None);
+          }
+        };
+    return (out, spec) -> {
+      if (part.isIn(spec)) {
+        out.message(part.number, spec, content);
+      }
+    };
+  }
+
+  private static FieldWriter writer(JobField<?> field) {
+    return new FieldWriter(field, writer(Objects.requireNonNull(field.place()), field.type()));
+  }
+
+  /// Its encoding is chosen once, because a `switch` over types is slow with the quick compiler.
+  private record FieldWriter(JobField<?> field, BiConsumer<ProtoWriter, Object> encoding)
+      implements BiConsumer<ProtoWriter, JobSpec> {
+    @Override
+    public void accept(ProtoWriter out, JobSpec spec) {
+      Object value = field.of(spec);
+      if (value != null) {
+        encoding.accept(out, value);
+      }
     }
   }
 
-  private static <T> void write(ProtoWriter out, JobField<T> field, JobSpec spec) {
-    Place place = field.place();
-    T value = field.of(spec);
-    if (place != null && value != null) {
-      write(out, place, field.type(), value);
-    }
-  }
-
-  /// Writes one value. The casts are safe because `value` has the field's type, although the
-  /// compiler can't infer that from the `switch` patterns.
+  /// Returns the encoding of a value. The casts are safe because `value` has the field's type,
+  /// although the compiler can't infer that from the `switch` patterns.
   @SuppressWarnings("unchecked")
-  private static void write(ProtoWriter out, Place place, FieldType<?> type, Object value) {
+  private static BiConsumer<ProtoWriter, Object> writer(Place place, FieldType<?> type) {
     int number = place.number();
-    switch (type) {
+    return switch (type) {
       case FieldType.Text _,
           FieldType.Name _,
           FieldType.Address _,
           FieldType.Method _,
           FieldType.Bytes _,
-          FieldType.Json _ -> {
-        if (place.required()) {
-          out.text(number, (String) value);
-        } else {
-          out.maybeText(number, (String) value);
-        }
-      }
+          FieldType.Json _ ->
+          place.required()
+              ? (out, value) -> out.text(number, (String) value)
+              : (out, value) -> out.maybeText(number, (String) value);
       case FieldType.Choice<?> choice ->
-          out.number(number, choice.numbers().constants().indexOf(value));
+          (out, value) -> out.number(number, choice.numbers().constants().indexOf(value));
       case FieldType.Bool _ when !place.required() ->
-          out.maybeNumber(number, (Boolean) value ? 1 : 0);
-      case FieldType.Flag _, FieldType.Bool _ -> out.flag(number, (Boolean) value);
-      case FieldType.Whole _ -> out.number(number, (Long) value);
-      case FieldType.Decimal _ -> out.decimal(number, (Double) value);
-      case FieldType.Span _ when place.required() -> out.span(number, (Duration) value);
-      case FieldType.Span _ -> out.maybeSpan(number, (Duration) value);
-      case FieldType.Moment _ -> out.maybeTime(number, (Instant) value);
-      case FieldType.Names _ -> ((List<String>) value).forEach(name -> out.maybeText(number, name));
-      case FieldType.Times _ -> out.maybeText(number, ((Exclusions) value).text());
-      case FieldType.OAuth _ -> out.maybeText(number, ((OAuthClient) value).text());
-      case FieldType.Causes _ -> out.maybeText(number, ((RetryOn) value).text());
-      case FieldType.Notification _ -> out.maybeText(number, ((NotificationRule) value).text());
+          (out, value) -> out.maybeNumber(number, (Boolean) value ? 1 : 0);
+      case FieldType.Flag _, FieldType.Bool _ -> (out, value) -> out.flag(number, (Boolean) value);
+      case FieldType.Whole _ -> (out, value) -> out.number(number, (Long) value);
+      case FieldType.Decimal _ -> (out, value) -> out.decimal(number, (Double) value);
+      case FieldType.Span _ when place.required() ->
+          (out, value) -> out.span(number, (Duration) value);
+      case FieldType.Span _ -> (out, value) -> out.maybeSpan(number, (Duration) value);
+      case FieldType.Moment _ -> (out, value) -> out.maybeTime(number, (Instant) value);
+      case FieldType.Names _ ->
+          (out, value) -> ((List<String>) value).forEach(name -> out.maybeText(number, name));
+      case FieldType.Times _ -> (out, value) -> out.maybeText(number, ((Exclusions) value).text());
+      case FieldType.OAuth _ -> (out, value) -> out.maybeText(number, ((OAuthClient) value).text());
+      case FieldType.Causes _ -> (out, value) -> out.maybeText(number, ((RetryOn) value).text());
+      case FieldType.Notification _ ->
+          (out, value) -> out.maybeText(number, ((NotificationRule) value).text());
       case FieldType.Headers _ ->
-          ((List<Target.Header>) value)
-              .forEach(header -> write(out, number, header.name(), header.value()));
+          (out, value) ->
+              ((List<Target.Header>) value)
+                  .forEach(header -> write(out, number, header.name(), header.value()));
       case FieldType.Labels _ ->
-          ((Map<String, String>) value).forEach((name, text) -> write(out, number, name, text));
+          (out, value) ->
+              ((Map<String, String>) value).forEach((name, text) -> write(out, number, name, text));
       case FieldType.Interval _ -> throw new IllegalStateException("a schedule has its own codec");
-    }
+    };
   }
 
   private static void write(ProtoWriter out, int field, String name, String text) {
@@ -271,12 +283,11 @@ public final class JobSpecCodec {
     return all;
   }
 
-  /// The fields of a message in order, with lookup tables that are precomputed because decoding
-  /// uses them for every field.
+  /// The lookup tables of a message, which are precomputed because decoding uses them for every
+  /// field.
   ///
   /// @param byNumber null for unused numbers
-  private record Message(
-      List<JobField<?>> fields, @Nullable JobField<?>[] byNumber, List<ZeroValue<?>> zeroValues) {
+  private record Message(@Nullable JobField<?>[] byNumber, List<ZeroValue<?>> zeroValues) {
 
     static Message of(List<JobField<?>> fields) {
       int last = fields.isEmpty() ? 0 : number(fields.getLast());
@@ -289,7 +300,7 @@ public final class JobSpecCodec {
           zeroValues.add(ZeroValue.of(field));
         }
       }
-      return new Message(fields, byNumber, List.copyOf(zeroValues));
+      return new Message(byNumber, List.copyOf(zeroValues));
     }
 
     @Nullable JobField<?> field(int number) {

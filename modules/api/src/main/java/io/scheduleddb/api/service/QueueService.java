@@ -48,6 +48,12 @@ public interface QueueService {
   /// Returns whether a queue has settings or jobs, according to this node's store.
   boolean exists(String name);
 
+  /// Like [#exists], but may stay true after the queue is gone. It is cheap enough for every
+  /// create.
+  default boolean hasExisted(String name) {
+    return exists(name);
+  }
+
   /// Returns the settings of a namespace's queues from this node's store.
   List<Queue> settings(NamespaceName namespace);
 

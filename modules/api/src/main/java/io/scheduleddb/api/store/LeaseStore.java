@@ -102,6 +102,11 @@ public interface LeaseStore {
       return expiring(Front.of(limit));
     }
 
+    /// Returns whether a ticket waits for one of the handlers.
+    default boolean hasReady(String queue, List<String> handlers) {
+      return !ready(queue, handlers, 1).isEmpty();
+    }
+
     /// Counts the open leases of all queues.
     long countAll();
 

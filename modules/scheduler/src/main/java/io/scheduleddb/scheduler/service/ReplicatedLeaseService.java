@@ -133,7 +133,7 @@ public final class ReplicatedLeaseService implements LeaseService {
   }
 
   private boolean isWorthLogging(LeaseRequest request) {
-    return (!reader.leases().ready(request.queue(), request.handlers(), 1).isEmpty()
+    return (reader.leases().hasReady(request.queue(), request.handlers())
             && leasesOrJoinsLine(request.queue())
             && fitsBudget(request))
         || !WorkerTransitions.repeated(request, reader.leases()).isEmpty();

@@ -22,6 +22,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// Serves requests for queues.
@@ -36,6 +38,9 @@ public final class ReplicatedQueueService implements QueueService {
   /// The maximum number of queues that are read to find those of one namespace.
   private static final int MAX_SCANNED = 20_000;
 
+  private static final int MAX_SEEN_NAMES = 1_000;
+
+  private final Set<String> seenNames = ConcurrentHashMap.newKeySet();
   private final CommandClient commandClient;
   private final CallSender callSender;
   private final InstantSource clock;
@@ -90,6 +95,21 @@ public final class ReplicatedQueueService implements QueueService {
     String before = name.substring(0, last) + (char) (name.charAt(last) - 1) + (char) 0x7f;
     return commandClient.reader().queues().queues(before, 1).stream()
         .anyMatch(queue -> queue.name().equals(name));
+  }
+
+  @Override
+  public boolean hasExisted(String name) {
+    if (seenNames.contains(name)) {
+      return true;
+    }
+    if (!exists(name)) {
+      return false;
+    }
+    if (seenNames.size() >= MAX_SEEN_NAMES) {
+      seenNames.clear();
+    }
+    seenNames.add(name);
+    return true;
   }
 
   @Override

@@ -81,7 +81,7 @@ public final class WorkerTransitions {
         .forEach(lease -> taken.add(new Reply.LeasesTaken.Taken(lease, null, true)));
     if (!taken.isEmpty()) {
       taken.forEach(each -> UndeliveredLeases.repeated(each.lease(), context));
-      if (request.prefetch() > 0) {
+      if (taken.size() > request.max()) {
         PrefetchRules.order(taken, context);
       }
       return new Reply.LeasesTaken(taken);
@@ -227,7 +227,7 @@ public final class WorkerTransitions {
       }
     }
     for (String queue : queues) {
-      if (leases.firstReady(queue) != null) {
+      if (context.writer().queues().count(queue, QueueTicket.Stage.READY, 1) > 0) {
         LeaseLimits own = leases.limits(queue, Quota.NONE);
         LeaseLimits limits =
             own.within(quotas.getOrDefault(NamespaceName.of(queue), own.namespace()), queue);

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,8 @@ public final class Session implements AutoCloseable {
   private boolean transactional;
   private boolean inTransaction;
   private boolean changedSettings;
+  private @Nullable SettingsCache settings;
+  private long statementCount;
   private final Map<String, SqlStatement> statements = new HashMap<>();
   private final AtomicReference<@Nullable Thread> owner = new AtomicReference<>();
 
@@ -141,12 +144,18 @@ public final class Session implements AutoCloseable {
     return longValues;
   }
 
+  /// Returns how many cached statements have run.
+  public long statementCount() {
+    return statementCount;
+  }
+
   /// Returns the text of each cached statement, so that tests can check its query plan.
   List<String> preparedTexts() {
     return List.copyOf(statements.keySet());
   }
 
   private SqlStatement prepared(String text) {
+    statementCount++;
     SqlStatement statement = statements.get(text);
     if (statement == null) {
       statement = prepare(text);
@@ -218,19 +227,28 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// Like [#sql], for a statement that changes an API key, a secret or a queue's settings. Readers
-  /// cache those.
-  public SqlStatement settingsChange(String text) {
-    noteSettingsChange();
-    return sql(text);
-  }
-
-  /// Has the effect of [#settingsChange], for a change that takes several statements.
+  /// Records a change of a setting: an API key, a secret, a namespace, the pause of deliveries, or
+  /// a queue's settings or hold. Both the readers and the writer cache those.
   public void noteSettingsChange() {
     changedSettings = true;
   }
 
-  /// Returns whether the open transaction has used [#settingsChange].
+  /// Returns a setting, or null if there is none. The writer uses the cache unless its transaction
+  /// has changed a setting. A reader always runs `query`, because its transaction may see an older
+  /// state.
+  public <T> @Nullable T setting(
+      Class<T> type, String name, BiFunction<Session, String, @Nullable T> query) {
+    return settings == null || changedSettings
+        ? query.apply(this, name)
+        : settings.get(type, name, () -> query.apply(this, name));
+  }
+
+  /// Lets the writer use the cache of committed settings.
+  public void cacheSettingsIn(SettingsCache cache) {
+    settings = cache;
+  }
+
+  /// Returns whether the open transaction has called [#noteSettingsChange].
   public boolean hasChangedSettings() {
     return changedSettings;
   }

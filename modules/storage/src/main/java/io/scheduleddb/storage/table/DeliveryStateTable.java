@@ -14,7 +14,9 @@ public record DeliveryStateTable(Session session) {
 
   public DeliveryState load() {
     return Objects.requireNonNullElse(
-        session.sql(LOAD).first(DeliveryStateTable::read), DeliveryState.initial());
+        session.setting(
+            DeliveryState.class, "", (it, _) -> it.sql(LOAD).first(DeliveryStateTable::read)),
+        DeliveryState.initial());
   }
 
   private static DeliveryState read(Row row) {
@@ -33,5 +35,6 @@ public record DeliveryStateTable(Session session) {
           store.flag(true).instant(since).text(reason).number(term).instant(startedUntil);
     }
     store.checksum(CheckedTables.DELIVERY_STATE).run();
+    session.noteSettingsChange();
   }
 }

@@ -120,6 +120,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
             : new Line(namespace, before.number, before.nextJob, before.nextCreate);
     known.put(namespace.name(), line);
     write(line);
+    session.noteSettingsChange();
   }
 
   private void write(Line line) {
@@ -160,6 +161,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
     known.remove(name);
     counted.remove(name);
     session.sql(REMOVE).text(name.value()).run();
+    session.noteSettingsChange();
   }
 
   /// Allocates the number of a new job in a namespace.

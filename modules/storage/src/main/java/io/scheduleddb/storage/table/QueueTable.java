@@ -60,7 +60,8 @@ public record QueueTable(Session session) implements QueueStore.Settings {
 
   @Override
   public @Nullable Queue queue(String name) {
-    return session.sql(BY_NAME).text(name).first(QueueTable::read);
+    return session.setting(
+        Queue.class, name, (it, key) -> it.sql(BY_NAME).text(key).first(QueueTable::read));
   }
 
   public List<Queue> queues(String after, int limit) {
@@ -142,6 +143,10 @@ public record QueueTable(Session session) implements QueueStore.Settings {
 
   @Override
   public @Nullable Instant heldUntil(String name) {
+    return session.setting(Instant.class, name, QueueTable::readHold);
+  }
+
+  private static @Nullable Instant readHold(Session session, String name) {
     return session
         .sql(HELD)
         .text(name)
@@ -155,11 +160,14 @@ public record QueueTable(Session session) implements QueueStore.Settings {
     } else {
       session.sql(HOLD).text(name).instant(until).checksum(CheckedTables.QUEUE_HOLD).run();
     }
+    session.noteSettingsChange();
   }
 
   @Override
   public void forgetHolds(Instant now) {
-    session.sql(FORGET_HOLDS).instant(now).run();
+    if (session.sql(FORGET_HOLDS).instant(now).run() > 0) {
+      session.noteSettingsChange();
+    }
   }
 
   /// Updates the namespace's storage usage. Call this before a row is written, or with `bytes` set

@@ -16,7 +16,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,6 +49,9 @@ public final class QueueTicketTable implements QueueStore.Writer {
           + "INDEXED BY ticket_ready WHERE stage = 5 AND queue = ? AND handler = ?"
           + " AND (level, rank, job, due) <= (?, ?, ?, ?) ORDER BY level, rank, job, due LIMIT ?";
 
+  private static final String NEXT_READY_HANDLER =
+      "SELECT handler FROM slot_entry INDEXED BY ticket_ready WHERE stage = 5 AND queue = ?"
+          + " AND handler >= ? ORDER BY handler LIMIT 1";
   private static final String BY_HANDLER =
       ExecutionRows.SELECT
           + "INDEXED BY ticket_by_handler WHERE stage IN (1, 7) AND key >= char(1)"
@@ -162,10 +167,27 @@ public final class QueueTicketTable implements QueueStore.Writer {
     return found;
   }
 
+  /// Returns up to `limit` of the handlers that have a ready ticket. One lookup skips all handlers
+  /// up to the next such one, so a worker's idle handlers cost nothing.
+  public static List<String> withReady(
+      Session session, String queue, List<String> handlers, int limit) {
+    NavigableSet<String> offered = new TreeSet<>(handlers);
+    List<String> found = new ArrayList<>();
+    for (String from = offered.ceiling(""); from != null && found.size() < limit; ) {
+      String next = session.sql(NEXT_READY_HANDLER).text(queue).text(from).first(Row::text);
+      if (next != null && offered.contains(next)) {
+        found.add(next);
+      }
+      from = next == null ? null : offered.higher(next);
+    }
+    return found;
+  }
+
   /// Merges the handlers' tickets. Once `limit` are found, only tickets ahead of the last are read.
   List<QueueTicket> ready(String queue, List<String> handlers, int limit) {
     List<QueueTicket> found = new ArrayList<>();
-    for (String handler : handlers) {
+    for (String handler :
+        handlers.size() > 2 ? withReady(session, queue, handlers, handlers.size()) : handlers) {
       SqlStatement query = session.sql(READY).text(queue).text(handler);
       if (found.size() < limit) {
         query.number(Long.MAX_VALUE).number(0).number(0).number(0);

@@ -38,6 +38,11 @@ record MaskedQueueService(QueueService all) implements QueueService {
   }
 
   @Override
+  public boolean hasExisted(String name) {
+    return all.hasExisted(name);
+  }
+
+  @Override
   public void delete(String name) {
     all.delete(name);
   }

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// A repeated poll gets the open leases of the first one, and no others.
+/// A repeated poll gets the open leases of the first one, and no others. A node that has just
+/// started drops its `prefetch`.
 final class RepeatsChangeNothing extends LeasePromise {
   RepeatsChangeNothing(LeaseModel model) {
     super(model);
@@ -19,7 +20,10 @@ final class RepeatsChangeNothing extends LeasePromise {
     Set<LeaseId> held =
         model
             .open()
-            .filter(lease -> request.requestId() != null && request.equals(lease.request))
+            .filter(lease ->
+                request.requestId() != null
+                    && lease.request != null
+                    && request.withPrefetch(lease.request.prefetch()).equals(lease.request))
             .map(lease -> lease.id)
             .collect(Collectors.toSet());
     Set<LeaseId> given = response.stream().map(StoredLease::id).collect(Collectors.toSet());

@@ -54,7 +54,7 @@ public final class UnknownNames {
   public static List<String> ofMisspelledQueue(ApiRequest exchange, String name) {
     QueueService queues = exchange.parts().services().queues();
     // A key that is bound to jobs may not be allowed to read their queues.
-    if (exchange.rights().binding().isBound() || queues.exists(name)) {
+    if (exchange.rights().binding().isBound() || queues.hasExisted(name)) {
       return List.of();
     }
     String local = NamespaceName.local(name);

@@ -117,9 +117,11 @@ final class JobWarnings {
   private static String remedyForFinished(Job job) {
     Schedule schedule = job.spec().schedule();
     // A marker has no execution left to redeliver.
-    boolean hasFailed = !job.isMarker() && (job.status() != JobStatus.COMPLETED
-            || job.lastOutcome() == Outcome.FAILED
-            || job.lastOutcome() == Outcome.TIMEOUT);
+    boolean hasFailed =
+        !job.isMarker()
+            && (job.status() != JobStatus.COMPLETED
+                || job.lastOutcome() == Outcome.FAILED
+                || job.lastOutcome() == Outcome.TIMEOUT);
     if (schedule instanceof Schedule.After) {
       return hasFailed
           ? "redeliver it, or the predecessor whose failure kept it from running"
