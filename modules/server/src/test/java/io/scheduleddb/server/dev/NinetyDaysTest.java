@@ -2,6 +2,9 @@ package io.scheduleddb.server.dev;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.client.JobStatus;
+import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.RetryPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// notifies. Each day runs from noon to noon, and begins with an `apply` and a trigger.
 @Tag("extended")
 class NinetyDaysTest {
+  private static final Duration CODE_AGE = Duration.ofMinutes(10);
+
   private Shop shop;
   private Campaign campaign;
   private int day;
@@ -27,6 +32,7 @@ class NinetyDaysTest {
       days(3);
       stalls();
       failures();
+      retries();
       harmlessChanges();
       days(90 - day);
       assertEquals(90, day);
@@ -77,6 +83,40 @@ class NinetyDaysTest {
     days(2);
     shop.statuses.clear();
     days(1, "recovered report");
+  }
+
+  private void retries() {
+    shop.statuses.put("/ledger", 503);
+    shop.create(
+        NewJob.now()
+            .id("code")
+            .queue("data")
+            .handler("sms")
+            .misfireMaxAge(CODE_AGE)
+            .retry(new RetryPolicy().maxAge(CODE_AGE)));
+    shop.create(
+        shop.call("ledger")
+            .concurrencyKey("account")
+            .retry(new RetryPolicy().maxAge(Duration.ofDays(3))));
+    shop.statuses.put("/held", 503);
+    shop.create(shop.call("held"));
+    shop.advance(Duration.ofSeconds(5));
+    shop.cli("jobs", "pause", "held");
+    // Any further call would fail permanently, and be reported.
+    shop.statuses.put("/held", 400);
+    shop.cli("queues", "set", "data", "--order", "fair", "--key-concurrency", "none");
+    shop.create(
+        NewJob.now().id("removed").queue("data").handler("removed").concurrencyKey("tenant"));
+    shop.create(NewJob.now().id("mail").queue("data").handler("charge").concurrencyKey("tenant"));
+    shop.advance(Duration.ofSeconds(5));
+    assertEquals(JobStatus.COMPLETED, shop.status("mail"));
+    shop.cli("jobs", "cancel", "removed");
+    days(1, "missed code");
+    shop.statuses.clear();
+    shop.cli("jobs", "resume", "held");
+    days(1);
+    assertEquals(JobStatus.COMPLETED, shop.status("ledger"));
+    assertEquals(JobStatus.COMPLETED, shop.status("held"));
   }
 
   private void harmlessChanges() {

@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.scheduleddb.api.service.TestClock;
 import io.scheduleddb.cli.CommandLineClient;
+import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.Worker;
@@ -154,6 +155,22 @@ final class Shop implements AutoCloseable {
                 .handler("audit")
                 .concurrencyKey("bank")
                 .holdKey(true));
+  }
+
+  /// Returns a one-time job that calls the path with its ID.
+  NewJob call(String id) {
+    return NewJob.now()
+        .id(id)
+        .queue("web")
+        .webhookUrl("http://127.0.0.1:" + receiver.getAddress().getPort() + "/" + id);
+  }
+
+  void create(NewJob job) {
+    client.jobs().create(job);
+  }
+
+  JobStatus status(String id) {
+    return client.jobs().get(id).status();
   }
 
   /// Runs a command of the CLI, and returns its output.
