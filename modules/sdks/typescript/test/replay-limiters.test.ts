@@ -2,37 +2,21 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { LeasedJob } from '../src/index.js';
-import { PERIOD_MS } from '../src/replay/pacer.js';
+import { PERIOD_MS } from '../src/replay/idle-timer.js';
+import { semaphore, type Work } from './support/concurrency.js';
 import { randomOf } from './support/random-handlers.js';
 import { simulate } from './support/simulation.js';
 
+const FIRST_SEED = Number(process.env.REPLAY_FIRST_SEED ?? 0);
 const SEEDS = Number(process.env.REPLAY_SEEDS ?? 4);
 const ITEMS = [...'abcdefgh'];
 const LIMITS = [1, 2, 5];
-
-type Work = () => Promise<unknown>;
 
 interface Tools {
   job: LeasedJob;
   read: Work;
   send(name: string): Promise<unknown>;
   limit(work: Work): Promise<unknown>;
-}
-
-function semaphore(permits: number): Tools['limit'] {
-  const queued: (() => void)[] = [];
-  let free = permits;
-  return async (work) => {
-    if (free-- <= 0) {
-      await new Promise<void>((resolve) => queued.push(resolve));
-    }
-    try {
-      return await work();
-    } finally {
-      free++;
-      queued.shift()?.();
-    }
-  };
 }
 
 function all(read: Work, work: (item: string) => Promise<unknown>): Promise<unknown> {
@@ -63,6 +47,14 @@ function pool(read: Work, work: (item: string) => Promise<unknown>): Promise<unk
 }
 
 const single = ({ read, limit, send }: Tools) => all(read, (item) => limit(() => send(item)));
+const paced = ({ job, read, limit, send }: Tools) =>
+  all(read, (item) =>
+    limit(async () => {
+      await send(item);
+      await job.sleep(`rest ${item}`, '1m');
+      await send(`${item}2`);
+    }),
+  );
 
 const CASES: Record<string, (tools: Tools) => Promise<unknown>> = {
   'one step per permit': single,
@@ -86,6 +78,31 @@ const CASES: Record<string, (tools: Tools) => Promise<unknown>> = {
     ),
   'a deadline for each step': ({ job, read, limit, send }) =>
     all(read, (item) => limit(() => Promise.race([send(item), job.sleep(`deadline ${item}`, '30m')]))),
+  'a sleep with the permit': ({ job, read, limit, send }) =>
+    all(read, (item) => limit(() => job.sleep(`rest ${item}`, `${1 + ITEMS.indexOf(item)}m`)).then(() => send(item))),
+  'steps and a sleep with the permit': paced,
+  'a deadline for all sleeps': (tools) => Promise.race([paced(tools), tools.job.sleep('deadline', '30m')]),
+  'a deadline for each wait': ({ job, read, limit, send }) =>
+    all(read, (item) =>
+      limit(async () => {
+        const work = async () => void (await job.sleep(`rest ${item}`, item < 'e' ? '1m' : '9m'));
+        const deadline = async () => void (await job.sleep(`deadline ${item}`, '5m'));
+        await Promise.race([work(), deadline()]);
+        await send(item);
+      }),
+    ),
+  'a read and a sleep with the permit': ({ job, read, limit, send }) =>
+    all(read, (item) => limit(() => read().then(() => job.sleep(`rest ${item}`, '1m'))).then(() => send(item))),
+  'a pool of workers that sleep': ({ job, read, limit, send }) =>
+    pool(read, (item) => limit(() => send(item).then(() => job.sleep(`rest ${item}`, '1m')))),
+  'a chain of promises as the lock': (tools) => {
+    let last: Promise<unknown> = Promise.resolve();
+    const limit = (work: Work) => {
+      last = last.then(work);
+      return last;
+    };
+    return paced({ ...tools, limit });
+  },
   'a sleep after the permit': ({ job, read, limit, send }) =>
     all(read, (item) => limit(() => send(item)).then(() => job.sleep(`rest ${item}`, '1m'))),
 };
@@ -95,7 +112,7 @@ async function check(seed: number, run: (tools: Tools) => Promise<unknown>, faul
   const failing = fault === 'a failed step' && ITEMS[random(ITEMS.length)];
   const names = new Set<string>();
   let untilKill = fault === 'a kill' ? 1 + random(30) : 0;
-  const { effects, errors, warnings, leasedMs } = await simulate(
+  const { effects, errors, warnings, longestStallMs } = await simulate(
     async (job, { read, effect }) => {
       const send = (name: string) => {
         names.add(name);
@@ -112,7 +129,11 @@ async function check(seed: number, run: (tools: Tools) => Promise<unknown>, faul
       await send('report');
       await job.sleep('last', '1h');
     },
-    { latencyMs: () => random(10), fault: () => (--untilKill === 0 ? 'kill' : undefined) },
+    {
+      lacksMarks: (pass) => fault === 'an upgrade' && pass < 4,
+      latencyMs: () => random(10),
+      fault: () => (--untilKill === 0 ? 'kill' : undefined),
+    },
   );
   assert.deepEqual(
     errors.map((error) => /declined/.test(error) || error),
@@ -120,7 +141,7 @@ async function check(seed: number, run: (tools: Tools) => Promise<unknown>, faul
   );
   assert.deepEqual([...(fault === 'a kill' ? new Set(effects) : effects)].sort(), [...names].sort());
   assert.doesNotMatch(warnings.join(), /stopped waiting|after a race/);
-  assert.ok(leasedMs < PERIOD_MS, `leased for ${leasedMs} ms`);
+  assert.ok(longestStallMs <= (seed % 2 ? 6000 : 2500), `a pass has stalled for ${longestStallMs} ms`);
 }
 
 describe('reads before a limiter cause neither a failure nor a period', () => {
@@ -128,12 +149,18 @@ describe('reads before a limiter cause neither a failure nor a period', () => {
     for (const fault of ['no fault', 'a failed step', 'a kill']) {
       it(`with ${title} and ${fault}`, async () => {
         const failures: string[] = [];
-        for (let seed = 0; seed < SEEDS; seed++) {
+        for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
           await check(seed, run, fault).catch((error) => failures.push(`seed ${seed}: ${error.message}`));
         }
         assert.equal(failures.length, 0, failures.join('\n'));
       });
     }
+  }
+});
+
+it('an execution of release 1.3 continues behind a limiter', async () => {
+  for (const seed of [0, 4, 6]) {
+    await check(seed, paced, 'an upgrade');
   }
 });
 

@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { LeasedJob } from '../src/index.js';
-import { PERIOD_MS } from '../src/replay/pacer.js';
+import { PERIOD_MS } from '../src/replay/idle-timer.js';
+import { idOf } from '../src/replay/marks.js';
 import { HOUR } from './support/model-execution.js';
-import { type SimulatedHandler, type Simulation, simulate, type World } from './support/simulation.js';
+import { type SimulatedHandler, Simulation, simulate, type World } from './support/simulation.js';
 
 const PAID_IN_TIME = { answers: { paid: HOUR } };
 const periodsOf = ({ leasedMs }: Simulation) => Math.floor(leasedMs / PERIOD_MS);
@@ -220,4 +221,24 @@ it('the marks of many parallel steps are sent once', async () => {
     Promise.all(Array.from({ length: 200 }, (_, index) => job.step(String(index), () => {}))),
   );
   assert.equal(execution.reports.flatMap(({ marks = [] }) => marks).length, 200);
+});
+
+it('a sequential handler can replace a step without a mark or a warning', async () => {
+  const { warnings, execution, leasedMs } = await simulate(async (job, { pass, act }) => {
+    await act(`version ${pass}`);
+    await job.sleep('rest', '1h');
+  });
+  assert.deepEqual([warnings, execution.marks.size, leasedMs], [[], 0, 0]);
+});
+
+it("marks have the SDK's prefix, and all others are ignored", async () => {
+  const handler = order((_, { pass, read }) => pass > 2 && read(5000));
+  const [plain, moved] = [new Simulation(handler, PAID_IN_TIME), new Simulation(handler, PAID_IN_TIME)];
+  for (const prefix of ['j:', 'p:', '']) {
+    moved.execution.marks.add(`${prefix}free ${idOf({ name: 'paid' })}`).add(`${prefix}since 0123456789ab 0`);
+  }
+  await plain.run();
+  await moved.run();
+  assert.match([...plain.execution.marks].join('\n'), /^(t:[a-z]+ .*\n?)+$/);
+  assert.deepEqual([moved.execution.reports, moved.leasedMs], [plain.execution.reports, plain.leasedMs]);
 });

@@ -16,13 +16,18 @@ interface Conditions {
   hasFaults?: boolean;
   /** Whether workers can be away until several waits have ended. */
   hasOutages?: boolean;
+  hasHelpers?: boolean;
   deployment?: 'adds' | 'removes';
 }
 
 /** Each second of a generated handler lasts an hour, so that no delay decides a race. */
-async function check(seed: number, { hasFaults, hasOutages, deployment }: Conditions): Promise<void> {
+async function check(seed: number, { hasFaults, hasOutages, hasHelpers, deployment }: Conditions): Promise<void> {
   const earlyEvents: string[] = [];
-  const program = randomHandler(seed, { earlyEvents, isFlat: hasOutages || seed % 4 === 0 });
+  const program = randomHandler(seed, {
+    earlyEvents,
+    hasHelpers,
+    isFlat: hasOutages || (!hasHelpers && seed % 4 === 0),
+  });
   const expected = await runWithPlainPromises(program);
   if (expected.hasTie) {
     return;
@@ -36,6 +41,7 @@ async function check(seed: number, { hasFaults, hasOutages, deployment }: Condit
     return program({
       effect,
       sleep,
+      beat: () => read(5000),
       call: (name, hours) => sleep(name, hours).then(() => name),
       step: (name, work) => job.step(name, () => (random(4) === 0 ? read(delay()).then(work) : work())),
       event(name, hours, timeout) {
@@ -64,7 +70,7 @@ async function check(seed: number, { hasFaults, hasOutages, deployment }: Condit
   assert.deepEqual([...(hasFaults ? new Set(effects) : effects)].sort(), expected.effects);
   assert.deepEqual(execution.reports.at(-1)?.result, expected.result);
   if (deployment !== 'removes') {
-    assert.doesNotMatch(execution.reports.map(({ log }) => log).join(), /stopped waiting/);
+    assert.doesNotMatch(execution.reports.map(({ log }) => log).join(), /stopped waiting|after a race/);
   }
 }
 
@@ -75,6 +81,7 @@ function hasJustEndedWait({ execution, clock }: Simulation): boolean {
 describe('generated handlers have the effects of one uninterrupted run', () => {
   const cases: Record<string, Conditions> = {
     'with work outside steps': {},
+    'with limiters and background tasks': { hasHelpers: true },
     'through kills and shutdowns': { hasFaults: true },
     'if several waits end before a worker is available': { hasOutages: true, hasFaults: true },
     'if a deployment adds steps': { deployment: 'adds', hasFaults: true },

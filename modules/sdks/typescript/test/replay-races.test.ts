@@ -3,10 +3,12 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { LeasedJob } from '../src/index.js';
-import { PERIOD_MS } from '../src/replay/pacer.js';
+import { PERIOD_MS } from '../src/replay/idle-timer.js';
+import { callbackRace, handMadeRace } from './support/concurrency.js';
 import { randomOf } from './support/random-handlers.js';
 import { type SimulatedHandler, simulate, type World } from './support/simulation.js';
 
+const FIRST_SEED = Number(process.env.REPLAY_FIRST_SEED ?? 0);
 const SEEDS = Number(process.env.REPLAY_SEEDS ?? 30);
 const DELAYS_MS = [1, 20, 300, 1200, 3000, 10_000];
 
@@ -24,7 +26,9 @@ function read(firstMs: number, laterMs = firstMs): Part {
   return (_, world) => world.read(world.pass === 1 ? firstMs : laterMs);
 }
 
-function race(branches: Part[][], before: Part[] = [], after: Part[] = []): SimulatedHandler {
+const standardRace: typeof handMadeRace = (branches) => Promise.race(branches.map((branch) => branch()));
+
+function race(branches: Part[][], before: Part[] = [], after: Part[] = [], first = standardRace): SimulatedHandler {
   return async (job, world) => {
     const run = async (parts: Part[]) => {
       for (const part of parts) {
@@ -34,7 +38,7 @@ function race(branches: Part[][], before: Part[] = [], after: Part[] = []): Simu
     if (before.length > 0) {
       await run(before);
     }
-    const winner = await Promise.race(branches.map((parts, index) => run(parts).then(() => 'ABC'[index])));
+    const winner = await first(branches.map((parts, index) => () => run(parts).then(() => 'ABC'[index])));
     await run([...after, step(`win ${winner}`), sleep('rest', 4), step(`end ${winner}`), sleep('last', 3600)]);
   };
 }
@@ -93,25 +97,31 @@ describe('a race that a read has decided', () => {
 
   it('warns if a branch takes over before any has made a call', async () => {
     const { warnings } = await simulate(race([[slow], [fast, step('b')]]));
-    assert.match(warnings.join(), /reached step\("win A"\) after a race, but not the step/);
+    assert.match(warnings.join(), /reached step\("win A"\).* after a race, but not .*the step "win B"/);
   });
 
-  for (const maxKills of [0, 3]) {
-    it(`takes one path in generated handlers with up to ${maxKills} kills`, async () => {
+  for (const [title, first, maxKills] of [
+    ['takes one path', standardRace, 0],
+    ['takes one path', standardRace, 3],
+    ['takes one path with new Promise', handMadeRace, 3],
+    ['takes one path or warns with callbacks', callbackRace, 3],
+  ] as const) {
+    it(`${title} in generated handlers with up to ${maxKills} kills`, async () => {
       const failures: string[] = [];
-      for (let seed = 0; seed < SEEDS; seed++) {
+      for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
         const random = randomOf(seed);
         const delay = () => DELAYS_MS[random(DELAYS_MS.length)] ?? 0;
         const reads = (): Part[] => (random(3) > 0 ? [(_, world) => world.read(delay())] : []);
         const call = (name: string) => [random(3) > 0 ? step(name, delay()) : sleep(name, 1 + random(3)), ...reads()];
         const branch = (name: string) => [...reads(), ...call(name), ...(random(2) ? call(`${name}2`) : [])];
-        const handler = race([...'abc'.slice(random(2))].map(branch), random(2) ? [step('first')] : []);
+        const handler = race([...'abc'.slice(random(2))].map(branch), random(2) ? [step('first')] : [], [], first);
         let kills = maxKills;
-        const { effects, errors } = await simulate(handler, {
+        const { effects, errors, warnings } = await simulate(handler, {
           latencyMs: () => random(10),
           fault: () => (random(12) === 0 && kills-- > 0 ? 'kill' : undefined),
         });
-        if (!/^win (.),end \1$/.test(pathOf(effects)) || errors.length > 0) {
+        const isReported = first === callbackRace && /after a race|didn't reach/.test(warnings.join());
+        if (!isReported && (!/^win (.),end \1$/.test(pathOf(effects)) || errors.length > 0)) {
           failures.push(`seed ${seed}: ${effects} ${errors}`);
         }
       }

@@ -1,46 +1,25 @@
 import { setImmediate, setTimeout } from 'node:timers';
 import v8 from 'node:v8';
 import { safely } from '../errors/error-text.js';
-import { Causes } from './causes.js';
-import type { Cause } from './pending-call.js';
+import type { Call } from './pending-call.js';
+import { TrackedPromise, Tracking } from './tracked-promise.js';
 
-/** A promise that a handler has created outside steps. */
-interface Tracked {
-  owner: Branches;
-  promise: Promise<unknown>;
-  index: number;
-  cause: Cause;
-  /** For a combinator, the subscriptions to its pending branches. */
-  members?: Set<object>;
-  /** Set once it has settled, to the index at the last call or result before that. */
-  settledAfter: number | undefined;
-  /** Set while it is a subscription that hasn't fired. */
-  awaits: 'work' | 'cleanup' | undefined;
-  /** Whether it is a combinator that has received the suspension. */
-  hasSuspension?: boolean;
-  /** Whether it is a combinator with a branch that had already ended. */
-  wasDecided?: boolean;
+type Tracked = TrackedPromise<Branches>;
+
+/** A combinator has settled before all its branches. */
+export interface RaceEnd {
+  /** The result that has led to its creation. */
+  origin: Call | undefined;
+  /** The result that has led to its end. */
+  winner: Call | undefined;
+  branch: number;
 }
 
-/** Its constructor returns the given object, so that a subclass adds its fields to that. */
-const Extension = function (this: unknown, target: object) {
-  return target ?? this;
-} as unknown as new (
-  target: object,
-) => object;
-
-/** Keeps a record in a private field of its promise, which is much cheaper than a `WeakMap`. */
-class Tracking extends Extension {
-  readonly #tracked: Tracked;
-
-  constructor(tracked: Tracked) {
-    super(tracked.promise);
-    this.#tracked = tracked;
-  }
-
-  static of(promise: object): Tracked | undefined {
-    return #tracked in promise ? promise.#tracked : undefined;
-  }
+interface BranchListener {
+  isInsideStep(): boolean;
+  /** A branch has ended, after the result of this call if it has received one, or a step has begun to await a branch. */
+  onChange(last?: Call): void;
+  onRaceEnd(end: RaceEnd): void;
 }
 
 const OBSERVED = new Set<Branches>();
@@ -51,14 +30,13 @@ let stopHooks: (() => void) | undefined;
 
 /**
  * Counts the branches of one pass with Node's promise hooks. If there are more than its calls block, one is working
- * outside steps. A combinator, such as `Promise.race`, shows as a new promise that at once subscribes to several older ones.
+ * outside steps. A combinator shows as a new promise for which several subscriptions are made at once, whether by
+ * `Promise.race` or by the executor of `new Promise`.
  *
- * The count only makes a pass wait. It misses some functions that nothing awaits yet, and all branches in a runtime without
- * hooks. Decisions that have had an effect are protected by `ResultOrder` instead.
+ * It misses branches that communicate through callbacks, and all branches in a runtime without hooks.
  */
 export class Branches {
   readonly isSupported: boolean;
-  readonly causes = new Causes();
   /** Whether the running code reacts to the suspension, as a `finally` block does. */
   isUnwinding = false;
   /** Whether a call has come from code that began before the hooks were enabled. */
@@ -69,26 +47,22 @@ export class Branches {
   readonly pending = { work: 0, cleanup: 0 };
   /** The handler's pending promises that a step awaits. */
   readonly joined = new Set<object>();
-  listener:
-    | {
-        isInsideStep(): boolean;
-        onJoin(): void;
-        onBranchEnd(): void;
-        onRaceEnd(origin: Cause, wasDecided: boolean): void;
-      }
-    | undefined;
-  /** The branches of combinators, by subscription. */
-  readonly #members = new Map<object, { branch: object; combinator: Tracked }>();
-  /** The newest promise, while it can still be a combinator. Promises after `lastSubscription` can't make calls. */
-  #candidate: { combinator: Tracked; lastSubscription: number; first?: [object, object] } | undefined;
-  #previousCandidate: { combinator: Tracked; lastSubscription: number } | undefined;
-  /** The promises since the last subscription. If a call follows, they belong to the functions that make it. */
-  readonly #callers: Tracked[] = [];
-  readonly #unawaited = new Set<object | undefined>();
+  listener: BranchListener | undefined;
+  /** The combinators that have a pending branch. */
+  readonly #combinators = new Set<Tracked>();
+  /** The promises of their branches. The loser of a race counts if it may have made a call. */
+  readonly #branches = new Set<object | undefined>();
+  /** The promises of this microtask that are no subscriptions. The newest without a subscriber gets the next input. */
+  #created: Tracked[] = [];
+  /** The functions that have made a call, and that nothing awaits. */
+  readonly #unawaited = new Set<Tracked>();
+  /** The subscription whose reaction is running, and the latest result that has led to that. */
+  #running: Tracked | undefined;
+  #cause: Call | undefined;
   #hasEnded = false;
   #index = 0;
   #lastCall = 0;
-  #lastSubscription = 0;
+  #lastCaller = 0;
 
   /** Runs code of a handler, or without an owner, code of the worker or a step. */
   static run<T>(owner: Branches | undefined, action: () => T): T {
@@ -101,64 +75,51 @@ export class Branches {
     }
   }
 
-  constructor() {
+  constructor(readonly isFromStart: boolean) {
     OBSERVED.add(this);
     stopHooks ??= safely(() => v8.promiseHooks.createHook(Branches.#HOOKS) as () => void);
     this.isSupported = stopHooks !== undefined;
   }
 
-  /** Whether a combinator that has received the suspension still has a pending branch. */
-  get hasInterrupted(): boolean {
-    return [...this.#members.values()].some(({ combinator }) => combinator.hasSuspension);
-  }
-
-  /** Includes the handler's own path. The loser of a race counts if it may have made a call. */
+  /** Includes the handler's own path. */
   get count(): number {
-    if (this.#members.size === 0) {
-      return 1 + this.#unawaited.size;
-    }
-    const [branches, waiting] = [new Set<object>(), new Set<Tracked>()];
-    for (const { branch, combinator } of this.#members.values()) {
-      if (combinator.settledAfter === undefined) {
-        waiting.add(combinator);
-      }
-      if ((Tracking.of(branch)?.index ?? 0) <= (combinator.settledAfter ?? Infinity)) {
-        branches.add(branch);
-      }
-    }
-    return 1 + this.#unawaited.size + branches.size - waiting.size;
+    return 1 + this.#unawaited.size + this.#branches.size - (this.#combinators.size && this.waiting.length);
   }
 
-  onCall(): void {
+  /** The combinators that haven't settled. */
+  get waiting(): Tracked[] {
+    return [...this.#combinators].filter(({ isSettled }) => !isSettled);
+  }
+
+  /** Is called just before the promise of a call is created. Returns the call whose result has led to this one. */
+  onCall(): Call | undefined {
     if (current !== this) {
-      this.isIncomplete ||= this.#lastCall > 0;
-      current = this;
+      this.isIncomplete ||= this.#lastCall > 0 && !this.isFromStart;
+      this.#resume(undefined);
       queueMicrotask(Branches.#HOOKS.after);
     }
-    this.#callers.splice(0).forEach((caller) => caller.settledAfter ?? this.#unawaited.add(caller.promise));
-    this.onResult();
+    const callers = this.#created.slice(this.#created.findLastIndex(({ index }) => index <= this.#lastCaller) + 1);
+    callers.forEach((caller) => caller.isSettled || this.#unawaited.add(caller));
+    this.#lastCall = this.#lastCaller = this.#index + 1;
+    if (this.#cause) {
+      this.#cause.hasSuccessor = true;
+    }
+    return this.#cause;
   }
 
-  onResult(): void {
+  onResult(call: Call): void {
+    const tracked = Tracking.of<Tracked>(call.promise.promise);
     this.#lastCall = ++this.#index;
-  }
-
-  /** The promises of the combinators that have a pending branch. */
-  get combinators(): Set<Promise<unknown>> {
-    return new Set([...this.#members.values()].map(({ combinator }) => combinator.promise));
-  }
-
-  hasPendingCombinator(origin: Cause): boolean {
-    return [...this.#members.values()].some(
-      ({ combinator: { cause, settledAfter } }) => cause === origin && settledAfter === undefined,
-    );
+    if (tracked) {
+      tracked.outcomeCause = call;
+    }
   }
 
   /** Takes the pending microtasks for a reaction to the suspension. */
   unwind(): void {
     if (!this.isUnwinding) {
       this.isUnwinding = true;
-      this.onResult();
+      this.#lastCall = ++this.#index;
       current = fallback = this.#hasEnded ? undefined : this;
       const end = () => {
         this.isUnwinding = false;
@@ -176,9 +137,9 @@ export class Branches {
     current = fallback = undefined;
   }
 
-  /** Ends the observation, unless a `finally` block can still make a call. */
+  /** Ends the observation, unless a branch or a `finally` block is still running. */
   close(maxCleanupMs: number): void {
-    if ((this.pending.cleanup > 0 || this.hasInterrupted) && maxCleanupMs > 0) {
+    if ((this.pending.cleanup > 0 || this.#combinators.size > 0) && maxCleanupMs > 0) {
       setTimeout(() => this.close(0), maxCleanupMs).unref();
     } else if (OBSERVED.delete(this) && OBSERVED.size === 0) {
       stopHooks?.();
@@ -186,86 +147,153 @@ export class Branches {
     }
   }
 
-  #onInit(promise: Promise<unknown>, parent: object | undefined): void {
-    const awaits = parent && (this.isUnwinding ? 'cleanup' : 'work');
-    const cause = this.causes.current;
-    const tracked: Tracked = { owner: this, promise, cause, index: ++this.#index, awaits, settledAfter: undefined };
-    const candidate = this.#candidate;
-    new Tracking(tracked);
-    if (!parent || !awaits) {
-      this.#callers.push(tracked);
-      this.#previousCandidate = candidate;
-      this.#candidate = { combinator: tracked, lastSubscription: this.#lastSubscription };
-      return;
+  #resume(running: Tracked | undefined): void {
+    // Several jobs can await one promise, as from a cache.
+    const [own, other] = [running?.cause, running?.parent?.owner === this ? running.parent.outcomeCause : undefined];
+    current = this;
+    // A long-running loop must not keep its earlier promises alive.
+    if (this.#running) {
+      this.#running.parent = undefined;
     }
-    this.#lastSubscription = tracked.index;
-    this.#callers.length = 0;
-    this.pending[awaits]++;
-    cause.pending.add(promise);
-    const { index = 0, settledAfter } = Tracking.of(parent) ?? {};
-    if (!candidate || (index >= candidate.combinator.index && settledAfter === undefined)) {
-      this.#candidate = undefined;
-    } else if (!candidate.first) {
-      candidate.first = [promise, parent];
-    } else {
-      for (const [subscription, branch] of [candidate.first, [promise, parent] as const]) {
-        if ((Tracking.of(branch)?.index ?? 0) <= candidate.lastSubscription) {
-          this.#members.set(subscription, { branch, combinator: candidate.combinator });
-          candidate.combinator.members = (candidate.combinator.members ?? new Set()).add(subscription);
-          candidate.combinator.wasDecided ||= Tracking.of(branch)?.settledAfter !== undefined;
-          cause.hasForked = true;
-        }
-      }
+    this.#running = running;
+    this.#cause = (other?.settledAt ?? 0) > (own?.settledAt ?? 0) ? other : own;
+    this.#created = [];
+  }
+
+  /** A promise that the handler only awaits has the index 0. */
+  #track(promise: object, index = ++this.#index): Tracked {
+    return new TrackedPromise(this, promise, index, this.#cause, this.#lastCaller);
+  }
+
+  #onSubscription(input: Tracked, parent: Tracked): void {
+    const created = this.#created;
+    input.parent = parent;
+    input.awaits = this.isUnwinding ? 'cleanup' : 'work';
+    this.pending[input.awaits]++;
+    this.#lastCaller = input.index;
+    if (input.cause && !input.cause.hasSuccessor) {
+      input.cause.work = (input.cause.work ?? new Set()).add(input);
+    }
+    // The inputs of a `new Promise` are known once it is awaited. The last link of each chain is a branch.
+    parent.owner.#removeMember(parent);
+    const inputs = parent === created.at(-1) && !parent.members ? parent.inputs : undefined;
+    const ends = inputs?.filter((each) => !each.isSubscribed && each.parent?.isSettled === false);
+    if (ends && ends.length > 1) {
+      ends.forEach((each) => this.#addMember(parent, each));
+    }
+    while (created.at(-1)?.isSubscribed || created.at(-1)?.isSettled) {
+      created.pop();
+    }
+    const target = created.at(-1);
+    if (target) {
+      this.#addInput(target, input, parent);
     }
   }
 
-  /** Is called when a subscription fires, and when a promise settles. */
-  #forget(tracked: Tracked): void {
-    const { promise, awaits } = tracked;
+  /** A standard combinator subscribes only to older promises, and to the settled ones in which it wraps plain values. */
+  #addInput(target: Tracked, input: Tracked, parent: Tracked): void {
+    target.inputs ??= [];
+    const { inputs } = target;
+    input.target = target;
+    input.position = parent.target === target ? parent.position : inputs.length;
+    inputs.push(input);
+    target.isStandard &&= parent.index < target.index || parent.isSettled;
+    if (target.isStandard && inputs.length > 1) {
+      const added = inputs.length === 2 ? inputs : [input];
+      added.forEach((each) => (each.parent?.index ?? 0) <= target.lastCaller && this.#addMember(target, each));
+    }
+  }
+
+  #addMember(combinator: Tracked, input: Tracked): void {
+    if (input.awaits && input.parent) {
+      combinator.members = (combinator.members ?? new Set()).add(input);
+      this.#combinators.add(combinator);
+      this.#branches.add(input.parent.promise);
+    }
+  }
+
+  #removeMember(input: Tracked): boolean {
+    const { target } = input;
+    if (!target?.members?.delete(input)) {
+      return false;
+    }
+    this.#branches.delete(input.parent?.promise);
+    if (target.members.size === 0) {
+      this.#combinators.delete(target);
+    }
+    return true;
+  }
+
+  /** Is called when a subscription fires or settles. */
+  #onFired(input: Tracked): void {
+    const { awaits, target, cause } = input;
     if (!awaits) {
       return;
     }
-    tracked.awaits = undefined;
+    input.awaits = undefined;
     this.pending[awaits]--;
-    tracked.cause.pending.delete(promise);
+    if (cause?.work?.delete(input) && input.parent?.isSettled && !input.parent.outcomeCause) {
+      cause.rounds++;
+    }
     if (awaits === 'cleanup') {
       this.unwind();
     }
-    const member = this.#members.get(promise);
-    if (member) {
-      member.combinator.hasSuspension ||= this.isUnwinding;
-      this.#members.delete(promise);
-      member.combinator.members?.delete(promise);
-      if (tracked.cause !== this.causes.current) {
-        // The branch has ended, whatever timers it leaves behind.
-        this.causes.current.pending.clear();
+    if (target && this.#removeMember(input)) {
+      target.hasSuspension ||= this.isUnwinding;
+      const last = this.#cause === cause ? undefined : this.#cause;
+      // The branch has ended, whatever timers it leaves behind.
+      last?.work?.clear();
+      this.listener?.onChange(last);
+    }
+  }
+
+  #onSettled(tracked: Tracked): void {
+    const running = current === this ? this.#running : undefined;
+    tracked.isSettled = true;
+    tracked.inputs = undefined;
+    tracked.outcomeCause ??= running && this.#cause;
+    this.joined.delete(tracked);
+    this.#unawaited.delete(tracked);
+    if (tracked.awaits && tracked.target?.inputs?.at(-1) === tracked) {
+      // It only wraps a plain value for `await`.
+      tracked.target.inputs.pop();
+    }
+    this.#onFired(tracked);
+    if (tracked.hasSuspension) {
+      this.unwind();
+    } else if (tracked.members?.size) {
+      tracked.members.forEach(
+        ({ parent }) => parent && parent.index > this.#lastCall && this.#branches.delete(parent.promise),
+      );
+      if (running?.target === tracked && [...tracked.members].some(({ position }) => position !== running.position)) {
+        const winner = (running.parent?.owner === this && running.parent.outcomeCause) || this.#cause;
+        this.hasRaced = true;
+        this.listener?.onRaceEnd({ origin: tracked.cause, winner, branch: running.position });
       }
-      this.listener?.onBranchEnd();
     }
   }
 
   static readonly #HOOKS = {
-    init(promise: Promise<unknown>, parent: object | undefined): void {
-      const awaited = parent && Tracking.of(parent);
+    init(promise: object, parent: object | undefined): void {
+      const awaited = parent && (Tracking.of<Tracked>(parent) ?? (current ? current.#track(parent, 0) : undefined));
       if (awaited) {
-        awaited.owner.#unawaited.delete(parent);
+        awaited.isSubscribed = true;
+        awaited.owner.#unawaited.delete(awaited);
       }
       if (current) {
-        current.#onInit(promise, parent);
-      } else if (awaited && awaited.settledAfter === undefined && awaited.owner.listener?.isInsideStep()) {
-        awaited.owner.joined.add(parent);
-        awaited.owner.listener.onJoin();
+        const tracked = current.#track(promise);
+        awaited ? current.#onSubscription(tracked, awaited) : current.#created.push(tracked);
+      } else if (awaited?.index && !awaited.isSettled && awaited.owner.listener?.isInsideStep()) {
+        awaited.owner.joined.add(awaited);
+        awaited.owner.listener.onChange();
       }
     },
     before(promise: object): void {
-      const tracked = Tracking.of(promise);
-      if (tracked && OBSERVED.has(tracked.owner)) {
-        const { owner } = tracked;
-        owner.#candidate = undefined;
-        owner.#callers.length = 0;
-        owner.causes.resume(tracked.cause);
-        owner.#forget(tracked);
-        current = owner;
+      const tracked = Tracking.of<Tracked>(promise);
+      if (tracked?.index && OBSERVED.has(tracked.owner)) {
+        tracked.owner.#resume(tracked);
+        tracked.owner.#onFired(tracked);
+        current = tracked.owner;
       } else {
         current = fallback;
       }
@@ -274,21 +302,9 @@ export class Branches {
       current = fallback;
     },
     settled(promise: object): void {
-      const tracked = Tracking.of(promise);
+      const tracked = Tracking.of<Tracked>(promise);
       if (tracked) {
-        const { owner } = tracked;
-        tracked.settledAfter = owner.#lastCall;
-        owner.joined.delete(promise);
-        owner.#unawaited.delete(promise);
-        if (tracked.hasSuspension) {
-          owner.unwind();
-        } else if (tracked.members?.size) {
-          owner.hasRaced = true;
-          owner.listener?.onRaceEnd(tracked.cause, tracked.wasDecided === true);
-        }
-        owner.#forget(tracked);
-        // A combinator wraps each plain value in a settled promise.
-        owner.#candidate = owner.#candidate?.combinator === tracked ? owner.#previousCandidate : owner.#candidate;
+        tracked.owner.#onSettled(tracked);
       }
     },
   };

@@ -83,6 +83,11 @@ export class CallPromise {
     return this.#chains.reduce((sum, chain) => sum + chain.waiters, own) || Number(this.#isFollowed);
   }
 
+  /** Keeps a rejection from being unhandled, without counting as a consumer. */
+  ignoreRejection(): void {
+    void this.#chaining(() => nativeThen.call(this.promise, undefined, () => {}));
+  }
+
   #subscribe(onValue: Callback, onError: Callback): Promise<unknown> {
     const isCombinator = this.#awaits > 0 && !this.#isChaining && onValue && onError;
     const spending = (callback: Callback) =>

@@ -20,8 +20,6 @@ export class CallQueue {
   /** Set if the handler has returned right after starting branches. The calls made from then on are still served. */
   detachedAt: number | undefined;
   turns = 0;
-  readonly #journal: StepJournal;
-  readonly #onTurn: () => void;
   /** A result that `read` has fetched, which is settled next. */
   #fetched: [Call, Settlement] | undefined;
   #running = 0;
@@ -29,10 +27,10 @@ export class CallQueue {
   #failures = 0;
   #isScheduled = false;
 
-  constructor(journal: StepJournal, onTurn: () => void) {
-    this.#journal = journal;
-    this.#onTurn = onTurn;
-  }
+  constructor(
+    private readonly journal: StepJournal,
+    private readonly onTurn: () => void,
+  ) {}
 
   /** Whether a step or a request is running. */
   get isBusy(): boolean {
@@ -59,7 +57,7 @@ export class CallQueue {
     if (fetched) {
       this.#settle(...fetched);
     } else if (this.#reading === 0) {
-      this.#onTurn();
+      this.onTurn();
     }
   }
 
@@ -84,13 +82,13 @@ export class CallQueue {
   /** Records that a call has thrown. It ranks after all known results and earlier failures, and before the next order. */
   fail(call: Call, error: unknown): void {
     this.#failures++;
-    call.failure = { rank: this.#journal.cursor + this.#failures / (this.#failures + 1), error };
+    call.failure = { rank: this.journal.cursor + this.#failures / (this.#failures + 1), error };
   }
 
   /** Settles a finished call. */
   deliver(call: Call): void {
     const { state, failure } = call;
-    const entry = this.#journal.find(call.name, call.use);
+    const entry = this.journal.find(call.name, call.use);
     if (state.pending === call) {
       if (!failure) {
         state.successes++;
@@ -116,6 +114,7 @@ export class CallQueue {
     guardTurn(error);
     for (const call of calls) {
       this.#remove(call);
+      call.promise.ignoreRejection();
       call.settle({ error });
     }
     this.schedule();
@@ -123,11 +122,12 @@ export class CallQueue {
 
   #settle(call: Call, settlement: Settlement): void {
     this.#remove(call);
-    this.settled++;
+    call.settledAt = ++this.settled;
     if ('error' in settlement) {
       const { error } = settlement;
       const isLate = this.isEnding || this.detachedAt !== undefined || this.blocked.length > 0;
       call.rejection = { error, at: this.settled, unhandled: guardTurn(error), isLate };
+      call.promise.ignoreRejection();
       this.rejected.push(call);
     }
     call.settle(settlement);

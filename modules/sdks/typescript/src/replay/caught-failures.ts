@@ -1,7 +1,6 @@
 import { chainOf } from '../errors/error-text.js';
 import type { HandlerPass } from './handler-pass.js';
 import { type Call, isUnhandled } from './pending-call.js';
-import type { StepHost } from './step-host.js';
 import { advance, storedFailure } from './step-names.js';
 import type { StepRequests } from './step-requests.js';
 import { lostParts } from './stored-errors.js';
@@ -16,29 +15,25 @@ import { MAX_NOTES, MAX_STEPS, RETRY_NOTE } from './worker-notes.js';
 export class CaughtFailures {
   /** Whether the handler has failed only because of an earlier attempt's failure, which is now revoked. */
   needsAnotherPass = false;
-  readonly #host: StepHost;
-  readonly #pass: HandlerPass;
-  readonly #requests: StepRequests;
   /** The calls of this pass that have thrown a provisional failure. */
   readonly #provisional = new Set<Call>();
   #storing: Promise<unknown> | undefined;
 
-  constructor(host: StepHost, pass: HandlerPass, requests: StepRequests) {
-    this.#host = host;
-    this.#pass = pass;
-    this.#requests = requests;
-  }
+  constructor(
+    private readonly pass: HandlerPass,
+    private readonly requests: StepRequests,
+  ) {}
 
   onReplay(call: Call): void {
-    if (call.failure?.stored && !this.#pass.names.isPermanent(call.failure.stored)) {
+    if (call.failure?.stored && !this.pass.names.isPermanent(call.failure.stored)) {
       this.#provisional.add(call);
     }
   }
 
   /** Stores the failures that have led to a new call. Its work must await the returned promise, if any. */
   storeBefore(call: Call): Promise<unknown> | undefined {
-    const { journal, names, size, order } = this.#pass;
-    for (const [name, state] of journal.isOrdered && this.#host.budget.hasFailure ? names.failing() : []) {
+    const { journal, names, size } = this.pass;
+    for (const [name, state] of journal.isOrdered && this.pass.host.budget.hasFailure ? names.failing() : []) {
       const { use, failed, pending } = state;
       const last = failed.at(-1) as Call;
       if (state === call.state || isUnhandled(last) || (last.outer !== undefined && last.outer !== call.outer)) {
@@ -54,9 +49,8 @@ export class CaughtFailures {
         });
         this.#storing = storing;
       } else if (call.kind === 'step') {
-        order.releaseAfter(last);
         const reason = hasRoom ? 'it is inside another step' : 'the execution has too many steps or failures';
-        this.#host.handler.warnOnce(
+        this.pass.host.handler.warnOnce(
           'unstored',
           `continues after a failure of the step "${name}" that isn't stored, because ${reason}, so a crash or a ` +
             'retry runs that step again; catch the error inside the step and return a value',
@@ -68,7 +62,7 @@ export class CaughtFailures {
 
   /** Stores the failed tries of a step whose work has now succeeded. */
   async storeTries(call: Call): Promise<void> {
-    const { journal, names, size } = this.#pass;
+    const { journal, names, size } = this.pass;
     await this.#storing;
     const { use, failed } = call.state;
     call.state.failed = [];
@@ -77,15 +71,15 @@ export class CaughtFailures {
     if (failed.length > 0 && journal.isOrdered && (size < MAX_STEPS / 2 || names.hasRepeats)) {
       advance(call.state);
       call.use = call.state.use;
-      await this.#requests.store(call.name, use, storedFailure(failed), true);
+      await this.requests.store(call.name, use, storedFailure(failed), true);
     }
   }
 
   /** Tells the server that the step whose failure caused this attempt was reached, although it has failed again. */
   async onCompletion(): Promise<void> {
-    for (const [name, { use, failed }] of this.#pass.names.failing()) {
-      if (this.#host.budget.isFailedStep(name)) {
-        await this.#requests.store(name, use, storedFailure(failed, true), true);
+    for (const [name, { use, failed }] of this.pass.names.failing()) {
+      if (this.pass.host.budget.isFailedStep(name)) {
+        await this.requests.store(name, use, storedFailure(failed, true), true);
       }
     }
   }
@@ -96,7 +90,7 @@ export class CaughtFailures {
     const isSnoozing = calls.some(({ kind }) => kind === 'snooze');
     const isRetried = ({ rejection }: Call) =>
       isSnoozing && !waits.some(({ madeAt }) => madeAt >= (rejection?.at ?? 0));
-    const stores = this.#pass.names.failing().map(async ([name, { use, failed }]) => {
+    const stores = this.pass.names.failing().map(async ([name, { use, failed }]) => {
       const last = failed.at(-1) as Call;
       if (!isUnhandled(last) && !isRetried(last)) {
         await this.#store(name, use, failed, undefined);
@@ -112,8 +106,8 @@ export class CaughtFailures {
    */
   async onThrow(error: unknown, isOwn: boolean): Promise<void> {
     const chain = chainOf(error);
-    const isOld = ({ failure }: Call) => (failure?.stored?.attempt ?? Infinity) < this.#host.lease.attempt;
-    const { budget } = this.#host;
+    const isOld = ({ failure }: Call) => (failure?.stored?.attempt ?? Infinity) < this.pass.host.lease.attempt;
+    const { budget } = this.pass.host;
     const isFinal = budget.isFinal(error);
     const isReaction = (call: Call) => isOwn && (isFinal || (!budget.hasStartedStep && isOld(call)));
     // The error of a failed undo can have the first failure as its cause.
@@ -129,15 +123,14 @@ export class CaughtFailures {
   }
 
   async #revoke(calls: Call[], isFinal = false): Promise<Call[]> {
-    const { journal } = this.#pass;
+    const { journal } = this.pass;
     const revoked = calls.filter(({ name, use }) => journal.lastFailures(name, use).length > 0);
     const keys = new Map(revoked.toReversed().map(({ name, use }) => [name, use]));
     const retried = [...keys].flatMap(([name, from]) => journal.lastFailures(name, from).map((use) => ({ name, use })));
     if (retried.length > 0) {
-      const final = isFinal ? this.#host.lease.attempt : undefined;
+      const final = isFinal ? this.pass.host.lease.attempt : undefined;
       const note = { name: 'Retry', message: 'these failed steps run again', retried, final };
-      revoked.forEach((call) => this.#pass.order.releaseAfter(call));
-      await this.#requests.store(RETRY_NOTE, journal.notes.nextUse(RETRY_NOTE), note, true);
+      await this.requests.store(RETRY_NOTE, journal.notes.nextUse(RETRY_NOTE), note, true);
     }
     calls.forEach((call) => this.#provisional.delete(call));
     return revoked;
@@ -149,21 +142,20 @@ export class CaughtFailures {
         `${action} after the step "${call.name}" has failed and later steps have run. "${call.name}" will run again, ` +
         'but no stored step will. If the later steps undo or replace work, throw a JobFailure with final: true after ' +
         'them. If they release a lock, take and release it inside the step that needs it';
-      this.#host.job.log(`The handler ${predicate}`);
-      this.#host.handler.warnOnce('retry', predicate);
+      this.pass.warn('retry', predicate);
     }
   }
 
   #store(name: string, use: number, tries: Call[], provisional: true | undefined): Promise<void> {
     const lost = lostParts(tries.at(-1)?.failure?.error);
     if (lost.length > 0) {
-      this.#host.handler.warnOnce(
+      this.pass.host.handler.warnOnce(
         'class',
         `catches an error from the step "${name}" that later passes get without ${lost.join(', ')}; ` +
           'if it depends on that, catch the error inside the step and return a value',
       );
     }
-    const last = this.#host.budget.wasLast(tries.at(-1)) || undefined;
-    return this.#requests.store(name, use, { ...storedFailure(tries, provisional), last }, true);
+    const last = this.pass.host.budget.wasLast(tries.at(-1)) || undefined;
+    return this.requests.store(name, use, { ...storedFailure(tries, provisional), last }, true);
   }
 }

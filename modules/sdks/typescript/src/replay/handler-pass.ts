@@ -1,84 +1,51 @@
-import { inspect } from 'node:util';
 import { chainOf, summaryOf } from '../errors/error-text.js';
 import { JobFailedError } from '../errors/outcome-errors.js';
 import { JobFailure } from '../tasks/leased-job.js';
 import { JobSuspension } from '../tasks/resumable.js';
 import { Branches } from './branches.js';
-import { CallPromise } from './call-promise.js';
-import { CallQueue } from './call-queue.js';
-import { Marks } from './marks.js';
-import { Pacer, type PacerListener } from './pacer.js';
-import { type Call, describe, isBlocked, isUnhandled, type NameState } from './pending-call.js';
-import { MIN_SNOOZE, RaceGuard } from './race-guard.js';
-import { guard } from './rejection-guard.js';
-import { Reordering } from './reordering.js';
+import { IdleTimer } from './idle-timer.js';
+import { MissingCalls } from './missing-calls.js';
+import { Pacer } from './pacer.js';
+import { type PassListener, PassState } from './pass-state.js';
+import { Call, describe, isBlocked, isUnhandled, type NameState } from './pending-call.js';
+import { RaceGuard } from './race-guard.js';
 import { ResultOrder } from './result-order.js';
 import type { StepHost } from './step-host.js';
-import { keyOf, StepJournal } from './step-journal.js';
+import { keyOf } from './step-journal.js';
 import { advance, StepNames } from './step-names.js';
 import { enclosingStep } from './step-work.js';
 import { forgetErrors, recreatedError } from './stored-errors.js';
+import { Suspender } from './suspender.js';
 import { MAX_STEPS } from './worker-notes.js';
-
-const MAX_NAME_LENGTH = 128;
-
-export interface PassListener extends PacerListener {
-  /** The pass stays open while these calls are blocked, so the server must begin their waits and report their ends. */
-  onWaiting(calls: Call[]): void;
-  /** Sets `job.suspended`. */
-  onSuspended(isSuspended: boolean): void;
-  /** A call will throw a stored failure. */
-  onReplay(call: Call): void;
-  /** The handler has returned while a function was awaiting this wait. */
-  onDropped(call: Call): void;
-}
 
 /**
  * One pass of a handler through its steps. A wait stays pending while anything else can make progress. Once the handler is
  * blocked, all waits are rejected with a `JobSuspension`, which runs its `finally` blocks.
- *
- * A handler can catch anything, so a suspension or a misuse is recorded here before it is thrown. From then on, no step
- * starts, and the record decides the outcome.
  */
-export class HandlerPass {
-  readonly journal: StepJournal;
-  readonly names: StepNames;
-  readonly queue: CallQueue;
-  readonly marks: Marks;
-  readonly order: ResultOrder;
-  readonly races: RaceGuard;
-  readonly reordering: Reordering = new Reordering(this);
-  readonly pacer: Pacer;
+export class HandlerPass extends PassState {
+  readonly names = new StepNames(this.journal);
+  readonly idle: IdleTimer = new IdleTimer(this);
+  readonly order: ResultOrder = new ResultOrder(this);
+  readonly missing: MissingCalls = new MissingCalls(this);
+  readonly races: RaceGuard = new RaceGuard(this);
+  readonly suspender: Suspender = new Suspender(this);
   hasStepAfterFailure = false;
   /** Set while the handler's error is being recorded. A step that began then would outlast the lease. */
   isThrowing = false;
-  readonly #listener: PassListener;
-  readonly #host: StepHost;
-  readonly #keys: Set<string>;
+  readonly #pacer: Pacer = new Pacer(this);
+  readonly #keys = new Set(this.journal.entries.keys());
   readonly #recreated: unknown[] = [];
   /** The handlers and middleware that have ended, and wait for the running steps. */
   readonly #endings: { hasThrown: boolean; resume(): void }[] = [];
-  #suspension: Call[] | undefined;
   #isClosed = false;
-  #failure: { error: unknown } | undefined;
 
   constructor(host: StepHost, listener: PassListener) {
-    const { lease } = host;
-    this.#host = host;
-    this.journal = new StepJournal(lease);
-    this.names = new StepNames(this.journal);
-    this.queue = new CallQueue(this.journal, () => this.#turn());
-    this.marks = new Marks(lease, () => this.order.markForReport());
-    this.order = new ResultOrder(host, this);
-    this.races = new RaceGuard(host, this);
-    this.pacer = new Pacer(host, this, listener);
-    this.#keys = new Set(this.journal.keys());
-    this.#listener = listener;
-  }
-
-  /** The calls that were blocked when the handler was suspended. */
-  get suspension(): Call[] | undefined {
-    return this.#failure ? undefined : this.#suspension;
+    super(host, listener);
+    host.branches.listener = {
+      isInsideStep: () => enclosingStep(this) !== undefined,
+      onRaceEnd: (end) => this.races.onRaceEnd(end),
+      onChange: (last) => (last && this.suspension ? this.suspender.onBranchEnd(last) : this.queue.schedule()),
+    };
   }
 
   /** The number of steps that are stored or have been called. */
@@ -91,24 +58,11 @@ export class HandlerPass {
     this.#requireActive({ kind, name });
     const state = this.#enter(kind, name);
     const outer = enclosingStep(this);
-    if (outer === undefined) {
-      this.#host.branches.onCall();
-    }
-    let settle: Call['settle'] = () => {};
-    const result = new Promise((resolve, reject) => {
-      settle = (settlement) => {
-        if (outer === undefined) {
-          this.races.onResult(call);
-        }
-        return 'error' in settlement ? reject(settlement.error) : resolve(settlement.value);
-      };
-    });
-    result.catch(() => {});
-    const promise = new CallPromise(result, () => this.queue.schedule());
-    const [{ settled: madeAt, turns: turn }, { use }, since] = [this.queue, state, this.order.received];
-    const cause = this.#host.branches.causes.current;
-    const call: Call = { kind, name, state, cause, promise, settle, read, outer, use, madeAt, turn, since, passed: 0 };
-    this.pacer.onCall(call);
+    const cause = outer === undefined ? this.host.branches.onCall() : undefined;
+    const call = new Call(kind, name, state, read, outer, cause, this.order.received, this.queue);
+    this.idle.reset();
+    this.order.claim(call);
+    this.missing.onCall(call);
     const stored = this.journal.find(name, state.use);
     state.pending = kind === 'snooze' ? undefined : call;
     this.queue.pending.add(call);
@@ -118,28 +72,27 @@ export class HandlerPass {
       const { rank, error } = this.names.replay(state, stored);
       call.failure = { rank, error: recreatedError(error), stored };
       this.#recreated.push(call.failure.error);
-      this.#listener.onReplay(call);
+      this.listener.onReplay(call);
     } else if (stored?.done) {
       for (const inner of this.journal.notes.inside(name)) {
         this.names.next(inner, false).outer = name;
       }
     }
-    this.races.admit(
-      call,
-      () => stored?.done || Branches.run(undefined, () => this.queue.track(this.#start(call, start))),
-    );
-    return result;
+    const run = () => this.queue.track(this.#start(call, start));
+    this.races.admit(call, () => stored?.done || Branches.run(undefined, run));
+    return call.promise.promise;
   }
 
   async #start(call: Call, start: (call: Call) => unknown): Promise<void> {
     call.isRunning = true;
+    this.order.onStart(call);
     try {
       await start(call);
     } catch (error) {
       this.queue.fail(call, error);
     }
     call.isRunning = false;
-    this.pacer.onActivity();
+    this.idle.reset();
   }
 
   #requireActive(call: Pick<Call, 'kind' | 'name'>): void {
@@ -150,12 +103,12 @@ export class HandlerPass {
       );
     }
     this.throwIfFailed();
-    if (this.#suspension) {
-      this.pacer.onLateCall(call.name, this.names.next(call.name, false).use, describe(call));
-      this.#host.branches.unwind();
+    if (this.suspended) {
+      this.suspender.onLateCall({ name: call.name, use: this.names.next(call.name, false).use }, describe(call));
+      this.host.branches.unwind();
     }
     // A running step can finish its nested steps.
-    if (this.#suspension || this.isThrowing || (this.queue.isEnding && enclosingStep(this) === undefined)) {
+    if (this.suspended || this.isThrowing || (this.queue.isEnding && enclosingStep(this) === undefined)) {
       throw new JobSuspension();
     }
     if (this.#isClosed) {
@@ -212,29 +165,29 @@ export class HandlerPass {
     return state;
   }
 
-  #turn(): void {
+  protected turn(): void {
     const { queue } = this;
-    const next = this.#failure ? undefined : this.pacer.next();
-    const isOver = this.#failure || (this.#suspension && this.races.mustRepeat);
-    const refused = isOver ? [...queue.pending].filter((call) => !call.isRunning) : [];
+    const next = this.failure ? undefined : this.#pacer.next();
+    const isRefused = (call: Call) => !call.isRunning && (this.failure || this.mustRepeat || call.isHeld);
+    const refused = this.isOver ? [...queue.pending].filter(isRefused) : [];
     if (next === 'withheld') {
-      this.#listener.onWaiting(queue.blocked);
+      this.listener.onWaiting(queue.blocked);
     } else if (next) {
       this.order.onDelivery(next);
-      this.#host.budget.onDelivery(next);
-      this.pacer.onActivity();
-      this.#host.branches.onResult();
+      this.host.budget.onDelivery(next);
+      this.idle.reset();
+      this.host.branches.onResult(next);
       queue.deliver(next);
     } else if (refused.length > 0) {
-      this.#failure ? queue.unwind(refused, this.#failure.error) : this.#unwind(refused);
+      this.failure ? queue.unwind(refused, this.failure.error) : this.#unwind(refused);
     } else if (queue.isEnding || this.#haveBranchesEnded()) {
       queue.isEnding = true;
       queue.detachedAt = undefined;
       this.#end();
-    } else if (!queue.isBusy && !this.#failure && this.pacer.maySuspend()) {
+    } else if (!queue.isBusy && !this.failure && this.suspender.maySuspend()) {
       this.#suspend(queue.blocked);
     } else {
-      this.#listener.onWaiting(queue.blocked);
+      this.listener.onWaiting(queue.blocked);
     }
   }
 
@@ -246,28 +199,27 @@ export class HandlerPass {
 
   #suspend(calls: Call[]): void {
     this.#failIfUnhandled();
-    if (this.#failure) {
+    if (this.failure) {
       this.queue.schedule();
     } else {
-      this.order.markForReport();
+      this.order.updateMarks();
       calls.forEach((call) => Object.assign(call, { hasLost: call.promise.hasLost }));
-      this.#suspension = calls;
+      this.suspended = calls;
       this.#unwind(calls);
     }
   }
 
-  /** Suspends a handler at once, because this call's result has led it to another path. */
-  repeat(call: Call): void {
-    if (!this.#suspension) {
-      this.races.mustRepeat = true;
-      this.#suspension = [{ ...call, kind: 'snooze', wait: undefined, delay: MIN_SNOOZE }];
-      this.#listener.onSuspended(true);
-    }
+  /** Suspends the handler now, for another pass that begins at once. */
+  repeat(): void {
+    this.mustRepeat = true;
+    this.suspended = [];
+    this.suspender.wake();
+    this.#unwind([]);
   }
 
   #unwind(calls: Call[]): void {
-    this.#listener.onSuspended(true);
-    this.#host.branches.unwind();
+    this.listener.onSuspended(true);
+    this.host.branches.unwind();
     this.queue.unwind(calls, new JobSuspension());
   }
 
@@ -292,8 +244,8 @@ export class HandlerPass {
     const hasReturned = !this.#endings.some(({ hasThrown }) => hasThrown);
     if (blocked.length === 0) {
       queue.isEnding = false;
-      if (this.#suspension) {
-        this.#host.branches.unwind();
+      if (this.suspended) {
+        this.host.branches.unwind();
       }
       this.#endings.splice(0).forEach(({ resume }) => resume());
     } else if (hasReturned && blocked.some(({ promise }) => !promise.isObserved)) {
@@ -301,7 +253,11 @@ export class HandlerPass {
     } else {
       const dropped = blocked.find(({ promise }) => promise.isObserved && !promise.isCombined);
       if (hasReturned && dropped) {
-        this.#listener.onDropped(dropped);
+        this.warn(
+          'dropped',
+          `returned while one of its branches was waiting in ${describe(dropped)}, so that branch is dropped; ` +
+            'unless it has lost a race, await it, for example with Promise.all',
+        );
       }
       this.#unwind(blocked);
     }
@@ -312,12 +268,15 @@ export class HandlerPass {
    * next lease. Rejects if the attempt has failed.
    */
   async settle(isHandler: boolean, thrown?: { error: unknown }): Promise<void> {
-    this.#host.branches.onHandlerEnd();
+    this.host.branches.onHandlerEnd();
+    if (!thrown || (thrown.error instanceof JobFailure && thrown.error.options.final)) {
+      this.races.verify('its end');
+    }
     // `Promise.any` combines a suspension with the errors of the other branches.
     const source = thrown && !isSuspension(thrown.error) ? this.#sourceOf(thrown.error) : undefined;
-    const own = this.#failure || (this.#suspension && (!source || source.failure?.stored)) ? undefined : thrown;
-    if (this.#suspension && isHandler && !own && !isSuspension(thrown?.error)) {
-      this.pacer.onLateCall('', 1, 'its end');
+    const own = this.failure || (this.suspended && (!source || source.failure?.stored)) ? undefined : thrown;
+    if (this.suspended && isHandler && !own) {
+      this.suspender.onProgress(isSuspension(thrown?.error) ? undefined : 'its end');
     }
     // A branch that has only just begun, as with `forEach`, can't have lost a race.
     const isDetached = ({ turn, promise }: Call) =>
@@ -330,11 +289,11 @@ export class HandlerPass {
     this.queue.schedule();
     await new Promise<void>((resume) => this.#endings.push({ hasThrown: thrown !== undefined, resume }));
     if (own) {
-      this.#failure = this.#suspension = undefined;
+      this.failure = this.suspended = undefined;
     } else {
       this.#failIfUnhandled();
     }
-    this.#listener.onSuspended(this.suspension !== undefined);
+    this.listener.onSuspended(this.suspension !== undefined);
     if (own) {
       // Middleware can catch the error, and run the handler again.
       this.queue.rejected.length = 0;
@@ -342,13 +301,13 @@ export class HandlerPass {
     }
     this.throwIfFailed();
     if (thrown && !isSuspension(thrown.error)) {
-      this.#host.onError(thrown.error);
+      this.host.onError(thrown.error);
     }
   }
 
   /** Returns whether an error comes from the handler's code, and not from a call or from the worker. */
   isOwn(error: unknown): boolean {
-    return !this.#failure && !this.#suspension && !this.#sourceOf(error);
+    return !this.failure && !this.suspended && !this.#sourceOf(error);
   }
 
   #sourceOf(error: unknown): Call | undefined {
@@ -369,46 +328,11 @@ export class HandlerPass {
   /** Refuses all further calls, once the handler and its middleware have ended. */
   close(): void {
     this.#isClosed = true;
-    this.pacer.onActivity();
+    this.idle.stop();
     forgetErrors(this.#recreated);
-    if (!this.#suspension && !this.#failure) {
-      this.queue.rejected.filter(isUnhandled).forEach(({ rejection }) => this.#host.onError(rejection?.error));
+    if (!this.suspended && !this.failure) {
+      this.queue.rejected.filter(isUnhandled).forEach(({ rejection }) => this.host.onError(rejection?.error));
     }
-  }
-
-  checkName(subject: string, name: string): void {
-    if (typeof name !== 'string' || name.length === 0 || name.length > MAX_NAME_LENGTH || name.includes('\0')) {
-      throw this.reject(
-        `the ${subject} is ${inspect(name).slice(0, 200)}; expected a string of 1 to ${MAX_NAME_LENGTH} characters ` +
-          'other than NUL',
-      );
-    }
-  }
-
-  /** Fails the attempt if the server is too old. A retry can succeed after the upgrade. */
-  requireOrdered(subject: string): void {
-    if (!this.journal.isOrdered) {
-      throw this.reject(`${subject} needs release 1.3 on all nodes of the cluster`, false);
-    }
-  }
-
-  throwIfFailed(): void {
-    if (this.#failure) {
-      throw this.#failure.error;
-    }
-  }
-
-  /** Fails the execution, even if the handler catches the returned error. */
-  reject(message: string, final = true): unknown {
-    const error = new JobFailure(message, { final });
-    this.#host.onError(error);
-    return this.fail(error);
-  }
-
-  fail(error: unknown): unknown {
-    this.#failure ??= { error };
-    this.queue.schedule();
-    return guard(error);
   }
 }
 

@@ -9,10 +9,7 @@ export class HandlerState {
     this.#warn = warn;
   }
 
-  warnOnce(
-    topic: 'key' | 'branch' | 'class' | 'retry' | 'loop' | 'detour' | 'dropped' | 'unstored' | 'missing' | 'settled',
-    predicate: string,
-  ): void {
+  warnOnce(topic: string, predicate: string): void {
     if (!this.#topics.has(topic)) {
       this.#topics.add(topic);
       this.warn(predicate);

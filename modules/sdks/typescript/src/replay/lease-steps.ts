@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { types } from 'node:util';
 import type * as Api from '../api/schemas.js';
 import { summaryOf } from '../errors/error-text.js';
@@ -11,8 +10,9 @@ import type { UntypedTask } from '../tasks/task.js';
 import { CaughtFailures } from './caught-failures.js';
 import { type ChildJobs, childGroup, encodedChildren } from './child-groups.js';
 import { HandlerPass, isSuspension } from './handler-pass.js';
+import { sha256 } from './marks.js';
 import { OpenWaits } from './open-waits.js';
-import { type Call, describe } from './pending-call.js';
+import type { Call } from './pending-call.js';
 import type { StepHost } from './step-host.js';
 import { type Entry, keyOf } from './step-journal.js';
 import { LARGE_VALUE_ADVICE, StepRequests } from './step-requests.js';
@@ -32,39 +32,29 @@ const ISO_DATE = /^\d{4}-\d\d-\d\d/;
 /** Runs the steps and waits of one lease. It is created when the handler first uses one. */
 export class LeaseSteps {
   readonly pass: HandlerPass;
-  readonly #host: StepHost;
   readonly #requests: StepRequests;
   readonly #waits: OpenWaits;
   readonly #caught: CaughtFailures;
   /** The names of the steps that have succeeded inside each step, at any depth. */
   readonly #inside = new Map<string, string[]>();
   #isReported = false;
-  #isLate = false;
   #isSuspensionHidden = false;
 
-  constructor(host: StepHost) {
-    const { lease, handler } = host;
+  constructor(private readonly host: StepHost) {
+    const { lease } = host;
     if (!lease.steps) {
       throw new JobFailure('steps and waits need a release later than 1.1 on all nodes of the cluster');
     }
-    this.#host = host;
     this.pass = new HandlerPass(host, {
       onWaiting: (calls) => this.#waits.watch(calls),
       onSuspended: (suspended) => this.#onSuspended(suspended),
-      onLate: () => this.#wake(),
+      onLate: () => this.#isReported && host.wake(this.#waits.suspension(this.pass.suspension ?? [])),
       flush: () => this.#requests.flush(),
       onReplay: (call) => this.#caught.onReplay(call),
-      onDropped: (call) => {
-        const predicate =
-          `returned while one of its branches was waiting in ${describe(call)}, so that branch is dropped; ` +
-          'unless it has lost a race, await it, for example with Promise.all';
-        host.job.log(`The handler ${predicate}`);
-        handler.warnOnce('dropped', predicate);
-      },
     });
-    this.#requests = new StepRequests(host, this.pass);
+    this.#requests = new StepRequests(this.pass);
     this.#waits = new OpenWaits(this.pass, this.#requests);
-    this.#caught = new CaughtFailures(host, this.pass, this.#requests);
+    this.#caught = new CaughtFailures(this.pass, this.#requests);
     if (lease.at_most_once) {
       this.pass.reject(
         "a job with delivery at_most_once can't use steps or waits, because resuming runs its handler again",
@@ -73,13 +63,18 @@ export class LeaseSteps {
   }
 
   #onSuspended(isSuspended: boolean): void {
-    const { job, handler, branches } = this.#host;
-    const combinators = isSuspended && this.pass.queue.blocked.length > 0 ? [...branches.combinators] : [];
+    const { job, handler, branches } = this.host;
+    const combinators = isSuspended && this.pass.queue.blocked.length > 0 ? branches.waiting : [];
     const inspect = (value: unknown) => {
       this.#isSuspensionHidden ||= Array.isArray(value) && value.some((each) => isSuspension(each?.reason));
     };
     if (combinators.length > 0) {
-      combinators.forEach((combinator) => void combinator.then(inspect).catch(() => {}));
+      combinators.forEach(
+        ({ promise }) =>
+          void Promise.resolve(promise)
+            .then(inspect)
+            .catch(() => {}),
+      );
       watchSuspended(job);
       return;
     }
@@ -91,13 +86,6 @@ export class LeaseSteps {
       );
     }
     setSuspended(job, isSuspended);
-  }
-
-  #wake(): void {
-    this.#isLate = true;
-    if (this.#isReported) {
-      this.#host.wake(this.#waits.suspension(this.pass.suspension ?? [], true));
-    }
   }
 
   step(name: string, work: (step: StepContext) => unknown): Promise<unknown> {
@@ -125,7 +113,7 @@ export class LeaseSteps {
   }
 
   async #run(call: Call, work: (step: StepContext) => unknown): Promise<void> {
-    const { job, lease } = this.#host;
+    const { job, lease } = this.host;
     const { name, state } = call;
     const storing = this.#storeDecisions(call);
     if (storing) {
@@ -136,11 +124,11 @@ export class LeaseSteps {
       throw this.pass.fail(job.signal.reason);
     }
     const identity = `${lease.webhook_id}\n${lease.restarts ?? 0}\n${keyOf(name, state.successes + 1)}`;
-    const idempotencyKey = createHash('sha256').update(identity).digest('hex').slice(0, 32);
-    this.#host.budget.onStart(name);
+    const idempotencyKey = sha256(identity).slice(0, 32);
+    this.host.budget.onStart(name);
     try {
       const value = this.#checked(name, await insideStep(this.pass, name, () => work({ idempotencyKey })));
-      if (this.#host.budget.hasFailure || this.#inside.size > 0) {
+      if (this.host.budget.hasFailure || this.#inside.size > 0) {
         await this.#caught.storeTries(call);
         await this.#storeNesting(name);
       }
@@ -150,7 +138,7 @@ export class LeaseSteps {
         job.log(`The step "${name}" failed: ${summaryOf(error)}`);
         if (job.signal.aborted) {
           // The step was interrupted, so the handler must not continue as if it had failed.
-          this.#host.budget.onFailure(call, error);
+          this.host.budget.onFailure(call, error);
           this.pass.fail(error);
         }
       }
@@ -221,7 +209,7 @@ export class LeaseSteps {
   ): Promise<unknown> {
     const start = async (call: Call) => {
       if (!this.pass.journal.find(name, call.use)?.sealed) {
-        const children = await encodedChildren(this.pass, name, jobs, this.#host.queue);
+        const children = await encodedChildren(this.pass, name, jobs, this.host.queue);
         await this.#storeDecisions(call);
         if (!(await this.#requests.addChildren(name, call.use, children))) {
           // The children that exist may need this worker's slot.
@@ -245,22 +233,24 @@ export class LeaseSteps {
   /** Returns the fields of the report if the handler was suspended, after storing the failures that it has caught. */
   async suspension(): Promise<Partial<Api.LeaseReport> | undefined> {
     const calls = this.pass.suspension;
-    this.pass.races.warnOfDetour();
+    if (!calls || (calls.length > 0 && this.pass.suspender.wasComplete)) {
+      this.pass.missing.warnOfDetour();
+    }
     if (!calls) {
       await this.#caught.onCompletion();
       return undefined;
     }
-    await this.pass.pacer.beforeReport();
+    await this.pass.suspender.beforeReport();
     await this.#caught.onSuspension(calls);
-    if (this.#host.lease.hold_key_unset && calls.some((call) => call.wait)) {
-      this.#host.handler.warnOnce(
+    if (this.host.lease.hold_key_unset && calls.some((call) => call.wait)) {
+      this.host.handler.warnOnce(
         'key',
         'waits while its job has a concurrency key, so other jobs with that key can run in between; ' +
           'set hold_key to true to keep the key, or to false to accept this',
       );
     }
     this.#isReported = true;
-    return this.#waits.suspension(calls, this.#isLate);
+    return this.#waits.suspension(calls);
   }
 
   /** Ends a handler or a middleware. Rejects if the attempt has failed. */
@@ -269,16 +259,19 @@ export class LeaseSteps {
     try {
       await this.pass.settle(isHandler, thrown);
     } catch (error) {
-      if (isHandler && this.pass.hasStepAfterFailure && this.#host.budget.isFinal(error)) {
-        this.#host.job.log(
+      if (isHandler && this.pass.hasStepAfterFailure && this.host.budget.isFinal(error)) {
+        this.host.job.log(
           'Steps have run after a caught failure. If they undid work, redeliver with restart, because any other ' +
             'redelivery skips the work that they undid',
         );
       }
+      if (isHandler && this.host.budget.isFinal(error)) {
+        this.pass.missing.warnOfDetour();
+      }
       // If the note isn't stored, the next attempt gets here again.
-      if (!this.#host.job.signal.aborted) {
+      if (!this.host.job.signal.aborted) {
         this.pass.isThrowing = true;
-        await this.#caught.onThrow(error, isOwn).catch(this.#host.onError);
+        await this.#caught.onThrow(error, isOwn).catch(this.host.onError);
         this.pass.isThrowing = false;
       }
       throw error;

@@ -1,110 +1,118 @@
-import { createHash } from 'node:crypto';
+import crypto from 'node:crypto';
 import type * as Api from '../api/schemas.js';
 
-/** The server allows 4,000. The last ones are kept for the marks that end a delay. */
-const MAX_MARKS = 3990;
-const MAX_CALL_MARKS = 3500;
-/** The marks of branches and races leave room for the marks of calls. */
-const MAX_BRANCH_MARKS = 2000;
+/** Other SDKs have other prefixes. Their marks are ignored. */
+const PREFIX = 't:';
+/** The server allows 4,000 marks. The last ones are kept for those that end a delay. */
+const ESSENTIAL = 3990;
+const ORDINARY = 3500;
 
-/** A mark is a letter, the ID of a call or `-` for the execution, and the values that are listed here. */
-const LETTERS = {
-  /** SINCE: the call was concurrent with others, or late. */
-  concurrent: 'c',
-  /** The step was new while stored results were undelivered. */
-  added: 'a',
-  /** RANK: its result was received at another place than its order. */
-  ranked: 'r',
-  /** It holds nothing back. */
-  free: 'f',
-  /** ID ORDER FENCE: the period ran out while that call, or the suspension (`-`), was waiting for it. */
-  expired: 'x',
-  /** [ATTEMPT] FENCE: it arrived after all. The attempt is one that must still fail because of that. */
-  back: 'b',
-  /** ID VERSION: the work after its result lasted beyond that call, or beyond all calls so far (`-`). */
-  passed: 'w',
-  /** Its result is delivered after the calls that passed it, because it would otherwise win a race that it has lost. */
-  deferred: 'v',
-  /** The race that began after its result was won by a branch that had made a call. */
-  raced: 'y',
-  /** Its result has won a race. The ID is followed by `/N` for the Nth of nested races. */
-  won: 'z',
-  /** It can seem to overlap calls that it didn't. For the execution: its steps have changed their order. */
-  unordered: 'U',
-  /** Its result never overtakes a missing call, because that has changed the winner of a race. */
-  ordered: 'm',
-  /** A branch has worked for longer than the grace period. */
-  slow: 's',
-  /** A branch has seemed to work while it was waiting for another, as with a semaphore. */
-  queued: 'q',
-  /** A pass was repeated to observe its branches from the start. */
-  observed: 'o',
-  /** The handler leaves promises pending that lead to no call. */
-  idle: 'i',
-} as const;
+/**
+ * All marks, each with the total up to which it is stored. A mark is `t:WORD KEY VALUES`. Among those with the same word and
+ * key, the one with the highest last value applies. ID is `idOf` a call, and ORDER is the execution's last order at the time.
+ */
+const LIMITS = {
+  /** ID RANK: the call was concurrent with others, and was made after the result with this rank. */
+  since: ORDINARY,
+  /** ID: the call holds nothing back, because it has lost a race or a deployment has serialized it. */
+  free: ORDINARY,
+  /** ID FENCE: the call was new in this lease while earlier ones were missing. */
+  added: ORDINARY,
+  /** - FENCE: a pass has left no call missing, so those that were added up to this lease have replaced none. */
+  replayed: ORDINARY,
+  /** ID: the step has failed, so a retry can make it at another place. */
+  retried: ORDINARY,
+  /**
+   * ID/N KIND ORIGIN FIRST BRANCH: the call's result, an entry of this kind, has ended its Nth race through this branch. The
+   * race began after the result of the call ORIGIN, and the branch with the call FIRST.
+   */
+  won: ORDINARY,
+  /** ID/N [RIVAL]: the result would win an Nth race, so it is delivered last, or after the win with the key RIVAL. */
+  deferred: ESSENTIAL,
+  /** ID: no result overtakes the call while a branch is working, because that has ended a race. */
+  awaited: ORDINARY,
+  /** ID: the call was queued behind a limiter that has changed the order of calls. */
+  queued: ORDINARY,
+  /** ID OTHER ORDER FENCE: the period ran out while the result of the call OTHER was waiting for this one. */
+  expired: ESSENTIAL,
+  /** ID ATTEMPT FENCE: an expired call has arrived after all. Unless ATTEMPT is 0, that attempt must still fail. */
+  arrived: ESSENTIAL,
+  /** ORDER MS: the execution was suspended although a branch seemed to be working, while `late` had this value. */
+  suspended: ORDINARY,
+  /** ORDER SEEN MS: the handler continued after its suspension, so the next waits longer. SEEN is 1 for a counted branch. */
+  late: ESSENTIAL,
+  /** ID: the call has waited for a branch in vain. The keys `polling` and `clock` stand for suspensions. */
+  idle: ESSENTIAL,
+};
 
-type Kind = keyof typeof LETTERS;
+type Word = keyof typeof LIMITS;
 
-export const NO_CALL = '-';
+export const NO_KEY = '-';
+
+/** `crypto.hash` is faster, but needs Node.js 20.12. */
+export function sha256(text: string): string {
+  return crypto.hash?.('sha256', text) ?? crypto.createHash('sha256').update(text).digest('hex');
+}
 
 export function idOf({ name, use = 1 }: { name: string; use?: number }): string {
-  return createHash('sha256').update(`${name}\0${use}`).digest('hex').slice(0, 12);
+  return sha256(`${name}\0${use}`).slice(0, 12);
 }
 
 /** What the passes of an execution record about concurrent calls. New marks are sent with the next report. */
 export class Marks {
   /** False before release 1.4. Marks then last for one pass. */
   readonly isSupported: boolean;
-  readonly #values = new Map<string, string[]>();
+  readonly #words = new Map<string, Map<string, string[]>>();
   readonly #unsent = new Set<string>();
-  readonly #beforeSending: () => void;
   #count: number;
 
-  constructor({ marks }: Api.GrantedLease, beforeSending: () => void) {
+  constructor({ marks }: Api.GrantedLease) {
     this.isSupported = marks !== undefined;
     this.#count = marks?.length ?? 0;
-    this.#beforeSending = beforeSending;
-    for (const [letter, id, ...values] of marks?.map((mark) => mark.split(' ')) ?? []) {
-      if (!(Number(this.#values.get(`${letter} ${id}`)?.at(-1)) > Number(values.at(-1)))) {
-        this.#values.set(`${letter} ${id}`, values);
-      }
+    for (const mark of marks?.filter((each) => each.startsWith(PREFIX)) ?? []) {
+      const [word = '', key = '', ...values] = mark.slice(PREFIX.length).split(' ');
+      this.#set(word, key, values);
     }
   }
 
-  get(kind: Kind, id = NO_CALL): string[] | undefined {
-    return this.#values.size > 0 ? this.#values.get(`${LETTERS[kind]} ${id}`) : undefined;
+  get isEmpty(): boolean {
+    return this.#words.size === 0;
+  }
+
+  get(word: Word, key = NO_KEY): string[] | undefined {
+    return this.#words.get(word)?.get(key);
   }
 
   /** Returns the last value of a mark. */
-  number(kind: Kind, id: string): number | undefined {
-    const values = this.get(kind, id);
+  number(word: Word, key = NO_KEY): number | undefined {
+    const values = this.get(word, key);
     return values && Number(values.at(-1));
   }
 
-  ids(kind: Kind): string[] {
-    return [...this.#values.keys()].filter((key) => key.startsWith(`${LETTERS[kind]} `)).map((key) => key.slice(2));
+  keys(word: Word): string[] {
+    return [...(this.#words.get(word)?.keys() ?? [])];
   }
 
-  /** Returns whether the next pass will get a new mark. Only those with a fence or version replace an earlier one. */
-  add(kind: Kind, id = NO_CALL, ...values: (string | number)[]): boolean {
-    const hasFence = kind === 'expired' || kind === 'back';
-    if (!hasFence && kind !== 'passed' && this.get(kind, id)) {
-      return false;
-    }
-    this.#values.set(`${LETTERS[kind]} ${id}`, values.map(String));
-    const isOfBranch = kind === 'raced' || kind === 'won' || (kind === 'passed' && values[0] === NO_CALL);
-    const limit = isOfBranch ? MAX_BRANCH_MARKS : MAX_CALL_MARKS;
-    const fits =
-      this.isSupported && this.#count < (hasFence || kind === 'ordered' || id === NO_CALL ? MAX_MARKS : limit);
-    if (fits) {
+  /** Returns whether the next pass will get a new mark. */
+  add(word: Word, key = NO_KEY, ...values: (string | number)[]): boolean {
+    const isStored = this.#set(word, key, values.map(String)) && this.isSupported && this.#count < LIMITS[word];
+    if (isStored) {
       this.#count++;
-      this.#unsent.add([LETTERS[kind], id, ...values].join(' '));
+      this.#unsent.add([PREFIX + word, key, ...values].join(' '));
     }
-    return fits;
+    return isStored;
+  }
+
+  #set(word: string, key: string, values: string[]): boolean {
+    const marks = this.#words.get(word) ?? new Map<string, string[]>();
+    const applies = !marks.has(key) || Number(values.at(-1)) > Number(marks.get(key)?.at(-1));
+    if (applies) {
+      this.#words.set(word, marks.set(key, values));
+    }
+    return applies;
   }
 
   unsent(): string[] | undefined {
-    this.#beforeSending();
     return this.#unsent.size > 0 ? [...this.#unsent] : undefined;
   }
 

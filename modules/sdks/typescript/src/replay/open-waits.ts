@@ -8,39 +8,37 @@ const MIN_CHECK_MS = 20;
 
 /** Reports the waits of one pass to the server: while its lease is open, and when it is suspended. */
 export class OpenWaits {
-  readonly #pass: HandlerPass;
-  readonly #requests: StepRequests;
   readonly #begun = new WeakSet<Call>();
   #isSending = false;
   #isDue = false;
   #cancelTimer = () => {};
   #isClosed = false;
 
-  constructor(pass: HandlerPass, requests: StepRequests) {
-    this.#pass = pass;
-    this.#requests = requests;
-  }
+  constructor(
+    private readonly pass: HandlerPass,
+    private readonly requests: StepRequests,
+  ) {}
 
   /** Starts the deadlines of new waits, and finds out when any of them ends. */
   watch(calls: Call[]): void {
     const waiting = calls.filter((call) => call.wait);
     const added = waiting.filter((call) => !this.#begun.has(call));
     const isNeeded = added.length > 0 || (this.#isDue && waiting.length > 0);
-    if (isNeeded && this.#pass.journal.isOrdered && !this.#isSending && !this.#isClosed) {
+    if (isNeeded && this.pass.journal.isOrdered && !this.#isSending && !this.#isClosed) {
       added.forEach((call) => this.#begun.add(call));
-      this.#pass.queue.track(this.#send(added).catch((error: unknown) => this.#pass.fail(error)));
+      this.pass.queue.track(this.#send(added).catch((error: unknown) => this.pass.fail(error)));
     }
   }
 
   async #send(added: Call[]): Promise<void> {
     this.#cancelTimer();
     [this.#isSending, this.#isDue] = [true, false];
-    const checkAfterMs = await this.#requests.beginWaits(waitsOf(added));
+    const checkAfterMs = await this.requests.beginWaits(waitsOf(added));
     this.#isSending = false;
     if (checkAfterMs !== undefined && !this.#isClosed) {
       this.#cancelTimer = startTimer(Math.max(MIN_CHECK_MS, checkAfterMs), () => {
         this.#isDue = true;
-        this.#pass.queue.schedule();
+        this.pass.queue.schedule();
       });
     }
   }
@@ -51,17 +49,18 @@ export class OpenWaits {
   }
 
   /** Returns the fields of the report that suspends the execution until one of these calls can continue. */
-  suspension(calls: Call[], isImmediate: boolean): Partial<Api.LeaseReport> {
+  suspension(calls: Call[]): Partial<Api.LeaseReport> {
+    const isImmediate = this.pass.suspender.isWoken;
     const delay = isImmediate ? '0s' : calls.find((call) => call.delay !== undefined)?.delay;
-    if (this.#pass.journal.isOrdered) {
+    if (this.pass.journal.isOrdered) {
       const waits = waitsOf(calls);
-      return { waits: waits.length > 0 || isImmediate ? waits : undefined, delay, marks: this.#pass.marks.unsent() };
+      return { waits: waits.length > 0 || isImmediate ? waits : undefined, delay, marks: this.pass.marks.unsent() };
     }
     // A 1.2 server has one wait at a time. Groups can take turns, but a sleep would end late.
     const needed = calls.filter(({ hasLost }) => !hasLost);
     const sleep = needed.find(({ kind }) => kind === 'sleep');
     if (sleep && needed.length > 1) {
-      this.#pass.requireOrdered(`${describe(sleep)} is concurrent with another wait, which`);
+      this.pass.requireOrdered(`${describe(sleep)} is concurrent with another wait, which`);
     }
     return needed[0]?.wait ?? { delay: needed[0]?.delay };
   }

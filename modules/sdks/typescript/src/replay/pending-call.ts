@@ -1,46 +1,46 @@
 import type * as Api from '../api/schemas.js';
-import type { CallPromise } from './call-promise.js';
+import { CallPromise } from './call-promise.js';
 import type { UnhandledPromises } from './rejection-guard.js';
 import type { Entry } from './step-journal.js';
 
 export type Settlement = { value: unknown } | { error: unknown };
 
 /** One call of a step or wait by a handler. */
-export interface Call {
-  readonly kind: 'step' | 'sleep' | 'children' | 'event' | 'snooze';
-  /** Empty for a snooze. */
-  readonly name: string;
-  readonly state: NameState;
-  readonly cause: Cause;
+export class Call {
   readonly promise: CallPromise;
-  readonly settle: (settlement: Settlement) => void;
-  /** Converts the stored step to the value of the call. No other call is settled until a returned promise is. */
-  readonly read: (entry: Entry) => unknown;
   /** The number of calls that had been settled when this one was made. */
   readonly madeAt: number;
   /** The turn of the queue in which it was made. */
   readonly turn: number;
-  /** The name of the step whose work has made it. */
-  readonly outer: string | undefined;
-  /** The highest rank that the handler had received when it made the call. */
-  readonly since: number;
-  /** The highest rank that it has received while the call was pending. */
-  passed: number;
   use: number;
+  /** The position of its result, once it has one. */
+  rank = Infinity;
+  /** The number of settled calls including this one, or 0 while it is pending. */
+  settledAt = 0;
+  /** The number of races that its result has ended. */
+  wins = 0;
+  /** The pending subscriptions of the code that its result has resumed, as for a read. */
+  work?: Set<object>;
+  /** How often a timer or I/O has resumed that code. */
+  rounds = 0;
+  /** Whether its result has led to another call. */
+  hasSuccessor?: boolean;
   /** Set if an earlier pass has made it. */
   interval?: Interval | undefined;
+  /** Whether the handler had other branches while it was pending. */
+  isConcurrent?: boolean;
   /** The use under which it is marked as concurrent. */
   markedUse?: number;
-  /** Whether it is a new step that stored results may follow. */
+  /** Whether it is outside steps, and no earlier pass has made it. */
+  isNew?: boolean;
+  /** Whether it is new, and has started while calls were missing. */
   isAdded?: boolean;
   /** Set once it is known to have lost a race. The suspension, which ends every race, doesn't count. */
   hasLost?: boolean;
   /** Whether `RaceGuard` keeps it from starting, or from getting its stored result. */
   isHeld?: boolean;
-  /** Whether it was new while another branch was working after a result. */
-  hasPassed?: boolean;
-  /** Whether it gets its result while calls that should precede that are missing. */
-  hasOvertaken?: boolean;
+  /** The calls that were due when it got its result out of turn. */
+  overtaken?: Interval[];
   isRunning?: boolean;
   /** Set once the call is blocked on a wait of the server. */
   wait?: Api.Wait | undefined;
@@ -50,28 +50,44 @@ export interface Call {
   failure?: { rank: number; error: unknown; stored?: Entry };
   /** Set once it has been rejected. */
   rejection?: { error: unknown; at: number; unhandled: UnhandledPromises; isLate: boolean };
-}
+  settle: (settlement: Settlement) => void = () => {};
 
-/** A result that the handler has received, or its start. It stands for the code that runs because of that. */
-export interface Cause {
-  readonly call?: Call;
-  readonly index: number;
-  /** That code's subscriptions that haven't fired, as for a read. */
-  readonly pending: Set<object>;
-  /** Whether that code has started the branches of a combinator. */
-  hasForked?: boolean;
-  hasCalled?: boolean;
-  /** Whether a result has decided a race that it has started. */
-  hasWinner?: boolean;
+  constructor(
+    readonly kind: 'step' | 'sleep' | 'children' | 'event' | 'snooze',
+    /** Empty for a snooze. */
+    readonly name: string,
+    readonly state: NameState,
+    /** Converts the stored step to the value of the call. No other call is settled until a returned promise is. */
+    readonly read: (entry: Entry) => unknown,
+    /** The name of the step whose work has made it. */
+    readonly outer: string | undefined,
+    /** The call whose result has led to this one. */
+    readonly cause: Call | undefined,
+    /** The highest rank that the handler had received when it made the call. */
+    readonly since: number,
+    queue: { settled: number; turns: number; schedule(): void },
+  ) {
+    [this.madeAt, this.turn, this.use] = [queue.settled, queue.turns, state.use];
+    const result = new Promise((resolve, reject) => {
+      this.settle = (settlement) => ('error' in settlement ? reject(settlement.error) : resolve(settlement.value));
+    });
+    this.promise = new CallPromise(result, () => queue.schedule());
+  }
 }
 
 /** When a call of an earlier pass was pending. */
 export interface Interval {
-  /** Set if it is marked as concurrent. */
-  id?: string | undefined;
-  entry?: Entry;
-  /** The ID of the call that was delivered when the period ran out for this one. */
-  expiredFor?: string | undefined;
+  /** Empty if the execution has no marks. */
+  id: string;
+  entry: Entry | undefined;
+  /** Set once this pass has made it. */
+  call?: Call;
+  /** Whether later passes don't repeat it, because it is nested, revoked or expired. */
+  isVoid: boolean;
+  /** Whether it is marked as concurrent. */
+  isMarked?: boolean;
+  /** Whether it can seem to overlap calls that it didn't, because it was added or retried. */
+  isLoose?: boolean;
   /** The highest rank that the handler had received when it first made the call. */
   since: number;
   /** The position of its result, or infinity. */
@@ -97,6 +113,16 @@ export interface NameState {
 /** Returns whether the call was rejected, and no code of the handler has seen the error yet. */
 export function isUnhandled({ rejection, promise }: Call): boolean {
   return rejection !== undefined && (!promise.isObserved || rejection.unhandled.size > 0);
+}
+
+/** Returns whether a result has led to a call. Every call follows the start of the handler, which is `undefined`. */
+export function follows({ cause }: Call, result: Call | undefined): boolean {
+  return cause === result || (cause !== undefined && follows(cause, result));
+}
+
+/** Returns whether the branch that has received this result has neither ended nor made another call. */
+export function isWorkingAfter({ work, hasSuccessor }: Call): boolean {
+  return !hasSuccessor && Boolean(work?.size);
 }
 
 export function isBlocked(call: Call): boolean {

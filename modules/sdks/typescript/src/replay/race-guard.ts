@@ -1,240 +1,171 @@
-import { idOf, NO_CALL } from './marks.js';
-import { type Call, type Cause, describe, type Interval } from './pending-call.js';
-import type { Reordering } from './reordering.js';
-import type { PassState, ResultOrder } from './result-order.js';
-import type { StepHost } from './step-host.js';
+import type { RaceEnd } from './branches.js';
+import { idOf, NO_KEY } from './marks.js';
+import type { CheckedPass } from './missing-calls.js';
+import { type Call, describe, follows, type Interval, isWorkingAfter } from './pending-call.js';
 
-interface GuardedPass extends PassState {
-  order: ResultOrder;
-  reordering: Reordering;
-  reject(message: string, final: boolean): unknown;
-}
-
-/** A branch that has received a result, and made no call since. */
-interface Tail {
-  /** The latest new call that another branch has made meanwhile. */
-  passedBy?: Call;
-  /** The winner of a race that it may have lost. */
-  winner?: Cause | undefined;
-}
-
-export const MIN_SNOOZE = '1s';
-const ADVICE = 'do the work that decides a race inside steps';
+/** The end of a race, with the key of its mark if a result has caused it. */
+type Win = RaceEnd & { key?: string };
 
 /**
- * Keeps the winner of a race that work outside steps has decided. A mark records which calls were made while a branch was
- * working after a result. If that branch is faster in a later pass, its new calls are held until those are made again. If
- * it wins a race and so prevents them, the pass is repeated with its result deferred.
+ * Keeps the winners of races. A win is confirmed by its mark, or once the handler has repeated everything that earlier
+ * passes did. Until then, no new work starts.
  */
 export class RaceGuard {
-  /** Whether the handler has taken another path, so that the pass must be suspended. */
-  mustRepeat = false;
-  readonly #host: StepHost;
-  readonly #pass: GuardedPass;
-  readonly #tails = new Map<Cause, Tail>();
-  /** Calls without `start` have a stored result, which is deferred. */
-  readonly #held = new Map<Call, { awaited: Interval[]; start?: () => void }>();
-  /** The calls that were missing when a former loser won a race, by its last call, if it has made any. */
-  readonly #earlyWinners = new Map<Call | undefined, Interval[]>();
-  #winner: Cause | undefined;
-  /** The first new call after a race, and the stored steps that were still ahead. */
-  #detour: { call: Call; ahead: Interval[] } | undefined;
+  /** The wins of earlier passes that this one hasn't repeated, by key. */
+  readonly #expected = new Map<string, { interval: Interval; origin?: string; first?: string; branch: number }>();
+  readonly #unconfirmed: Win[] = [];
+  /** The new calls, which haven't started, and those whose results are deferred. */
+  readonly #held = new Map<Call, () => void>();
+  /** The IDs of the results to defer, each with the key of its rival if that is known. */
+  readonly #deferrals = new Map<string | undefined, string | undefined>();
 
-  constructor(host: StepHost, pass: GuardedPass) {
-    this.#host = host;
-    this.#pass = pass;
+  constructor(private readonly pass: CheckedPass & { repeat(): void }) {
     const { marks, order } = pass;
-    const open = marks.ids('passed').filter((id) => marks.get('passed', id)?.[0] === NO_CALL);
-    const last = open.length > 0 && order.ahead.sort((a, b) => a.since - b.since).findLast(({ id }) => id)?.id;
-    open.forEach((id) => last && this.#mark(id, last));
-  }
-
-  #mark(id: string, passedBy: string): void {
-    const { marks } = this.#pass;
-    marks.add('passed', id, passedBy, (marks.number('passed', id) ?? 0) + 1);
-  }
-
-  /** Returns the missing calls that an earlier pass made before the work after this result had ended. */
-  #passersOf(call: Call | undefined): Interval[] {
-    const { marks, order } = this.#pass;
-    const id = call?.interval && this.#host.lease.marks?.length && marks.get('passed', idOf(call))?.[0];
-    const last = id && [...order.intervals.values()].find((each) => each.id === id);
-    return last ? order.ahead.filter((each) => each === last || each.since < last.since) : [];
-  }
-
-  /** Whether a race has ended, and a branch that others have passed is still working after its result. */
-  get hasWorkingLoser(): boolean {
-    const { hasRaced, count } = this.#host.branches;
-    return (
-      hasRaced && count > 1 && [...this.#tails].some(([{ pending }, { passedBy }]) => passedBy && pending.size > 0)
-    );
-  }
-
-  onResult(call: Call): void {
-    this.#tails.set(this.#host.branches.causes.onResult(call), { winner: this.#winner });
-  }
-
-  /** @param origin the cause of the code that has started the race */
-  onRaceEnd(origin: Cause, wasDecided: boolean): void {
-    const { marks, order } = this.#pass;
-    const { branches } = this.#host;
-    const winner = branches.causes.current;
-    const id = origin.call ? idOf(origin.call) : NO_CALL;
-    if (winner === origin) {
-      // A result can win a race that is only built after it has arrived.
-      origin.hasWinner ||=
-        wasDecided && [...this.#tails.keys()].some(({ call, pending }) => call?.cause === origin && pending.size === 0);
-      // A read can have a race of its own, as for a timeout, before or inside the one that is marked.
-      if (marks.get('raced', id) && origin.hasCalled && !origin.hasWinner && !branches.hasPendingCombinator(origin)) {
-        this.#earlyWinners.set(undefined, order.ahead);
+    const idIn = (key: string) => key.slice(0, key.indexOf('/'));
+    for (const key of marks.keys('won')) {
+      const [kind, origin, first, branch] = marks.get('won', key) ?? [];
+      const interval = order.find(idIn(key));
+      if (interval && interval.entry?.kind === kind && !interval.isVoid) {
+        this.#expected.set(key, { interval, origin, first, branch: Number(branch) });
       }
-    } else if (winner.call) {
-      marks.add('raced', id);
-      if (!this.mustRepeat) {
-        this.#pass.reordering.onWin(winner.call);
-      }
-      origin.hasWinner = true;
-      this.#winner = winner;
-      this.#earlyWinners.set(winner.call, this.#passersOf(winner.call));
-      for (const [cause, tail] of this.#tails) {
-        tail.winner = cause === winner ? undefined : cause.pending.size > 0 ? winner : tail.winner;
-      }
+    }
+    for (const key of marks.keys('deferred').filter((each) => !marks.get('won', each))) {
+      this.#deferrals.set(idIn(key), marks.get('deferred', key)?.[0]);
     }
   }
 
-  /** Starts a call, unless it must wait for those of an earlier pass. */
-  admit(call: Call, start: () => void): void {
-    const { marks, order, journal } = this.#pass;
-    const { cause, interval, outer } = call;
-    if (outer !== undefined || !marks.isSupported) {
-      start();
+  get isConfirmed(): boolean {
+    return this.#unconfirmed.length === 0;
+  }
+
+  /** The calls of this pass whose results should still win a race. */
+  get rivals(): Call[] {
+    return [...this.#expected.values()].flatMap(({ interval }) => interval.call ?? []);
+  }
+
+  onRaceEnd(end: RaceEnd): void {
+    const { marks, suspension } = this.pass;
+    const { winner, origin } = end;
+    if (suspension || !marks.isSupported) {
       return;
     }
-    const isNew = !interval && !journal.find(call.name, call.use);
-    const begin = () => {
-      this.#record(call, isNew);
-      start();
-    };
-    cause.hasCalled = true;
-    this.#endTail(cause);
-    if (isNew) {
-      // The first call of a branch has no earlier result that could be marked.
-      const own = cause.hasForked && this.#host.branches.count > 1 ? order.ahead : this.#passersOf(cause.call);
-      this.#hold(call, [own, ...this.#earlyWinners.values()].flat(), begin) || begin();
-    } else {
-      begin();
-      if (this.#host.lease.marks?.length && marks.get('deferred', idOf(call))) {
-        this.#hold(call, this.#passersOf(call));
+    if (!winner || winner === origin) {
+      // A read can have a race of its own, as for a timeout, inside the one that a result should win.
+      if (this.rivals.some((call) => follows(call, origin)) && this.pass.host.branches.waiting.length === 0) {
+        this.#unconfirmed.push(end);
+      }
+      return;
+    }
+    const win = { ...end, key: `${idOf(winner)}/${++winner.wins}` };
+    if (this.#expected.delete(win.key) || this.#expected.delete(this.#earlierKeyOf(winner, end.branch))) {
+      return;
+    }
+    // A step that is itself a member of a race, as with a deadline, has a mark if it has lost.
+    const isDirect = winner.kind === 'step' && winner.wins === 1 && winner.promise.isCombined;
+    if ((isDirect && !marks.get('free', idOf(winner))) || marks.get('deferred', win.key)) {
+      // A deferred result that still beats the former winner can't be repaired, so its win gets no key.
+      const hasRival = !isDirect && this.#expected.get(this.#rivalAt(origin))?.interval.call;
+      hasRival ? this.#unconfirmed.push(end) : this.#confirm(win);
+      return;
+    }
+    this.#unconfirmed.push(win);
+    const overtaken = winner.failure && !winner.failure.stored ? undefined : winner.overtaken;
+    if (overtaken && this.#preventOvertaking(win, overtaken)) {
+      this.pass.repeat();
+    }
+  }
+
+  /** Returns whether the next pass will keep the order. Behind a limiter, it can only wait for a known winner. */
+  #preventOvertaking({ key, origin }: Win, overtaken: Interval[]): boolean {
+    const { marks, order } = this.pass;
+    if (!order.isLimited) {
+      return overtaken.filter(({ id, entry }) => marks.add('awaited', entry ? idOf(entry) : id)).length > 0;
+    }
+    return this.#rivalAt(origin) !== '' && marks.add('deferred', key, this.#rivalAt(origin));
+  }
+
+  #rivalAt(origin: Call | undefined): string {
+    const id = origin ? idOf(origin) : NO_KEY;
+    return [...this.#expected].find(([key, win]) => win.origin === id && this.#canWin(key))?.[0] ?? '';
+  }
+
+  #canWin(key = ''): boolean {
+    const win = this.#expected.get(key);
+    return win !== undefined && !this.pass.marks.get('queued', win.first);
+  }
+
+  /** Finds a win of the same branch, which ends with another result if it joins several, or has an added step. */
+  #earlierKeyOf(winner: Call, branch: number): string {
+    for (const [key, expected] of this.#expected) {
+      const call = expected.branch === branch ? expected.interval.call : undefined;
+      if (call?.settledAt && (follows(winner, call) || !(winner.overtaken || isWorkingAfter(call)))) {
+        return key;
       }
     }
+    return '';
   }
 
-  #hold(call: Call, awaited: Interval[], start?: () => void): boolean {
-    call.isHeld = this.#missing(awaited).length > 0;
-    if (call.isHeld) {
-      this.#held.set(call, start ? { awaited, start } : { awaited });
-    }
-    return call.isHeld;
-  }
-
-  #missing(intervals: Interval[]): Interval[] {
-    return intervals.filter((each) => this.#pass.order.isUnclaimed(each));
-  }
-
-  /** Marks the working branches that a call passes. */
-  #record(call: Call, isNew: boolean): void {
-    const { order } = this.#pass;
-    const ahead = isNew ? order.ahead : [];
-    if (this.#host.branches.hasRaced && ahead.length > 0) {
-      this.#detour ??= { call, ahead };
-    }
-    for (const [cause, tail] of this.#tails) {
-      if (cause.pending.size === 0 && tail.winner !== call.cause) {
-        if (!tail.winner?.pending.size || !this.#tails.has(tail.winner)) {
-          this.#endTail(cause);
-        }
-      } else if (isNew && ahead.length === 0 && call.kind !== 'snooze') {
-        if (!tail.passedBy) {
-          this.#mark(idOf(cause.call as Call), NO_CALL);
-        }
-        tail.passedBy = call;
-        call.hasPassed = true;
-        order.mark(call);
+  #confirm({ key, origin, winner, branch }: Win): void {
+    if (key && winner) {
+      let first = winner;
+      while (first.cause && first.cause !== origin) {
+        first = first.cause;
       }
+      const kind = winner.failure ? 'failure' : winner.kind;
+      this.pass.marks.add('won', key, kind, origin ? idOf(origin) : NO_KEY, idOf(first), branch);
     }
   }
 
-  #endTail(cause: Cause): void {
-    const passedBy = this.#tails.get(cause)?.passedBy;
-    this.#tails.delete(cause);
-    this.#winner = this.#winner === cause ? undefined : this.#winner;
-    if (passedBy) {
-      this.#mark(idOf(cause.call as Call), idOf(passedBy));
-    }
+  /** Starts a call, unless it may follow from an unconfirmed win, or would cause one. */
+  admit(call: Call, start: () => void): void {
+    this.update();
+    call.isHeld = call.isNew ? !this.isConfirmed : this.#deferrals.has(call.interval?.id);
+    call.isHeld ? this.#held.set(call, start) : start();
   }
 
-  /** Releases the calls that have nothing left to wait for, and returns whether any is still held. */
+  /** Releases the calls once the replay has finished, and returns whether any is still held. */
   update(): boolean {
-    const isMissing = (each: Interval) => this.#pass.order.isUnclaimed(each);
-    this.#held.forEach(({ awaited }, call) => awaited.findLast(isMissing) ?? this.#release(call));
-    return this.#held.size > 0;
+    const { order } = this.pass;
+    // Calls behind a limiter can't be repeated without new work.
+    const remaining = () => (order.isLimited ? this.rivals.length : this.#expected.size + order.ahead.length);
+    if (this.#unconfirmed.length + this.#held.size > 0 && !this.pass.isOver && remaining() === 0) {
+      this.#accept();
+    }
+    return this.#held.size > 0 && !this.pass.isOver;
+  }
+
+  #accept(): void {
+    this.#unconfirmed.splice(0).forEach((win) => this.#confirm(win));
+    this.#held.forEach((_, call) => this.#canWin(this.#deferrals.get(call.interval?.id)) || this.#release(call));
   }
 
   #release(call: Call): void {
-    const start = this.#held.get(call)?.start;
-    this.#held.delete(call);
+    const start = this.#held.get(call);
     call.isHeld = false;
-    if (start) {
-      this.#pass.order.claim(call);
-      start();
-    }
+    this.#held.delete(call);
+    start?.();
   }
 
-  /** Starts the new calls, which may own permits that the missing calls need, unless a race has another winner. */
-  startHeld(): boolean {
-    const isContested = [...this.#earlyWinners.values()].some((each) => this.#missing(each).length > 0);
-    const held = [...this.#held].filter(([, { start }]) => start);
-    if (isContested || !held.some(([{ kind }]) => kind === 'step')) {
-      return false;
-    }
-    for (const [call, { start }] of held) {
-      this.#held.delete(call);
-      call.isHeld = call.isAdded = false;
-      this.#pass.marks.add('unordered', idOf(call));
-      this.#pass.order.mark(call);
-      start?.();
-    }
-    return true;
-  }
-
-  /** Handles a replay that can't continue. Unless a race has another winner, a deployment has added the held calls. */
+  /** Handles a replay that can't continue while calls are held. */
   onStall(): void {
-    const { marks, queue } = this.#pass;
     const calls = [...this.#held.keys()];
-    const added = calls.filter(({ interval }) => !interval);
-    const [winner, awaited] = [...this.#earlyWinners].find(([, each]) => this.#missing(each).length > 0) ?? [];
-    if (!awaited || !added[0]) {
-      (added.length > 0 ? added : calls).forEach((call) => this.#release(call));
-    } else if (winner && !queue.isEnding && marks.add('deferred', idOf(winner))) {
-      this.mustRepeat = true;
-      calls.forEach((call) => Object.assign(call, { delay: MIN_SNOOZE }));
-    } else {
-      this.#pass.reject(`the handler ${this.#describe(added[0], awaited)}; ${ADVICE}`, false);
+    const call = calls.find(({ isNew }) => isNew) ?? calls.sort((a, b) => a.rank - b.rank)[0];
+    if (call && this.pass.idle.hasWaitedForBranches(call)) {
+      call.isNew ? this.verify(describe(call)) : this.#release(call);
+      this.pass.queue.schedule();
     }
-    queue.schedule();
   }
 
-  #describe(call: Call, awaited: Interval[]): string {
-    const name = this.#missing(awaited).find(({ entry }) => entry)?.entry?.name;
-    return `reached ${describe(call)} after a race, but not ${name ? `the step "${name}"` : 'a call'} of an earlier pass`;
-  }
-
-  /** Reports a change of path that can't be told from a deployment. */
-  warnOfDetour(): void {
-    if (this.#detour && !this.mustRepeat && this.#missing(this.#detour.ahead).length > 0) {
-      const predicate = `${this.#describe(this.#detour.call, this.#detour.ahead)}; unless its code has changed, ${ADVICE}`;
-      this.#host.job.log(`The handler ${predicate}`);
-      this.#host.handler.warnOnce('detour', predicate);
+  /** Keeps a handler from doing new work or ending its execution after an unconfirmed win. */
+  verify(description: string): void {
+    this.update();
+    const [win] = this.pass.isOver ? [] : this.#unconfirmed;
+    if (win && !win.key) {
+      this.pass.reject(`the handler ${this.pass.missing.describeDetour(description, this.pass.order.ahead)}`, false);
+    } else if (win && this.pass.marks.add('deferred', win.key)) {
+      this.pass.repeat();
+    } else if (win) {
+      this.#accept();
     }
   }
 }

@@ -1,267 +1,263 @@
 import type * as Api from '../api/schemas.js';
-import type { CallQueue } from './call-queue.js';
-import { idOf, type Marks } from './marks.js';
+import { idOf } from './marks.js';
+import type { PassState } from './pass-state.js';
 import type { Call, Interval } from './pending-call.js';
-import type { StepHost } from './step-host.js';
-import { type Entry, isWait, keyOf, type StepJournal } from './step-journal.js';
+import { type Entry, isWait, keyOf } from './step-journal.js';
 
 /** Places early events directly after a rank, and before any failure. */
 const EARLY_EVENT_OFFSET = 2 ** -24;
-/** An added step takes this part of the room before the next rank, so that others fit before and after it. */
-const ADDED_STEP_SHARE = 1 / 32;
-
-export interface PassState {
-  journal: StepJournal;
-  queue: CallQueue;
-  marks: Marks;
-}
 
 /**
  * Knows the order in which the handler first made its calls and received their results. Two calls overlap if each was
- * made before the other's result. A result must wait for every call that overlaps it, because the handler could otherwise
- * take another path. Sequential calls never overlap, so a deployment can remove and reorder them.
+ * made before the other's result. Sequential calls never overlap, so a deployment can remove and reorder them.
  */
 export class ResultOrder {
   /** The highest rank that the handler has received. */
   received = 0;
-  /** The highest rank on which an earlier pass has acted. */
-  readonly receivedBefore: number;
-  /** By key, or by ID for a call that has no entry. */
-  readonly intervals = new Map<string, Interval>();
-  readonly #host: StepHost;
-  readonly #pass: PassState;
-  readonly #unclaimed = new Set<Interval>();
-  /** The calls that this pass has marked, or found marked. */
-  readonly #concurrent = new Map<string, Call>();
+  /** The highest rank to which an earlier pass has had the time to react. */
+  receivedBefore = 0;
+  /** The calls of earlier passes that this one hasn't made, including those that hold nothing back. */
+  readonly unreached = new Set<Interval>();
+  readonly #byKey = new Map<string, Interval>();
+  readonly #byId = new Map<string | undefined, Interval>();
+  readonly #missing: Set<Interval>;
+  /** The calls outside steps. */
+  readonly #calls: Call[] = [];
   /** The former orders of the groups that a redelivery has reopened. */
   readonly #gaps: number[];
-  #lastRank = 0;
-  #checkedAt = 0;
-  #freeFrom = Infinity;
+  /** The rank of the last result that was delivered in its turn. */
+  #position = 0;
+  /** The number of calls that had been settled before that result. */
+  #positionAt = -1;
+  #hasMarkedAll = false;
 
-  constructor(host: StepHost, pass: PassState) {
-    this.#host = host;
-    this.#pass = pass;
-    const { marks, journal } = pass;
+  constructor(private readonly pass: PassState & { races: { isConfirmed: boolean } }) {
+    const { marks, journal, host } = pass;
     const steps = (journal.isOrdered && host.lease.steps) || [];
-    const marked = new Set(marks.ids('concurrent'));
     const nested = new Set(steps.flatMap(({ name }) => journal.notes.inside(name)));
-    const add = (key: string, interval: Interval, id: string, holds: boolean) => {
-      this.intervals.set(key, interval);
-      interval.expiredFor = marks.get('expired', id)?.[0];
-      if (holds && !marks.get('free', id) && !this.hasExpired(id)) {
-        this.#unclaimed.add(interval);
-      }
-    };
     for (const [index, entry] of steps.entries()) {
-      const id = host.lease.marks?.length ? idOf(entry) : '';
-      const since = marks.number('concurrent', id);
-      const isMarked = marked.delete(id);
-      if (!journal.notes.read(entry) && (isMarked || !isEarly(entry))) {
-        const rank = marks.number('ranked', id) ?? rankOf(entry, since ?? 0);
-        const interval = { entry, rank, since: since ?? (isWait(entry) ? receivedAtStart(steps, index) : rank) };
-        const holds = !nested.has(entry.name) && !journal.notes.isRetried(entry);
-        add(keyOf(entry.name, entry.use), { id: isMarked ? id : undefined, ...interval }, id, holds);
+      const id = marks.isEmpty ? '' : idOf(entry);
+      const marked = marks.number('since', id);
+      if (!journal.notes.read(entry) && (marked !== undefined || !isEarly(entry))) {
+        const rank = rankOf(entry, marked ?? 0);
+        const since = marked ?? (isWait(entry) ? receivedAtStart(steps, index) : rank);
+        const isVoid = nested.has(entry.name) || journal.notes.isRetried(entry);
+        this.#byKey.set(keyOf(entry.name, entry.use), this.#add({ id, entry, since, rank, isVoid }));
       }
     }
-    marked.forEach((id) => add(id, { id, since: marks.number('concurrent', id) ?? 0, rank: Infinity }, id, true));
+    for (const id of marks.keys('since').filter((each) => !this.#byId.has(each))) {
+      this.#add({ id, entry: undefined, since: marks.number('since', id) ?? 0, rank: Infinity, isVoid: false });
+    }
+    this.#missing = new Set([...this.unreached].filter(({ id }) => !marks.get('free', id)));
     const orders = new Set(steps.map(({ order = 0 }) => order)).add(0);
     this.#gaps = [...orders].map((order) => order + 1).filter((next) => !orders.has(next) && next <= journal.cursor);
-    this.receivedBefore = Math.max(0, ...[...this.intervals.values()].map(({ since }) => since));
+    const hadTime = (place: string) => marks.number('suspended', place) === (marks.number('late', place) ?? 0);
+    this.receivedBefore = Math.max(this.receivedBefore, ...marks.keys('suspended').filter(hadTime).map(Number));
+  }
+
+  #add(interval: Interval): Interval {
+    const { marks, journal } = this.pass;
+    const { id, entry } = interval;
+    interval.isMarked = marks.get('since', id) !== undefined;
+    const isRevoked = journal.followsRevokedFailure(interval.since, entry?.attempt);
+    interval.isLoose =
+      isRevoked || Boolean(marks.get('added', id) || (marks.get('retried', id) && entry?.kind !== 'failure'));
+    interval.isVoid ||= isRevoked || this.hasExpired(id);
+    this.#byId.set(id, interval);
+    if (!interval.isVoid) {
+      this.unreached.add(interval);
+      this.receivedBefore = Math.max(this.receivedBefore, interval.since);
+    }
+    return interval;
+  }
+
+  find(id: string | undefined): Interval | undefined {
+    return this.#byId.get(id);
+  }
+
+  intervalOf(call: { name: string; use?: number }): Interval | undefined {
+    const stored = this.#byKey.get(keyOf(call.name, call.use));
+    return stored ?? (this.pass.host.lease.marks?.length ? this.find(idOf(call)) : undefined);
   }
 
   hasExpired(id: string): boolean {
-    return (this.#pass.marks.number('expired', id) ?? -1) > (this.#pass.marks.number('back', id) ?? -1);
+    return (this.pass.marks.number('expired', id) ?? -1) > (this.pass.marks.number('arrived', id) ?? -1);
   }
 
-  /** The calls of earlier passes that the handler has neither made nor skipped. */
+  /** The missing calls that the handler hasn't skipped. */
   get ahead(): Interval[] {
-    return [...this.#unclaimed].filter(({ rank }) => rank > this.received);
+    return [...this.#missing].filter(({ rank }) => rank > this.#position);
   }
 
-  isUnclaimed(interval: Interval): boolean {
-    return this.#unclaimed.has(interval);
+  /** Whether the handler has reached a limiter that is known to reorder its calls, and hasn't left it. */
+  get isLimited(): boolean {
+    const intervals = this.pass.marks.keys('queued').flatMap((id) => this.find(id) ?? []);
+    return intervals.some(({ since, rank, call }) => Math.min(since, rank - 1) <= this.received && !call?.settledAt);
   }
 
   /** Records that the handler has made a call. */
   claim(call: Call): void {
-    const { marks, journal } = this.#pass;
-    const id = this.#host.lease.marks?.length ? idOf(call) : '';
-    call.interval = this.intervals.get(keyOf(call.name, call.use)) ?? this.intervals.get(id);
-    this.#unclaimed.delete(call.interval as Interval);
-    if (call.kind === 'step' && call.outer === undefined && journal.isOrdered) {
-      const isUnplaced = marks.get('added', id) !== undefined && !marks.get('ranked', id);
-      call.isAdded = call.interval ? isUnplaced : !journal.find(call.name, call.use) && this.#isReplaying(call);
+    call.interval = this.intervalOf(call);
+    if (call.interval) {
+      call.interval.call = call;
+      this.#missing.delete(call.interval);
+      this.unreached.delete(call.interval);
+    }
+    if (call.outer === undefined) {
+      call.isNew = !call.interval && !this.pass.journal.find(call.name, call.use);
+      // Sequential code continues from its previous call, even in a function that the worker hasn't counted.
+      const { isSupported, isIncomplete } = this.pass.host.branches;
+      call.isConcurrent = call.cause !== this.#calls.at(-1) && isSupported && !isIncomplete;
+      this.#calls.push(call);
+      this.#hasMarkedAll = false;
     }
   }
 
-  /** Returns whether concurrent calls of an earlier pass are still ahead of the handler. */
-  #isReplaying(call: Call): boolean {
-    if (this.#unclaimed.size === 0 && this.#lastRank >= this.receivedBefore) {
-      return false;
+  /** Records that a call starts its work or its wait. */
+  onStart(call: Call): void {
+    this.#hasMarkedAll = false;
+    call.isAdded = call.isNew && call.kind !== 'snooze' && this.#missing.size > 0 && this.ahead.length > 0;
+    const hadConcurrency = !this.pass.marks.isEmpty || this.pass.host.branches.hasRaced;
+    if (call.isAdded ? hadConcurrency : call.isNew && call.kind === 'step' && call.cause?.isConcurrent) {
+      this.#mark(call);
     }
-    const pending = [...this.#pass.queue.pending].flatMap(({ interval }) => interval ?? []);
-    const ahead = [...this.#unclaimed, ...pending.filter(({ rank }) => rank <= this.receivedBefore)];
-    return ahead.some(
-      (each) =>
-        each !== call.interval && each.rank > this.#lastRank && (each.rank === Infinity || this.isConcurrent(each)),
-    );
   }
 
-  isConcurrent(one: Interval): boolean {
-    return one.id !== undefined || [...this.intervals.values()].some((other) => other !== one && overlap(one, other));
-  }
-
-  /** Marks the pending calls if they are concurrent. */
-  markPending(): void {
-    const { pending } = this.#pass.queue;
-    let calls = 0;
-    for (const { outer } of pending) {
-      calls += Number(outer === undefined);
-    }
-    const isConcurrent = calls > 1 || this.#host.branches.count > 1;
-    for (const call of pending) {
-      if (call.outer === undefined && (isConcurrent || call.isAdded || call.markedUse)) {
-        this.mark(call);
+  /** Marks the pending calls if they are concurrent. A stored failure can change the use of one. */
+  #markPending(): void {
+    const { queue, host } = this.pass;
+    if (!this.#hasMarkedAll || host.budget.hasFailure) {
+      const calls = [...queue.pending].filter(({ outer }) => outer === undefined);
+      this.#hasMarkedAll = calls.length > 1 || host.branches.count > 1;
+      for (const call of calls) {
+        call.isConcurrent ||= this.#hasMarkedAll;
+        if (call.markedUse !== call.use && (call.isConcurrent || call.markedUse)) {
+          this.#mark(call);
+        }
       }
     }
   }
 
-  /** Brings the marks up to date for a report. Only a delivery can have ended a race. */
-  markForReport(): void {
-    const { queue, marks } = this.#pass;
-    this.markPending();
-    for (const call of this.#checkedAt < queue.settled ? queue.pending : []) {
+  #mark(call: Call): void {
+    const { marks } = this.pass;
+    const { interval, since, kind, isHeld } = call;
+    if (kind !== 'snooze' && !isHeld && !interval?.entry?.done) {
+      const id = idOf(call);
+      call.markedUse = call.use;
+      if (!marks.get('since', id)) {
+        marks.add('since', id, interval?.entry ? interval.since : since);
+      }
+      if (call.isAdded) {
+        marks.add('added', id, this.pass.host.lease.fence);
+      }
+    }
+  }
+
+  /** Brings the marks up to date, and returns those for the next report. */
+  updateMarks(): string[] | undefined {
+    const { queue, marks, races, host } = this.pass;
+    this.#markPending();
+    const mayHaveLosers = (host.branches.hasRaced || !host.branches.isSupported) && races.isConfirmed;
+    for (const call of mayHaveLosers ? queue.pending : []) {
       if (call.markedUse && !call.hasLost && !call.failure && call.promise.hasLost) {
         call.hasLost = true;
         marks.add('free', idOf(call));
       }
     }
-    this.#checkedAt = queue.settled;
+    return marks.unsent();
   }
 
-  mark(call: Call): void {
-    if (call.markedUse !== call.use && call.kind !== 'snooze' && !call.isHeld) {
-      const [{ marks }, id] = [this.#pass, idOf(call)];
-      call.markedUse = call.use;
-      this.#concurrent.set(id, call);
-      marks.add('concurrent', id, call.interval && call.interval.rank <= call.since ? call.interval.since : call.since);
-      if (call.isAdded) {
-        marks.add('added', id);
-      }
-      const { interval } = call;
-      if (call.kind === 'step' && interval && (interval.id ? !interval.entry : call.since < interval.rank - 1)) {
-        marks.add('unordered', id);
-      }
-      if (call.madeAt >= this.#freeFrom) {
-        marks.add('free', id);
-      }
-    }
-  }
-
-  /** Returns whether a call may follow from the outcome of a race, which only its mark would preserve. */
-  mustFlush({ turn, outer, isAdded, hasPassed }: Call): boolean {
-    const { queue, marks } = this.#pass;
+  /** Returns whether a call may follow from the outcome of a race, which only marks would preserve. */
+  mustFlush({ turn, outer, isAdded, cause }: Call): boolean {
+    const { queue, marks } = this.pass;
     const [oldest] = queue.pending;
-    const hasRival =
-      isAdded || hasPassed || (oldest && oldest.turn < turn) || (queue.settled > 0 && this.#host.branches.count > 1);
-    return outer === undefined && marks.isSupported && hasRival;
-  }
-
-  /** Records that the calls after a failure may never be made again, because its step will be retried. */
-  releaseAfter({ rejection, outer }: Call): void {
-    if (outer === undefined && rejection && rejection.at < this.#freeFrom) {
-      this.#freeFrom = rejection.at;
-      this.#concurrent.forEach(({ madeAt }, id) => madeAt >= rejection.at && this.#pass.marks.add('free', id));
-    }
+    const hasRival = (oldest && oldest.turn < turn) || (queue.settled > 0 && this.pass.host.branches.count > 1);
+    return outer === undefined && marks.isSupported && (isAdded || hasRival || Boolean(cause?.isConcurrent));
   }
 
   /** Stops waiting for a call, and returns its ID. */
   release(interval: Interval): string {
-    this.#unclaimed.delete(interval);
-    return interval.id ?? idOf(interval.entry as Entry);
+    this.#missing.delete(interval);
+    interval.id ||= idOf(interval.entry as Entry);
+    return interval.id;
   }
 
-  /** Returns the position of a call's result, or infinity if it has none. */
-  rankOf({ name, use, kind, failure, interval, since, isHeld }: Call): number {
-    if (isHeld) {
-      return Infinity;
-    }
-    const entry = this.#pass.journal.find(name, use);
-    if (failure || !entry?.done || entry.kind !== kind) {
-      return failure?.rank ?? Infinity;
-    }
-    return interval?.entry?.done ? interval.rank : rankOf(entry, interval?.since ?? since);
-  }
-
-  /** Returns false for the common cases in which nothing can hold a result back. */
-  mayWithhold(call: Call): boolean {
-    const entry = call.interval?.entry;
-    const isAhead = () =>
-      ((this.#host.lease.marks?.length || this.#host.branches.count > 1) && this.unclaimedBefore(call).length) ||
-      this.missingFor(call).length;
-    return Boolean((entry && isWait(entry)) || (this.#unclaimed.size > 0 && isAhead()));
-  }
-
-  /** Returns the calls that must be made before this one gets its result, or without one, is suspended. */
-  missingFor(call: Call): Interval[] {
-    const { interval, kind, markedUse, passed } = call;
-    const rank = this.rankOf(call);
-    const since = interval?.since ?? (markedUse ? call.since : Math.min(rank, this.#pass.journal.cursor));
-    // The calls that an added step precedes seem to overlap it.
-    const isPlaced = interval?.id && this.#pass.marks.get('added', interval.id);
-    const gap = (kind === 'children' && Math.min(...this.#gaps.filter((order) => order > since))) || Infinity;
-    const own = { since: Math.max(since, passed), rank: Math.min(rank, gap) };
-    const missing: Interval[] = [];
-    for (const other of this.#unclaimed) {
-      // Both calls are marked if they were concurrent, unless an older release made them.
-      if (overlap(own, other) && (other.id || (interval && !interval.id))) {
-        const follows = other.rank > rank && (isPlaced || (other.expiredFor && other.expiredFor === idOf(call)));
-        missing.push(...(follows ? [] : [other]));
+  /** Returns the pending calls that have a result, in order. */
+  finished(): Call[] {
+    const { queue, journal } = this.pass;
+    // The response to a running request can still have a lower order.
+    const limit = queue.isBusy ? journal.cursor + 1 : Infinity;
+    const calls: Call[] = [];
+    for (const call of queue.pending) {
+      if (call.rank === Infinity) {
+        const entry = journal.find(call.name, call.use);
+        const { failure, kind, interval, since } = call;
+        call.rank = failure?.rank ?? (entry?.kind === kind ? rankOf(entry, interval?.since ?? since) : Infinity);
+      }
+      if (call.rank < limit && !call.isHeld) {
+        calls.push(call);
       }
     }
-    return missing;
+    return calls.sort((a, b) => a.rank - b.rank);
+  }
+
+  /** Returns the calls that must be made before this one gets its result. */
+  missingFor(call: Call): Interval[] {
+    const { interval, kind, markedUse, madeAt, rank } = call;
+    const passed = madeAt <= this.#positionAt ? this.#position : 0;
+    const since = interval?.since ?? (markedUse ? call.since : Math.min(rank, this.pass.journal.cursor));
+    const gap = kind === 'children' ? Math.min(...this.#gaps.filter((order) => order > since)) : Infinity;
+    const own = { since: Math.max(since, passed), rank: Math.min(rank, gap) };
+    let isWorking: boolean | undefined;
+    return [...this.#missing].filter((other) => {
+      const overlaps = own.since < other.rank && other.since < own.rank;
+      const precedes = other.rank < own.rank && other.rank > this.#position;
+      isWorking ??= precedes ? this.pass.working > 0 : undefined;
+      const canArrive = isWorking || (other.isMarked && interval?.isMarked);
+      return (overlaps && (other.isMarked || interval)) || (precedes && canArrive);
+    });
+  }
+
+  /** Returns the pending calls that weren't pending when the next result was first delivered. */
+  displaced(missing: Interval[]): Set<Call> {
+    const calls = [...this.pass.queue.pending].filter((each) => !each.outer && !each.isHeld && !each.promise.hasLost);
+    const next = Math.min(...[...missing, ...calls].map(({ rank }) => rank));
+    const isOutOfTurn = ({ since, rank, isLoose }: Interval) => isLoose || (since >= next && rank > next);
+    return new Set(calls.filter(({ interval }) => !interval || isOutOfTurn(interval)));
+  }
+
+  /** The calls that are missing although the handler has every result that preceded them. */
+  get due(): Interval[] {
+    const { ahead } = this;
+    const outstanding = [...ahead, ...this.#calls.filter(({ settledAt }) => settledAt === 0)];
+    const next = Math.min(...outstanding.map(({ rank }) => rank));
+    return ahead.filter(({ since, rank }) => since < next || rank === next);
   }
 
   /** Returns whether the handler has received all these results before it made another call, as with `Promise.all`. */
   wereJoined(intervals: Interval[]): boolean {
     const ranks = intervals.map(({ rank }) => rank);
     const [first, last] = [Math.min(...ranks), Math.max(...ranks)];
-    return last < Infinity && ![...this.intervals.values()].some(({ since }) => since >= first && since < last);
-  }
-
-  /** Returns the calls with an earlier result that haven't been made. */
-  unclaimedBefore(call: Call): Interval[] {
-    const rank = this.rankOf(call);
-    return [...this.#unclaimed].filter((each) => each.rank < rank && each.rank > this.#lastRank);
+    const wereForked = intervals.every(({ since }) => since === intervals[0]?.since);
+    const all = [...this.#byKey.values(), ...this.#missing];
+    return wereForked && last < Infinity && !all.some(({ since }) => since >= first && since < last);
   }
 
   onDelivery(call: Call): void {
+    const { queue, marks } = this.pass;
     if (call.outer !== undefined) {
       return;
     }
-    this.markPending();
-    let rank = this.rankOf(call);
-    if (call.isAdded && !call.failure?.stored) {
-      const previous = Math.max(this.#lastRank, call.cause.call?.hasOvertaken ? this.rankOf(call.cause.call) : 0);
-      const distances = [...this.intervals.values()].map((each) => each.rank - previous);
-      const room = Math.min(EARLY_EVENT_OFFSET, ...distances.filter((distance) => distance > 0));
-      rank = this.#isReplaying(call) ? previous + room * ADDED_STEP_SHARE : rank;
-      call.failure ? Object.assign(call.failure, { rank }) : this.#pass.marks.add('ranked', idOf(call), rank);
+    this.#markPending();
+    if (call.failure && !call.failure.stored && call.markedUse) {
+      marks.add('retried', idOf(call));
     }
-    this.received = Math.max(this.received, rank);
-    if (call.hasOvertaken) {
-      return;
-    }
-    this.#lastRank = rank;
-    for (const other of this.#unclaimed.size > 0 ? this.#pass.queue.pending : []) {
-      other.passed = Math.max(other.passed, rank);
+    this.received = Math.max(this.received, call.rank);
+    if (!call.overtaken && !call.isAdded && !call.interval?.isLoose) {
+      this.#position = call.rank;
+      this.#positionAt = queue.settled;
     }
   }
-}
-
-function overlap(one: Interval, other: Interval): boolean {
-  return one.since < other.rank && other.since < one.rank;
 }
 
 function isEarly(entry: Entry): boolean {
@@ -280,8 +276,7 @@ function rankOf(entry: Entry, since: number): number {
 function receivedAtStart(steps: Api.Step[], index: number): number {
   const { started_at, order: own = Infinity } = steps[index] as Api.Step;
   let since = 0;
-  for (let at = index - 1; at >= 0; at--) {
-    const entry = steps[at] as Api.Step;
+  for (const entry of steps.slice(0, index).reverse()) {
     const { order = 0, ended_at = '' } = entry;
     if (order > since && order < own && (!isWait(entry) || Date.parse(ended_at) <= Date.parse(started_at))) {
       since = order;

@@ -8,8 +8,6 @@ type Origin = { lease: Api.GrantedLease; handler: HandlerState };
 
 /** Maintains `job.isLastAttempt`, and makes a failure final if the handler may have acted on it. */
 export class RetryBudget {
-  readonly #origin: Origin;
-  readonly #job: LeasedJob;
   readonly #failures: { call: Call; error: unknown; at: number; wasLast: boolean }[] = [];
   readonly #finalErrors = new Set<unknown>();
   #isLast: boolean;
@@ -23,9 +21,10 @@ export class RetryBudget {
   #readTrueAt = 0;
   #readFalseAt = 0;
 
-  constructor(origin: Origin, job: LeasedJob) {
-    this.#origin = origin;
-    this.#job = job;
+  constructor(
+    private readonly origin: Origin,
+    private readonly job: LeasedJob,
+  ) {
     this.#isLast = job.isLastAttempt;
     if (this.#isLast) {
       this.#watch();
@@ -33,7 +32,7 @@ export class RetryBudget {
   }
 
   #watch(): void {
-    Object.defineProperty(this.#job, 'isLastAttempt', { get: () => this.#read() });
+    Object.defineProperty(this.job, 'isLastAttempt', { get: () => this.#read() });
   }
 
   #read(): boolean {
@@ -53,7 +52,7 @@ export class RetryBudget {
 
   /** After a reset, only a job that allows a single attempt is still in its last. */
   onReset(): void {
-    const { failures, attempt } = this.#origin.lease;
+    const { failures, attempt } = this.origin.lease;
     this.#isLast &&= (failures ?? attempt - 1) === 0;
   }
 
@@ -86,7 +85,7 @@ export class RetryBudget {
 
   /** Returns whether this step's failure has caused a retry. The server stores its name on one line. */
   isFailedStep(name: string): boolean {
-    return this.#origin.lease.failed_step === name.toWellFormed().replaceAll('\n', ' ');
+    return this.origin.lease.failed_step === name.toWellFormed().replaceAll('\n', ' ');
   }
 
   /** Returns the step that threw an error or its cause, or that failed just before the handler threw its own. */
@@ -105,7 +104,7 @@ export class RetryBudget {
     const hasActed =
       this.#readTrueAt > this.#readFalseAt && (isReplayed || this.#startedAt > Math.max(this.#readTrueAt, failedAt));
     // A rate limit and a shutdown use up no attempt.
-    const isCounted = !rateLimited && !this.#job.signal.aborted;
+    const isCounted = !rateLimited && !this.job.signal.aborted;
     if (isCounted && (hasActed || (failedAt > 0 && this.#readTrueAt > failedAt))) {
       this.#finalErrors.add(error);
     }
@@ -114,7 +113,7 @@ export class RetryBudget {
 
   /** Names the innermost step that has failed, unless the server is release 1.2, which would reject that. */
   failureFields(error: unknown): Partial<Api.LeaseReport> {
-    let source = this.#origin.lease.last_order === undefined ? undefined : this.sourceOf(error);
+    let source = this.origin.lease.last_order === undefined ? undefined : this.sourceOf(error);
     for (const { call, error: inner } of this.#failures.toReversed()) {
       source = source && call.outer === source.name && chainOf(source.failure?.error).includes(inner) ? call : source;
     }
@@ -122,10 +121,10 @@ export class RetryBudget {
   }
 
   onCompletion(): void {
-    const { lease, handler } = this.#origin;
+    const { lease, handler } = this.origin;
     if (lease.failed_step !== undefined && !this.#hasRunFailedStep) {
       handler.warn(
-        `completed the job "${this.#job.id}" without running the step "${lease.failed_step}", which failed an earlier ` +
+        `completed the job "${this.job.id}" without running the step "${lease.failed_step}", which failed an earlier ` +
           "attempt, so work may be missing; if a loop repeats that name, add each item's ID to it",
       );
     }

@@ -41,12 +41,8 @@ export class StepJournal {
     return this.#cursor;
   }
 
-  keys(): Iterable<string> {
-    return this.#entries.keys();
-  }
-
-  entries(): Iterable<Entry> {
-    return this.#entries.values();
+  get entries(): ReadonlyMap<string, Entry> {
+    return this.#entries;
   }
 
   find(name: string, use: number): Entry | undefined {
@@ -60,6 +56,14 @@ export class StepJournal {
       uses.push(from + uses.length);
     }
     return this.find(name, from + uses.length) ? [] : uses;
+  }
+
+  /** Returns whether a call was made between a failure and the note that has revoked it. */
+  followsRevokedFailure(since: number, attempt = 0): boolean {
+    return this.notes.revocations.some(({ name, use, note }) => {
+      const failedAt = Object(this.find(name, use)?.result).ranks?.[0];
+      return since >= failedAt && since < (note.order ?? 0) && attempt <= (note.attempt ?? 0);
+    });
   }
 
   precedesWait(entry: Entry): boolean {

@@ -19,14 +19,11 @@ export interface StoredFailure extends StoredError {
 
 /** Numbers the uses of step names in one pass, and matches them with what earlier passes have stored. */
 export class StepNames {
-  readonly #journal: StepJournal;
   #states = new Map<string, NameState>();
   #beforeHandler = new Map<string, NameState>();
   #waits = 0;
 
-  constructor(journal: StepJournal) {
-    this.#journal = journal;
-  }
+  constructor(private readonly journal: StepJournal) {}
 
   /** Middleware can run the handler again, which replays its steps instead of repeating them. */
   beginHandler(isFirst: boolean): void {
@@ -42,7 +39,7 @@ export class StepNames {
     const state = this.#states.get(name) ?? { use: 1, successes: 0, failed: [], replays: 0, waitsAtReplay: 0 };
     this.#states.set(name, state);
     this.#waits += Number(isWait);
-    while (!state.pending && this.#isReplayed(state, this.#journal.find(name, state.use))) {
+    while (!state.pending && this.#isReplayed(state, this.journal.find(name, state.use))) {
       advance(state);
     }
     return state;
@@ -58,7 +55,7 @@ export class StepNames {
 
   /** Returns whether a stored failure holds even if the handler throws it. */
   isPermanent(entry: Entry): boolean {
-    return !Object(entry.result).provisional || this.#journal.precedesWait(entry);
+    return !Object(entry.result).provisional || this.journal.precedesWait(entry);
   }
 
   /** Returns the names whose last try has failed, and isn't stored. */
@@ -74,7 +71,7 @@ export class StepNames {
     if (entry?.kind !== 'failure') {
       return false;
     }
-    if (this.#journal.notes.isRetried(entry)) {
+    if (this.journal.notes.isRetried(entry)) {
       return true;
     }
     const { ranks }: Partial<StoredFailure> = Object(entry.result);

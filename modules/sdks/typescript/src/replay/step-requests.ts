@@ -8,7 +8,6 @@ import { isLeaseLost, isPermanent, isTemporary, type Report, type ReportResult }
 import type { Page } from '../resources/resource.js';
 import type { HandlerPass } from './handler-pass.js';
 import { guard } from './rejection-guard.js';
-import type { StepHost } from './step-host.js';
 import { isWait } from './step-journal.js';
 
 const NAMESPACE_FULL = ['max_jobs_reached', 'max_bytes_reached'];
@@ -31,22 +30,17 @@ export interface EncodedChild {
 
 /** Sends the requests of steps and children, and repeats them during an outage. A rejection fails the execution. */
 export class StepRequests {
-  readonly #host: StepHost;
-  readonly #pass: HandlerPass;
   #lastObstacle = '';
   #largeReport: Promise<ReportResult> | undefined;
   #flushing: Promise<unknown> | undefined;
 
-  constructor(host: StepHost, pass: HandlerPass) {
-    this.#host = host;
-    this.#pass = pass;
-  }
+  constructor(private readonly pass: HandlerPass) {}
 
   /** Stores finished work, even after the stop signal, because it would otherwise run again. */
   async store(name: string, use: number, value: unknown, failure?: true): Promise<void> {
     const fields = { action: 'step', name, use: wireUse(use), result: value, failure } as const;
     const { result, order } = await this.#report(`the step "${name}"`, fields);
-    this.#pass.journal.add({ name, use, kind: failure ? 'failure' : 'step', done: true, result, order });
+    this.pass.journal.add({ name, use, kind: failure ? 'failure' : 'step', done: true, result, order });
   }
 
   /** Begins waits without ending the lease, and returns the time after which to ask again whether any has ended. */
@@ -58,7 +52,7 @@ export class StepRequests {
   flush(): Promise<unknown> {
     this.#flushing ??= Promise.resolve().then(() => {
       this.#flushing = undefined;
-      return this.#pass.marks.unsent() && this.#report('the order of calls', { action: 'wait', waits: [] });
+      return this.pass.order.updateMarks() && this.#report('the order of calls', { action: 'wait', waits: [] });
     });
     return this.#flushing;
   }
@@ -67,7 +61,7 @@ export class StepRequests {
     if (this.#largeReport) {
       return this.#largeReport.then(() => this.#report(subject, fields));
     }
-    const marks = this.#pass.marks.unsent();
+    const marks = this.pass.order.updateMarks();
     const response = this.#deliver(subject, marks ? { ...fields, marks } : fields);
     if (marks && marks.length > MAX_REPEATED_MARKS) {
       this.#largeReport = response.finally(() => {
@@ -78,24 +72,24 @@ export class StepRequests {
   }
 
   async #deliver(subject: string, fields: Partial<Report>): Promise<ReportResult> {
-    const { journal } = this.#pass;
+    const { journal } = this.pass;
     const after = journal.isOrdered ? journal.cursor : undefined;
     try {
-      const response = await this.#host.deliver(Object.assign(fields, { after }), (error) =>
+      const response = await this.pass.host.deliver(Object.assign(fields, { after }), (error) =>
         this.#showObstacle(subject, error),
       );
       const { steps = [], budget_reset } = response;
-      this.#pass.marks.acknowledge(fields.marks);
+      this.pass.marks.acknowledge(fields.marks);
       steps.forEach((ended) => journal.add(ended));
       // With a 1.3 server, any progress resets the budget.
       const isProgress = (fields.action === 'step' && !fields.failure) || steps.some(isWait);
       if (budget_reset ?? (journal.isOrdered && isProgress)) {
-        this.#host.budget.onReset();
+        this.pass.host.budget.onReset();
       }
       return response;
     } catch (error) {
       // The work is done, so the handler must not continue as if it had failed.
-      throw this.#pass.fail(this.#failure(subject, error, fields.action === 'step'));
+      throw this.pass.fail(this.#failure(subject, error, fields.action === 'step'));
     }
   }
 
@@ -106,7 +100,7 @@ export class StepRequests {
   async addChildren(group: string, use: number, children: EncodedChild[]): Promise<boolean> {
     const fields = JSON.stringify({ name: group, use: wireUse(use) }).slice(1, -1);
     for (let from = 0, limit = MAX_CHUNK_JOBS, refusals = 0; from < children.length; ) {
-      this.#pass.throwIfFailed();
+      this.pass.throwIfFailed();
       const chunk = chunkOf(children.slice(from, from + limit));
       try {
         await this.#send('POST', {
@@ -146,7 +140,7 @@ export class StepRequests {
   }
 
   #send<T>(method: string, request: TransportRequest): Promise<T> {
-    const { transport, lease, job } = this.#host;
+    const { transport, lease, job } = this.pass.host;
     return transport.send(method, path`/leases/${lease.token}/children`, {
       ...request,
       repeatable: true,
@@ -159,26 +153,26 @@ export class StepRequests {
       throw this.#failure(subject, error);
     }
     this.#showObstacle(subject, error);
-    await pause(RETRY_PAUSE_MS, this.#host.job.signal);
+    await pause(RETRY_PAUSE_MS, this.pass.host.job.signal);
   }
 
   #showObstacle(subject: string, error: unknown): void {
     if (error instanceof ApiError && withoutNumbers(error.message) !== this.#lastObstacle) {
       this.#lastObstacle = withoutNumbers(error.message);
-      this.#host.job.log(`Retrying ${subject}: ${error.message}`);
-      this.#host.onError(error);
+      this.pass.host.job.log(`Retrying ${subject}: ${error.message}`);
+      this.pass.host.onError(error);
     }
   }
 
   #failure(subject: string, error: unknown, isValue = false): unknown {
     if (isLeaseLost(error)) {
-      this.#host.onLeaseLost();
+      this.pass.host.onLeaseLost();
     }
     if (!isPermanent(error)) {
       return guard(error);
     }
     const advice = isValue && error.status === 413 ? `. ${LARGE_VALUE_ADVICE}` : '';
-    return this.#pass.reject(`${subject} was rejected: ${error.message}${advice}`);
+    return this.pass.reject(`${subject} was rejected: ${error.message}${advice}`);
   }
 }
 

@@ -10,18 +10,20 @@ const current = new AsyncLocalStorage<Work>();
 const running = new Set<Work>();
 
 /** Runs the work of a step. Tracking slows down every promise of the process, so it lasts only while a step runs. */
-export async function insideStep(owner: object, step: string, action: () => unknown): Promise<unknown> {
+export function insideStep(owner: object, step: string, action: () => unknown): Promise<unknown> {
   const work = { owner, step };
   running.add(work);
-  try {
-    // Awaiting inside the context shows if the work only returns a promise of the handler.
-    return await current.run(work, async () => await action());
-  } finally {
-    running.delete(work);
-    if (running.size === 0) {
-      current.disable();
+  // Awaiting inside the context shows if the work only returns a promise of the handler.
+  return current.run(work, async () => {
+    try {
+      return await action();
+    } finally {
+      running.delete(work);
+      if (running.size === 0) {
+        current.disable();
+      }
     }
-  }
+  });
 }
 
 /** Returns the name of the owner's running step that has made this call, if any. */

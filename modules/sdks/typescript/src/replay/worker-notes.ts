@@ -15,15 +15,17 @@ type NoteName = typeof NESTED_NOTE | typeof RETRY_NOTE;
  * can't reach them.
  */
 export class WorkerNotes {
+  /** The revoked failures, each with its note. */
+  readonly revocations: { name: string; use: number; note: Partial<Api.Step> }[] = [];
   readonly #lowest = { [NESTED_NOTE]: MAX_STEPS + 1, [RETRY_NOTE]: MAX_STEPS + 1 };
   readonly #inside = new Map<string, string[]>();
-  readonly #retried = new Set<string>();
 
   /** @param firstAttempt the first attempt that counts toward the retry budget, which a redelivery renews */
   constructor(readonly firstAttempt: number) {}
 
   /** Reads a stored step, and returns whether it is a note. */
-  read({ name, use = 1, result }: Pick<Partial<Api.Step>, 'name' | 'use' | 'result'>): boolean {
+  read(note: Partial<Api.Step>): boolean {
+    const { name, use = 1, result } = note;
     if ((name !== NESTED_NOTE && name !== RETRY_NOTE) || use <= MAX_STEPS - 2 * MAX_NOTES) {
       return false;
     }
@@ -34,7 +36,7 @@ export class WorkerNotes {
     }
     // A final failure is revoked only for a redelivery, and not if the worker died before reporting it.
     for (const each of final < this.firstAttempt ? retried : []) {
-      this.#retried.add(`${each.use} ${each.name}`);
+      this.revocations.push({ ...each, note });
     }
     return true;
   }
@@ -55,6 +57,6 @@ export class WorkerNotes {
 
   /** Returns whether a stored failure no longer applies, so that its step runs again as the next use. */
   isRetried({ name, use = 1 }: Pick<Partial<Api.Step>, 'name' | 'use' | 'result'>): boolean {
-    return this.#retried.has(`${use} ${name}`);
+    return this.revocations.some((each) => each.name === name && each.use === use);
   }
 }

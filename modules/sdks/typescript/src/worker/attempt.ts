@@ -1,15 +1,14 @@
-import { setMaxListeners } from 'node:events';
 import { performance } from 'node:perf_hooks';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { format } from 'node:util';
 import { messageOf } from '../errors/errors.js';
-import { abortable, startTimer } from '../http/timing.js';
+import { startTimer } from '../http/timing.js';
 import { pause } from '../http/transport.js';
 import { decode, encode } from '../json/json.js';
 import { shortenedResult } from '../json/results.js';
 import { Branches } from '../replay/branches.js';
+import { PERIOD_MS } from '../replay/idle-timer.js';
 import { LeaseSteps } from '../replay/lease-steps.js';
-import { PERIOD_MS } from '../replay/pacer.js';
 import { type Resumable, resumable } from '../replay/resumable-methods.js';
 import { RetryBudget } from '../replay/retry-budget.js';
 import type { LeaseOrigin } from '../replay/step-host.js';
@@ -70,8 +69,9 @@ export class Attempt {
   readonly #context: AttemptContext;
   readonly #job: LeasedJob;
   readonly #stop = new AbortController();
-  /** Is aborted at the work timeout, even if the handler was first stopped for another reason. */
-  readonly #timeout = new AbortController();
+  /** Rejects the pending requests at the work timeout, even if the handler was first stopped for another reason. */
+  #onTimeout: Set<(error: unknown) => void> | undefined;
+  #timeoutError: JobStoppedError | undefined;
   readonly #deadline: number;
   readonly #cancelWorkTimer: () => void;
   #stopError: JobStoppedError | undefined;
@@ -122,7 +122,8 @@ export class Attempt {
     this.#deadline = performance.now() + context.workTimeoutMs;
     this.#cancelWorkTimer = startTimer(context.workTimeoutMs, () => {
       this.stop('lease_lost');
-      this.#timeout.abort(new JobStoppedError('lease_lost', true));
+      this.#timeoutError = new JobStoppedError('lease_lost', true);
+      this.#onTimeout?.forEach((reject) => reject(this.#timeoutError));
     });
     this.#schedule(context.heartbeatIntervalMs);
     runningIn(context.reporter).set(facts.executionId, this);
@@ -230,7 +231,7 @@ export class Attempt {
     const { origin } = this.#context;
     // Promise hooks would slow down jobs without steps, so a first pass is normally observed from its first call.
     if (origin?.lease.steps?.length || origin?.lease.marks?.length || origin?.hasTestClock) {
-      this.#branches = new Branches();
+      this.#branches = new Branches(true);
     }
     if (origin?.lease.last_attempt || origin?.lease.failed_step) {
       this.#budget = new RetryBudget(origin, this.#job);
@@ -312,7 +313,7 @@ export class Attempt {
         { final: true },
       );
     }
-    this.#branches ??= new Branches();
+    this.#branches ??= new Branches(false);
     this.#budget ??= new RetryBudget(origin, this.#job);
     this.#steps ??= new LeaseSteps({
       job: this.#job,
@@ -424,8 +425,17 @@ export class Attempt {
 
   /** During an outage, the handler would otherwise wait for a request beyond its work timeout. */
   #untilTimeout<T>(request: Promise<T>): Promise<T> {
-    setMaxListeners(0, this.#timeout.signal);
-    return abortable(request, this.#timeout.signal);
+    return new Promise((resolve, reject) => {
+      const end =
+        <V>(settle: (value: V) => void) =>
+        (value: V) =>
+          this.#onTimeout?.delete(reject) && settle(value);
+      this.#onTimeout = (this.#onTimeout ?? new Set()).add(reject);
+      request.then(end(resolve), end(reject));
+      if (this.#timeoutError) {
+        reject(this.#timeoutError);
+      }
+    });
   }
 
   #schedule(delayMs: number): void {

@@ -1,6 +1,7 @@
 // Generates handlers from steps, waits and combinators, and runs them with plain promises to get the expected effects.
 import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
+import { handMadeRace, semaphore, withHeartbeat } from './concurrency.js';
 
 /** What a generated handler needs. Durations are in seconds. */
 export interface Runtime {
@@ -11,6 +12,8 @@ export interface Runtime {
   /** Waits for an event that is sent after a delay. Returns its name, or `undefined` after the timeout. */
   event(name: string, seconds: number, timeoutSeconds: number): Promise<unknown>;
   effect(text: string): void;
+  /** Pauses a background task. */
+  beat?(): Promise<unknown>;
   /** Is called between calls, where a handler can work outside steps, and a deployment can add or remove a step. */
   between?(place: string): Promise<unknown> | undefined;
 }
@@ -36,10 +39,12 @@ export interface Shape {
   earlyEvents?: string[];
   /** Gives each branch one wait, so that the winners don't depend on when a worker is available. */
   isFlat?: boolean;
+  /** Adds limiters, background tasks, branches that await each other, and races that are built with `new Promise`. */
+  hasHelpers?: boolean;
 }
 
 /** Returns a handler in which every race has a clear winner, so that its effects don't depend on real time. */
-export function randomHandler(seed: number, { earlyEvents, isFlat }: Shape = {}): Program {
+export function randomHandler(seed: number, { earlyEvents, isFlat, hasHelpers }: Shape = {}): Program {
   const random = randomOf(seed);
   const pick = <T>(...choices: (() => T)[]) => (choices[random(choices.length)] as () => T)();
   const several = <T>(make: (index: number) => T) => Array.from({ length: 2 + random(2) }, (_, index) => make(index));
@@ -186,7 +191,40 @@ export function randomHandler(seed: number, { earlyEvents, isFlat }: Shape = {})
     return caught((runtime) => combine(branches.map((branch) => branch(runtime))));
   }
 
+  /** A longer sleep fixes its duration, because the sleeps of different passes can overlap. */
+  function limited(): Program {
+    const [seconds, names] = [random(2) * (1 + random(MAX_SECONDS)), several(() => fresh('item'))];
+    return (runtime) => {
+      const limit = semaphore(1);
+      const send = async (name: string) => {
+        await runtime.step(name, () => name);
+        await (seconds > 0 && runtime.sleep(`${name} rest`, seconds));
+      };
+      const items = names.map(async (name) => {
+        await runtime.between?.(`before ${name}`);
+        await limit(() => send(name));
+      });
+      return Promise.all([...items, seconds > 0 && runtime.sleep(`${names[0]} total`, 4 * seconds)]);
+    };
+  }
+
+  function helper(): Program {
+    const [first, second] = [delayed(wait()), delayed(wait())];
+    return pick<Program>(
+      limited,
+      () => (runtime) => withHeartbeat(() => first(runtime), runtime.beat ?? (() => new Promise(() => {}))),
+      () => (runtime) => handMadeRace([() => first(runtime), () => second(runtime)]),
+      () => (runtime) => {
+        const shared = first(runtime);
+        return Promise.all([shared, sequence([second, () => shared])(runtime)]);
+      },
+    );
+  }
+
   function any(depth: number): Program {
+    if (hasHelpers && random(2) === 0) {
+      return noted(helper());
+    }
     const leaf = () => pick(step, wait, loop, raceOfSteps, raceOfWaits, raceOfBranches, earlyEvent, nestedSteps);
     const nested = [() => combination(depth), () => sequence(several(() => any(depth + 1)))];
     return noted(depth < MAX_DEPTH ? pick(leaf, ...nested) : leaf());

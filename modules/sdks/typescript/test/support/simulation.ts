@@ -45,6 +45,8 @@ export class Simulation {
   readonly warnings: string[] = [];
   /** The time that the execution has occupied a worker. */
   leasedMs = 0;
+  /** The longest total time in one pass during which no read or step was running. */
+  longestStallMs = 0;
   readonly #worker: HandlerState;
 
   constructor(
@@ -77,6 +79,12 @@ export class Simulation {
     const isOpen = () => execution.passes === pass && execution.state === 'leased';
     lease.marks = options.lacksMarks?.(pass) ? undefined : lease.marks;
     let isAlive = true;
+    let [busyUntil, stallMs] = [start, 0];
+    const read = (ms: number) => {
+      stallMs += Math.max(0, clock.now - busyUntil);
+      busyUntil = Math.max(busyUntil, clock.now + ms);
+      return clock.pause(ms);
+    };
     const survives = () => {
       const fault = isOpen() && options.fault?.();
       if (fault === 'kill') {
@@ -115,12 +123,12 @@ export class Simulation {
       onError() {},
       onEnd: () => {
         this.leasedMs += clock.now - start;
+        this.longestStallMs = Math.max(this.longestStallMs, stallMs + Math.max(0, clock.now - busyUntil));
       },
     });
     clock.after(options.workTimeoutMs ?? HOUR, () => {
       this.leasedMs = isOpen() ? Infinity : this.leasedMs;
     });
-    const read = (ms: number) => clock.pause(ms);
     const effect = (text: string) => void (survives() && this.effects.push(text) && survives());
     const act = (name: string, ms = 0) => attempt.job.step(name, () => read(ms).then(() => effect(name)));
     void attempt.run((job) => this.handler(job, { pass, read, effect, act }));
