@@ -6,14 +6,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Tells from a pooled thread's stack whether it still runs the task that has made a call. It
- * recognizes {@code ThreadPoolExecutor} and {@code ForkJoinPool}.
+ * Determines from a thread's stack whether it is still at work on the task that has made a call.
+ *
+ * <p>Nothing else distinguishes {@code anyOf}, whose winner reads after its last call, from {@code
+ * allOf} with a finished branch. The first must not be suspended, and the second must not wait.
  */
 final class BranchProbe implements Supplier<BranchProbe.Activity> {
   enum Activity {
     WORKING,
-    ENDED,
-    UNKNOWN
+    /** It waits for another thread, which may be a branch or may do its work. */
+    BLOCKED,
+    ENDED
   }
 
   private final Thread thread = Thread.currentThread();
@@ -23,8 +26,8 @@ final class BranchProbe implements Supplier<BranchProbe.Activity> {
   /** Returns what the branch does. The call must have returned. */
   @Override
   public Activity get() {
-    if (isFinished || task.isEmpty()) {
-      return isFinished ? Activity.ENDED : Activity.UNKNOWN;
+    if (isFinished || !thread.isAlive()) {
+      return Activity.ENDED;
     }
     List<StackTraceElement> stack = List.of(thread.getStackTrace());
     // A thread that is parked in a call has been given to another job.
@@ -36,7 +39,7 @@ final class BranchProbe implements Supplier<BranchProbe.Activity> {
       return Activity.ENDED;
     }
     return thread.getState() == Thread.State.BLOCKED || isJoining(stack)
-        ? Activity.UNKNOWN
+        ? Activity.BLOCKED
         : Activity.WORKING;
   }
 
@@ -45,22 +48,19 @@ final class BranchProbe implements Supplier<BranchProbe.Activity> {
     List<String> methods =
         stack.stream().takeWhile(BranchProbe::isJdk).map(BranchProbe::nameOf).toList();
     return methods.stream()
-            .anyMatch(
-                each -> each.matches(".*(LockSupport\\.park|Object\\.wait|invokeAll|invokeAny)"))
+            .anyMatch(each ->
+                each.matches(
+                    ".*(LockSupport\\.park|Future.*\\.get|(Queue|Deque)\\.poll.*|Object\\.wait|invokeAll|invokeAny)"))
         && Stream.of("java.util.", "java.lang.Thread.", "java.lang.Object.")
             .anyMatch(methods.get(methods.size() - 1)::startsWith);
   }
 
-  /** Returns the outermost application method that a pool has called. */
+  /** Returns the outermost application method, or in a pool the one that the pool has called. */
   private static Optional<String> taskIn(List<StackTraceElement> stack) {
-    return Stream.iterate(stack.size() - 1, i -> i >= 0, i -> i - 1)
-        .map(stack::get)
-        .dropWhile(each ->
-            !nameOf(each).endsWith("ThreadPoolExecutor.runWorker")
-                && !nameOf(each).endsWith("ForkJoinPool.runWorker"))
-        .skip(1)
+    return stack.stream()
+        .takeWhile(each -> !each.getMethodName().equals("runWorker"))
         .filter(each -> !isJdk(each))
-        .findFirst()
+        .reduce((inner, outer) -> outer)
         .map(BranchProbe::nameOf);
   }
 

@@ -1,6 +1,6 @@
 package io.scheduleddb.client.replay;
 
-import io.scheduleddb.client.replay.PassMarks.MarkType;
+import io.scheduleddb.client.replay.StepCall.Phase;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,6 @@ final class CallGuard {
       "%s was called inside a step, whose work would run again; wait between steps";
 
   private final PassState pass;
-  private final HandlerThreads threads;
   private final StepNames names;
   private final CallOrder order;
   private final CaughtFailures caught;
@@ -27,14 +26,12 @@ final class CallGuard {
 
   CallGuard(
       PassState pass,
-      HandlerThreads threads,
       StepNames names,
       CallOrder order,
       CaughtFailures caught,
       LateCalls late,
       PassGate gate) {
     this.pass = pass;
-    this.threads = threads;
     this.names = names;
     this.order = order;
     this.caught = caught;
@@ -53,22 +50,27 @@ final class CallGuard {
       throw pass.host.newSuspension();
     }
     synchronized (pass) {
-      boolean isBranch = threads.isBranch();
+      boolean isBranch = pass.threads.isBranch();
       if (!late.unwound.contains(Thread.currentThread()) && (isBranch || pass.isOpen())) {
         caught.calling(isBranch, !kind.equals("step"));
       }
-      StepCall call = new StepCall(names.next(name), kind, isBranch);
+      StepCall call = new StepCall(names.next(name), kind, isBranch, ++pass.serial);
       admit(call, method);
-      if (caught.previousTry(call) == null && gate.repeatsPassFor(call)) {
+      pass.hasBranches |= !call.isNested && (isBranch || pass.threads.hasForked());
+      boolean isRetry = caught.previousTry(call) != null;
+      if (!isRetry && !call.isNested && !pass.isSequential() && gate.races.needsTrial(call)) {
+        gate.repeatPass();
         throw unwind(call);
       }
-      pass.hasBranches |= !call.isNested && (isBranch || threads.hasForked());
+      if (isBranch
+          && late.graceMs() > 0
+          && pass.calls.stream().allMatch(each -> each.phase == Phase.WAITING)) {
+        order.limit.admitted();
+      }
       pass.calls.add(call);
-      boolean mayBeLoser = gate.races.mayBeLoser(call);
       gate.entered(call);
-      order.enter(call, mayBeLoser, caught.previousTry(call) != null);
-      call.isTask.set(threads.isTask());
-      if (isBranch && !call.isNested && !call.isTask.get()) {
+      order.enter(call, isRetry);
+      if (isBranch && !call.isNested) {
         call.probe = pass.timer.probe();
       }
       return call;
@@ -80,13 +82,12 @@ final class CallGuard {
       throw pass.reject(
           INSIDE_STEP, method + (call.isSnooze() ? "()" : "(\"" + call.id.name() + "\")"));
     }
-    RuntimeException overtaken = pass.failure == null ? order.lateClaim(call) : null;
+    RuntimeException overtaken = pass.failure == null ? order.expired.lateClaim(call) : null;
     if (overtaken != null) {
       late.wake();
       throw pass.fail(overtaken);
     }
     if (pass.suspension != null && pass.failure == null && !isWorking()) {
-      gate.races.arrivedLate(call);
       late.arrived(call);
     }
     if (endedAs != null) {
@@ -101,8 +102,9 @@ final class CallGuard {
   }
 
   private boolean isWorking() {
-    return pass.calls.stream()
-        .anyMatch(each -> each.isWorking.get() && each.thread.equals(Thread.currentThread()));
+    return HandlerThreads.enclosingWork() != null
+        && pass.calls.stream()
+            .anyMatch(each -> each.isWorking.get() && each.thread.equals(Thread.currentThread()));
   }
 
   void requireActive(StepCall call) {
@@ -129,8 +131,9 @@ final class CallGuard {
 
   void cancel(StepCall call) {
     if (pass.isOpen() && !call.isSnooze() && !call.isDelivered) {
-      if (!gate.races.mayHaveWon(call)) {
-        pass.marks.add(call.isStep() ? MarkType.FREE : MarkType.CANCELLED, call.markId);
+      // A result that an earlier pass has received may have been cancelled by a wrong winner.
+      if (pass.rank(call).order() > pass.history().horizon) {
+        pass.marks.add(call.isStep() ? Mark.FREE : Mark.CANCELLED, call.markId());
       }
       pass.hasDecided = true;
     }
@@ -142,7 +145,7 @@ final class CallGuard {
       if (call.isStep()) {
         names.allowRetry(call.id);
       }
-      threads.left(call);
+      pass.threads.left(call);
       gate.noteActivity();
     }
   }

@@ -1,394 +1,220 @@
 package io.scheduleddb.client.replay;
 
-import io.scheduleddb.client.replay.PassMarks.MarkType;
+import io.scheduleddb.client.replay.CallHistory.PastCall;
 import io.scheduleddb.client.replay.StepCall.Phase;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Decides which results are withheld, so that a race has the same winner in every pass.
- *
- * <p>A call is pending from the last result that the handler had received before it until its own
- * rank. A result is withheld while a call whose interval overlaps its own hasn't been made in this
- * pass. An earlier pass has made that call without the result, so unchanged code will too, however
- * long it takes. Sequential calls never overlap.
- */
+/** Records how calls overlap, and decides from stored data which missing calls withhold them. */
 final class CallOrder {
   private final PassState pass;
   private final PassMarks marks;
+  final ExpiredCalls expired;
+  final BranchLimit limit;
 
-  /** The calls that an earlier pass has made, but this one hasn't, by the IDs of their marks. */
-  private final Map<String, Interval> unclaimed = new HashMap<>();
-
-  /** The calls of this pass, in order. */
-  private final Set<String> made = new LinkedHashSet<>();
-
-  private final List<Interval> steps;
-  private final Map<String, StepId> ids = new HashMap<>();
-  private final Map<String, String> successors = new HashMap<>();
-
-  /** The calls that have expired in this pass, and whether new work has started since. */
-  private final Map<String, Boolean> expired = new HashMap<>();
-
-  /** The highest {@code since} among the calls from which each thread has returned. */
-  private final Map<Thread, Long> positions = new HashMap<>();
-
-  /** The highest order that an earlier pass is known to have received. */
-  final long horizon;
+  /** The order up to which the handler has left all branches behind. */
+  private long position;
 
   private boolean followsBranch;
-
-  record Interval(String id, long since, Rank rank, boolean isMarked, boolean isWait) {
-    boolean overlaps(StepCall call) {
-      boolean sharesPlace = isMarked && rank.offset() > 0 && rank.order() == call.rank.order();
-      return sharesPlace
-          ? !isWait && call.isStep() && rank.offset() < call.rank.offset()
-          : since < call.rank.order()
-              && call.since < rank.order() + (isMarked && rank.offset() > 0 ? 1 : 0);
-    }
-  }
 
   CallOrder(PassState pass) {
     this.pass = pass;
     marks = pass.marks;
-    marks
-        .find(MarkType.CONCURRENT, "")
-        .forEach(words -> expect(words[0], 0, Rank.UNFINISHED, false));
-    Set<String> nested = new HashSet<>();
-    pass.stored.notes.inside.values().forEach(nested::addAll);
-    NavigableMap<Long, Long> ordersByEnd = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
-    long gap = pass.stored.firstGap();
-    for (StepEntry entry : pass.stored.leased) {
-      StepId step = entry.id();
-      String id = step.markId();
-      Rank rank = pass.stored.rank(step);
-      ids.put(id, step);
-      if (WorkerNotes.isNote(step)
-          || pass.stored.notes.isRetried(step)
-          || nested.contains(step.name())) {
-        unclaimed.remove(id);
-      } else if (entry.isWait()) {
-        expect(id, ordersByEnd.floorEntry(entry.millis("started_at", 0)).getValue(), rank, true);
-      } else if (!entry.is("event") || unclaimed.containsKey(id)) {
-        expect(id, rank.offset() > 0 ? rank.order() : rank.order() - 1, rank, entry.is("event"));
-      }
-      if (StepEntry.number(entry.json(), "attempt", 1) < pass.stored.firstAttempt) {
-        // The successors of a reopened group only seem to overlap it.
-        unclaimed.computeIfPresent(id, (key, each) -> each.since < gap ? each : null);
-      }
-      if (entry.has("done")) {
-        long end = entry.millis("ended_at", 0);
-        ordersByEnd.put(end, Math.max(rank.order(), ordersByEnd.floorEntry(end).getValue()));
-      }
+    limit = new BranchLimit(pass);
+    expired = new ExpiredCalls(pass);
+  }
+
+  /** Registers a call. A further try of a step isn't marked, as it may get no use of its own. */
+  void enter(StepCall call, boolean isRetry) {
+    call.since = pass.received;
+    boolean isFirst = pass.made.putIfAbsent(call.id, call) == null && !isRetry && !call.isSnooze();
+    if (pass.isSequential()) {
+      call.isNew = isFirst && pass.stored.get(call.id) == null;
+      position = pass.received;
+      return;
     }
-    steps = unclaimed.values().stream().filter(each -> !each.isWait).toList();
-    horizon = unclaimed.values().stream().mapToLong(Interval::since).max().orElse(0);
-  }
-
-  private void expect(String id, long derivedSince, Rank rank, boolean isWait) {
-    OptionalLong marked = marks.numbers(MarkType.CONCURRENT, id, 1).min();
-    long since = marks.numbers(MarkType.ADDED, id, 1).min().orElse(marked.orElse(derivedSince));
-    unclaimed.put(
-        id,
-        new Interval(
-            id,
-            since,
-            place(id, since, rank),
-            marked.isPresent() || marks.has(MarkType.ADDED, id),
-            isWait));
-  }
-
-  /** Moves an added step or an early event to where the handler has called it. */
-  Rank place(String id, long since, Rank rank) {
-    boolean isMoved = marks.has(MarkType.ADDED, id) || rank.order() <= since;
-    return isMoved && !rank.equals(Rank.UNFINISHED)
-        ? new Rank(since, Math.max(rank.order(), rank.offset()))
-        : rank;
-  }
-
-  Rank rank(StepCall call) {
-    return place(call.markId, call.since, pass.stored.rank(call.id));
-  }
-
-  /** Registers a call. A further try of a step isn't marked, because it may not get its own use. */
-  void enter(StepCall call, boolean mayBeLoser, boolean isRetry) {
-    Interval known = unclaimed.remove(call.markId);
-    call.since = known == null ? pass.received : known.since;
-    call.isNew = made.add(call.markId) && known == null && !isRetry && !call.isSnooze();
-    call.isAdded = marks.has(MarkType.ADDED, call.markId);
-    if (call.isNested && pass.hasBranches) {
-      marks.add(MarkType.FREE, call.markId);
+    pass.history().claim(call);
+    if (call.isNested) {
+      marks.add(Mark.FREE, call.markId());
+      return;
     }
-    call.awaitsReplay =
-        known == null && mayBeLoser && !pass.stored.isDone(call.id) && !isReplayed();
-    if (!call.isNested && !(call.awaitsReplay && call.isStep())) {
-      classify(call, known == null);
+    PastCall past = pass.history().get(call.markId());
+    call.since = past == null ? Math.max(pass.received, pass.history().horizon) : past.since();
+    call.isNew = isFirst && past == null;
+    if (call.isNew
+        && missing()
+            .anyMatch(each -> call.isBranch || !each.isBranch() || each.since() >= pass.received)) {
+      marks.add(Mark.ADDED, call.markId());
     }
-  }
-
-  /** Decides whether a deployment has added a call, and marks it unless it is sequential. */
-  void classify(StepCall call, boolean isUnknown) {
-    call.since = isUnknown ? pass.received : call.since;
-    call.isAdded |=
-        isUnknown
-            && !pass.stored.isDone(call.id)
-            && (call.isStep() || !call.isBranch)
-            && !isReplayed();
-    if (call.isBranch
-        || followsBranch
-        || pass.calls.size() > 1
-        || (call.isAdded && marks.has(MarkType.CONCURRENT, ""))) {
+    call.isAdded = marks.has(Mark.ADDED, call.markId());
+    if (!call.isBranch && !call.isAdded && pass.calls(Phase.READY).isEmpty()) {
+      position = Math.max(position, call.since);
+    }
+    if (call.isBranch || call.isAdded || followsBranch || pass.calls.size() > 1) {
       pass.calls.stream()
-          .filter(each ->
-              (each.equals(call) || !each.isBranch)
-                  && (each.isAdded || each.isNew)
-                  && !each.isNested)
-          .forEach(each ->
-              marks.add(
-                  each.isAdded ? MarkType.ADDED : MarkType.CONCURRENT,
-                  each.markId + " " + each.since));
-      followsBranch = call.isBranch;
+          .filter(each -> (each.equals(call) || !each.isBranch) && each.isNew && !each.isNested)
+          .forEach(each -> marks.add(each.role, each.markId() + " " + each.since));
     }
+    followsBranch = call.isBranch;
   }
 
-  /** Returns whether this pass has caught up with the earlier ones. */
-  boolean isReplayed() {
-    long oldest =
-        pass.calls.stream().mapToLong(each -> each.since).reduce(pass.received, Math::min);
-    return holders().noneMatch(each -> each.rank.order() > oldest);
+  void delivered(StepCall call) {
+    pass.received = Math.max(pass.received, call.rank.order());
+    pass.hasDecided |= call.rank.offset() > 0 && pass.calls.size() > 1;
+    followsBranch |= call.isBranch;
+    call.isDelivered = true;
+    expired.delivered(call);
   }
 
-  private boolean isExpired(String id) {
-    return expired.containsKey(id)
-        || (marks.has(MarkType.EXPIRED, id) && !marks.has(MarkType.BACK, id));
+  /** Returns the calls that earlier passes have made, and that this one can still expect. */
+  Stream<PastCall> missing() {
+    return missingAt(position);
   }
 
-  private boolean holds(String id) {
-    return !isExpired(id) && !marks.has(MarkType.FREE, id) && !marks.has(MarkType.CANCELLED, id);
+  /** Includes the calls that the handler has left behind, for an equally old branch. */
+  private Stream<PastCall> missingAt(long since) {
+    return pass.isSequential()
+        ? Stream.empty()
+        : pass.history()
+            .unreached()
+            .filter(each ->
+                (since < position || each.since() >= position) && !expired.contains(each.id()));
   }
 
-  private Stream<Interval> holders() {
-    return unclaimed.values().stream().filter(each -> holds(each.id));
+  boolean isBehind() {
+    return missing().findAny().isPresent();
   }
 
-  /** Returns whether an earlier pass has cancelled the call or has continued without it. */
-  boolean isLoser(StepCall call) {
-    return awaitedSuccessor(call).isPresent()
-        || (call.isBranch
-            && marks.has(MarkType.CANCELLED, call.markId)
-            && !marks.has(MarkType.FREE, call.markId)
-            && !isExpired(call.markId));
+  /** Returns the call with which the handler's own thread has continued in earlier passes. */
+  Optional<PastCall> nextOfHandler() {
+    return missing()
+        .filter(each -> !each.isBranch())
+        .min(Comparator.comparingLong(PastCall::since));
   }
 
-  boolean isUnknown(StepCall call) {
-    return !unclaimed.containsKey(call.markId) && !pass.stored.isDone(call.id);
+  /** Returns the calls that should be made before a result is delivered, or a wait suspends. */
+  Stream<PastCall> awaitedBy(StepCall call) {
+    boolean isOrdered = call.isBranch && call.phase == Phase.READY;
+    return missingAt(call.since)
+        .filter(each -> isOrdered || each.endedAfter(call.since))
+        .filter(each -> each.wasMadeBefore(call.rank) && (call.isBranch || each.isBranch()));
   }
 
-  /** Returns the first call that an earlier pass has made after an order, and this one hasn't. */
-  Optional<Interval> firstSkipped(long since) {
-    return holders()
-        .filter(each -> each.since >= since && each.rank.order() > pass.received)
-        .min(Comparator.comparingLong(Interval::since));
-  }
-
-  /** Returns whether this pass has neither made a known call nor passed its place. */
-  boolean isAhead(String id) {
-    Interval known = unclaimed.get(id);
-    return known != null && known.rank.order() > pass.received && holds(id);
-  }
-
-  boolean isWait(String id) {
-    return steps.stream().noneMatch(each -> each.id.equals(id));
-  }
-
-  /** Returns the concurrent calls whose results this pass has gone past without repeating them. */
-  Stream<String> bypassed() {
-    return unclaimed.values().stream()
-        .filter(each -> each.isMarked && each.rank.order() <= pass.received)
-        .map(Interval::id);
-  }
-
-  long orderOf(String id) {
-    return ids.containsKey(id) ? pass.stored.rank(ids.get(id)).order() : 0;
-  }
-
-  /** Withholds a result until the handler has made a call. */
-  void withhold(String result, String until) {
-    successors.put(result, until);
-  }
-
-  Optional<String> awaitedSuccessor(StepCall call) {
-    return Optional.ofNullable(successors.get(call.markId))
-        .filter(next -> unclaimed.containsKey(next) && holds(next));
-  }
-
-  /** Returns the calls that must be made before a result is delivered, or a wait suspends. */
-  private Stream<Interval> missing(StepCall call) {
-    if (call.isAdded || (!call.isBranch && !marks.has(MarkType.CONCURRENT, ""))) {
-      return Stream.empty();
-    }
-    // The rivals of an early event must arrive before it first wins, to be known as its losers.
-    boolean isEarlyEvent = call.isNew && call.isBranch && !call.isStep() && call.rank.offset() > 0;
+  /** Returns those that get the whole period, because the call could win their race. */
+  Stream<PastCall> requiredBy(StepCall call) {
     // An added step may await the first result of a race, and so delay the calls that follow it.
     boolean mayBeAwaited = call.since >= pass.received && isAddedStepRunning();
-    return unclaimed.values().stream()
-        .filter(each ->
-            (each.overlaps(call) || (isEarlyEvent && each.isWait && each.since == call.since))
-                && holds(each.id))
-        .filter(each -> call.phase == Phase.READY || each.since <= pass.received)
-        .filter(each -> !mayBeAwaited || each.rank.compareTo(call.rank) < 0)
-        // Steps that ran within one of the handler's own may have been nested on pooled threads.
-        .filter(each -> call.isBranch || (each.isMarked && (each.isWait || !call.isStep())));
+    boolean isJoinedStep = call.isStep() && isJoined();
+    return awaitedBy(call)
+        .filter(each -> call.isBranch || (each.isWait() && !marks.has(Mark.ADDED, each.id())))
+        .filter(each -> each.endedAfter(call.since) || each.role() == Mark.FOLLOWER)
+        .filter(each -> !isJoinedStep || each.role() != Mark.BRANCH)
+        .filter(each -> !mayBeAwaited || each.rank().compareTo(call.rank) < 0);
   }
 
-  boolean isHeld(StepCall call) {
-    return isLoser(call) || missing(call).findAny().isPresent();
+  /** Returns whether no branch was in a call when the handler continued. */
+  private boolean isJoined() {
+    long next = nextOfHandler().map(PastCall::since).orElse(-1L);
+    return pass.history()
+        .all()
+        .noneMatch(each -> each.isBranch() && each.since() < next && each.endedAfter(next));
   }
 
   /**
-   * Returns whether as many steps are blocked as ever ran beside this one. A semaphore or a pool
-   * has then given the places of the missing steps to others, so they can't arrive.
+   * Returns whether a call may block the missing ones, because it is new or has taken their permit.
+   * A deadline can also begin after its rival's step, so only waits count as evidence for a wait.
    */
-  boolean isCrowdedOut(StepCall call, long blockedSteps) {
-    List<Interval> beside = steps.stream().filter(each -> each.overlaps(call)).toList();
-    LongStream widths =
-        beside.stream()
-            .mapToLong(Interval::since)
-            .distinct()
-            .map(at ->
-                beside.stream().filter(each -> each.since <= at && at < each.rank.order()).count());
-    return !marks.has(MarkType.FREE, call.markId)
-        && holders().anyMatch(each -> !each.isWait && each.since < call.rank.order())
-        && (marks.has(MarkType.CROWDED, "")
-            || (blockedSteps > 1 && widths.allMatch(width -> width <= blockedSteps)));
+  boolean isOutOfTurn(StepCall call) {
+    if (marks.numbers(Mark.LIMITED, "", 0).anyMatch(order -> call.since < order)) {
+      return true;
+    } else if (call.isStep()) {
+      return !marks.has(Mark.FREE, call.markId())
+          && (call.isAdded
+              || isReordered(call)
+              || awaitedBy(call)
+                  .anyMatch(each -> each.since() < call.since || marks.has(Mark.ADDED, each.id())));
+    }
+    return (call.isAdded && (call.isNew || !call.isBranch))
+        || missingAt(call.since).anyMatch(each -> pass.history().hasWaitEnded(each, call.since));
+  }
+
+  /** Returns whether the handler takes the results of its branches in another order. */
+  private boolean isReordered(StepCall call) {
+    return !call.isBranch
+        && pass.history()
+            .unreached()
+            .anyMatch(each -> each.role() == Mark.HANDLER && each.since() < call.since);
+  }
+
+  /** Returns whether the pending branches seem to leave no room for the awaited calls. */
+  private boolean isCrowded(StepCall call) {
+    long from = awaitedBy(call).mapToLong(PastCall::since).reduce(call.since, Math::min);
+    boolean hasOvertaken =
+        call.previous != null && call.previous.wasOutOfTurn && !call.previous.isAdded;
+    return limit.isReached(call) && (hasOvertaken || limit.wasFull(from, call.rank.order()));
+  }
+
+  /** Returns whether the first result must be delivered, because waits hold the other permits. */
+  boolean mustMakeRoom(StepCall first) {
+    if (first.isStep()) {
+      return isCrowded(first)
+          || pass.calls.stream().anyMatch(each -> !each.isStep() && maySuspend(each));
+    }
+    if (isAddedStepRunning()) {
+      return false;
+    }
+    // A new wait may merely be late, which must not decide a race between other waits.
+    return isCrowded(first)
+        || pass.calls(Phase.WAITING).stream()
+            .anyMatch(each ->
+                isOutOfTurn(each)
+                    && (each.isBranch ? !each.isNew || limit.isReached(first) : each.isAdded));
+  }
+
+  /** Returns whether the pass may suspend without the missing calls, which can wake it. */
+  boolean maySuspend(StepCall wait) {
+    return isOutOfTurn(wait)
+        || isCrowded(wait)
+        || (limit.isReached(wait)
+            && (wait.isAdded
+                || awaitedBy(wait).anyMatch(each -> marks.has(Mark.ADDED, each.id()))));
   }
 
   boolean isAddedStepRunning() {
     return pass.calls.stream().anyMatch(each -> each.isAdded && each.phase == Phase.ACTIVE);
   }
 
-  /** Returns whether a result that this one would skip is unclaimed, even without an overlap. */
-  boolean skipsResult(StepCall call) {
-    Stream<Rank> ranks =
-        ids.entrySet().stream()
-            .filter(each -> !made.contains(each.getKey()) && holds(each.getKey()))
-            .map(Map.Entry::getValue)
-            .filter(id -> !WorkerNotes.isNote(id) && !pass.stored.isFailure(id))
-            .map(pass.stored::rank);
-    return call.rank.order() > pass.received + 1
-        && ranks.anyMatch(rank -> rank.order() > pass.received && rank.compareTo(call.rank) < 0);
-  }
-
-  /** Returns whether a wait may be a loser that began only after its missing rival had won. */
-  boolean mayHaveLost(StepCall call) {
+  /** Returns whether an earlier pass has cancelled a wait. */
+  boolean isLoser(StepCall call) {
     return call.isBranch
         && !call.isStep()
-        && call.rank.offset() == 0
-        && holders().anyMatch(each -> each.isMarked && each.rank.compareTo(call.rank) < 0);
+        && marks.has(Mark.CANCELLED, call.markId())
+        && !marks.has(Mark.FREE, call.markId())
+        && !expired.contains(call.markId());
   }
 
-  boolean expectsCalls(StepCall wait) {
-    return !wait.isAdded && holders().anyMatch(each -> each.overlaps(wait));
-  }
-
-  private Stream<Interval> overdue() {
-    return marks.has(MarkType.EXPIRED, "")
-        ? unclaimed.values().stream().filter(each -> isExpired(each.id))
-        : Stream.empty();
-  }
-
-  /** Stops waiting for what holds a call back. */
+  /** Stops waiting for what withholds a call. */
   void expire(StepCall call) {
-    for (String id :
-        isLoser(call) ? List.of(call.markId) : missing(call).map(Interval::id).toList()) {
-      expired.put(id, false);
-      marks.add(MarkType.EXPIRED, id + " " + (call.phase == Phase.READY ? call.markId : "-"));
-      pass.host.log(
-          "The call %s continues without %s, which this pass hasn't repeated in time; that is expected if a deployment has removed it"
-              .formatted(call.id, id.equals(call.markId) ? "its cancellation" : nameOf(id)));
-    }
-  }
-
-  String nameOf(String id) {
-    return ids.containsKey(id) ? "the call " + ids.get(id) : "a concurrent call";
-  }
-
-  void delivered(StepCall call) {
-    pass.received = Math.max(pass.received, call.rank.order());
-    positions.merge(call.thread, call.since, Math::max);
-    pass.hasDecided |= call.rank.offset() > 0 && pass.calls.size() > 1;
-    followsBranch |= call.isBranch;
-    ids.put(call.markId, call.id);
-    overdue()
-        .filter(each ->
-            each.overlaps(call) && each.rank.compareTo(call.rank) < 0 && overtaker(each).isEmpty())
-        .forEach(each -> marks.add(MarkType.EXPIRED, each.id + " " + call.markId));
-  }
-
-  private Optional<StepId> overtaker(Interval call) {
-    return marks
-        .find(MarkType.EXPIRED, call.id)
-        .flatMap(words -> Stream.ofNullable(ids.get(words[words.length - 1])))
-        .filter(other -> pass.stored.rank(other).compareTo(call.rank) > 0)
-        .findFirst();
-  }
-
-  void workStarts() {
-    expired.replaceAll((id, hasWork) -> true);
-  }
-
-  /** Returns the failure for a call whose result another has overtaken, or else null. */
-  @Nullable RuntimeException lateClaim(StepCall call) {
-    String id =
-        marks.find(MarkType.DIVERGED, "").map(words -> words[0]).findFirst().orElse(call.markId);
-    Interval known = unclaimed.get(id);
-    // A thread that has already passed the call's successor has reordered its own steps.
-    if (known == null
-        || !(isExpired(id) || marks.has(MarkType.DIVERGED, id))
-        || overtaker(known).isEmpty()
-        || positions.getOrDefault(call.thread, -1L) >= known.rank.order()) {
-      return null;
-    }
-    // A call that keeps arriving after the suspension would wake the execution forever.
-    boolean isFinal =
-        expired.getOrDefault(id, true) || (pass.suspension != null && marks.has(MarkType.BACK, id));
-    expired.keySet().forEach(each -> marks.add(MarkType.BACK, each));
-    marks.add(MarkType.BACK, id);
-    if (isFinal) {
-      marks.add(MarkType.DIVERGED, id);
-    }
-    return pass.host.newFailure(
-        "%s finished before %s, but was repeated too late to be received first, so the handler could take both paths; move slow work into steps, and give each branch its own thread"
-            .formatted(nameOf(id), overtaker(known).orElseThrow()),
-        isFinal);
+    List<String> ids =
+        isLoser(call) ? List.of(call.markId()) : requiredBy(call).map(PastCall::id).toList();
+    ids.forEach(id -> expired.add(id, call));
   }
 
   /** Frees the calls that a failure may have caused or cancelled, because its step runs again. */
   void revoke(StepId failure) {
-    String first = failure.markId();
     long order = pass.stored.rank(failure).order();
-    made.stream()
-        .dropWhile(id -> !id.equals(first))
-        .filter(id ->
-            pass.hasBranches
-                && marks.numbers(MarkType.CONCURRENT, id, 1).allMatch(since -> since >= order))
-        .forEach(id -> marks.add(MarkType.FREE, id));
-    made.stream()
-        .filter(id ->
-            marks.has(MarkType.CANCELLED, id)
-                && pass.stored.rank(ids.getOrDefault(id, failure)).order() >= order)
-        .forEach(id -> marks.add(MarkType.FREE, id));
+    for (StepCall call : pass.hasBranches ? pass.made.values() : List.<StepCall>of()) {
+      boolean isCancelled =
+          marks.has(Mark.CANCELLED, call.markId()) && pass.stored.rank(call.id).order() >= order;
+      if (isCancelled || (call.since >= order && call.serial >= serialOf(failure))) {
+        marks.add(Mark.FREE, call.markId());
+      }
+    }
+  }
+
+  private int serialOf(StepId id) {
+    return pass.made.containsKey(id) ? pass.made.get(id).serial : 0;
   }
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.client.replay;
 
+import io.scheduleddb.client.replay.BranchProbe.Activity;
 import io.scheduleddb.client.replay.StepFailure.Status;
 import io.scheduleddb.client.replay.WorkerNotes.Note;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class CaughtFailures {
   private final PassState pass;
   private final StepNames names;
-  private final HandlerThreads threads;
 
   /** In the order in which they were last thrown. */
   private final Map<StepId, StepFailure> thrown = new LinkedHashMap<>();
@@ -47,10 +47,9 @@ final class CaughtFailures {
   /** The most recent failure. */
   @Nullable StepFailure latest;
 
-  CaughtFailures(PassState pass, StepNames names, HandlerThreads threads) {
+  CaughtFailures(PassState pass, StepNames names) {
     this.pass = pass;
     this.names = names;
-    this.threads = threads;
   }
 
   Stream<StepFailure> all() {
@@ -74,21 +73,22 @@ final class CaughtFailures {
     }
   }
 
-  /** Returns whether a branch has failed beside the handler's wait, and its thread still lives. */
-  boolean mayStillBeCaught(Thread handler) {
-    return all().anyMatch(each -> each.siblings.contains(handler) && each.call.thread.isAlive());
-  }
-
-  /** Returns whether the handler is at work outside calls, perhaps on a branch's exception. */
-  boolean isHandlerBusy() {
-    return hidden().isPresent()
-        && pass.calls.stream().allMatch(each -> each.isBranch)
-        && !pass.timer.isJoining(threads.own());
+  /** Returns whether a thread is at work outside calls, perhaps on a branch's exception. */
+  boolean mayStillBeCaught() {
+    return hidden()
+        .filter(each ->
+            each.call.probe.get() == Activity.WORKING
+                || (pass.calls.stream().allMatch(call -> call.isBranch)
+                    && !pass.timer.isJoining(pass.threads.own())))
+        .isPresent();
   }
 
   /** Notes where the handler is, before the suspension unwinds it. */
   void suspending() {
-    outlastsFailures = pass.stored.isOrdered && hidden().isPresent() && threads.isInvokingTasks();
+    outlastsFailures =
+        pass.stored.isOrdered
+            && hidden().isPresent()
+            && pass.threads.isIn("invokeAll", "invokeAny");
   }
 
   /** Returns a branch's failure that a wait would hide from the handler until it ends. */

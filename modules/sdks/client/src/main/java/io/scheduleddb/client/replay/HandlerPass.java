@@ -32,15 +32,14 @@ public final class HandlerPass {
   }
 
   HandlerPass(Map<String, ?> lease, PassHost host, HandlerThreads threads, PassTimer timer) {
-
-    pass = new PassState(lease, host, timer);
+    pass = new PassState(lease, host, threads, timer);
     names = new StepNames(pass);
     order = new CallOrder(pass);
-    caught = new CaughtFailures(pass, names, threads);
-    LateCalls late = new LateCalls(pass);
+    caught = new CaughtFailures(pass, names);
+    LateCalls late = new LateCalls(pass, order.limit);
     reports = new PassReports(pass, caught);
-    gate = new PassGate(pass, order, late, reports, caught, threads);
-    guard = new CallGuard(pass, threads, names, order, caught, late, gate);
+    gate = new PassGate(pass, order, late, reports, caught);
+    guard = new CallGuard(pass, names, order, caught, late, gate);
     outcome = new PassOutcome(pass, order, caught, late, reports, gate);
   }
 
@@ -129,8 +128,7 @@ public final class HandlerPass {
         // The step was interrupted, so the handler must not continue as if it had failed.
         pass.fail(error);
       }
-      call.rank =
-          order.place(call.markId, call.since, new Rank(pass.stored.cursor(), Long.MAX_VALUE));
+      call.rank = new Rank(pass.stored.cursor(), Long.MAX_VALUE);
       // The waits of its siblings should be known when it throws.
       call.delayMs = call.isBranch ? PassTimer.GRACE_MS / 2 : 0;
     }
@@ -209,7 +207,7 @@ public final class HandlerPass {
 
   /** Stores the decisions that have led to new work, before that work can have an effect. */
   private void start(StepCall call) throws InterruptedException {
-    if (call.awaitsReplay && call.isStep()) {
+    if (call.isBranch && !call.isNested && pass.locked(order::isBehind)) {
       gate.await(call, Phase.STARTING);
     }
     guard.requireActive(call);
@@ -231,7 +229,7 @@ public final class HandlerPass {
     synchronized (pass) {
       guard.requireActive(call);
       caught.started++;
-      order.workStarts();
+      order.expired.workStarts();
       pass.hasReachedFailedStep |= pass.isFailedStep(call.id);
     }
   }
@@ -254,7 +252,7 @@ public final class HandlerPass {
   }
 
   private void awaitTurn(StepCall call) {
-    call.rank = pass.locked(() -> order.rank(call));
+    call.rank = pass.locked(() -> pass.rank(call));
     if (call.isNested || gate.await(call, Phase.READY)) {
       return;
     }

@@ -24,12 +24,9 @@ public final class HandlerThreads {
           if (parent != null) {
             parent.set(false);
           }
-          return parent == null ? null : new AtomicBoolean(true);
+          return null;
         }
       };
-
-  /** Identifies the pass that has created the current thread. */
-  private static final ThreadLocal<@Nullable Object> CREATOR = new InheritableThreadLocal<>();
 
   private static final ThreadLocal<@Nullable AtomicBoolean> IS_WORKING =
       new InheritableThreadLocal<>();
@@ -44,11 +41,9 @@ public final class HandlerThreads {
     AtomicBoolean outerFlag = IS_ALONE.get();
     handler = Thread.currentThread();
     IS_ALONE.set(isAlone);
-    CREATOR.set(isAlone);
     return () -> {
       handler = outer;
       IS_ALONE.set(outerFlag);
-      CREATOR.set(outerFlag);
     };
   }
 
@@ -66,31 +61,11 @@ public final class HandlerThreads {
     return !Thread.currentThread().equals(handler) && !Thread.currentThread().equals(workThread);
   }
 
-  /**
-   * Returns whether the handler waits for several tasks in a way that outlasts a failed one. Only
-   * its stack distinguishes that from {@code Future.get()} on a wait.
-   */
-  boolean isInvokingTasks() {
-    return isIn("invokeAll", "invokeAny");
-  }
-
+  /** Returns whether the handler's thread is in one of these methods. */
   boolean isIn(String... methods) {
     return Stream.of(own().getStackTrace())
         .map(StackTraceElement::getMethodName)
         .anyMatch(List.of(methods)::contains);
-  }
-
-  /** Returns whether the current thread is a virtual one of this pass that has created no other. */
-  boolean isTask() {
-    AtomicBoolean flag = IS_ALONE.get();
-    try {
-      return flag != null
-          && flag.get()
-          && isAlone.equals(CREATOR.get())
-          && (Boolean) Thread.class.getMethod("isVirtual").invoke(Thread.currentThread());
-    } catch (ReflectiveOperationException beforeJava21) {
-      return false;
-    }
   }
 
   /** Returns whether the handler's thread has created a thread since its last call. */
@@ -100,9 +75,7 @@ public final class HandlerThreads {
 
   /** Watches for the threads that the caller creates from now on, which it may then wait for. */
   void left(StepCall call) {
-    if (call.isBranch) {
-      IS_ALONE.set(call.isTask);
-    } else {
+    if (!call.isBranch) {
       isAlone.set(true);
     }
   }

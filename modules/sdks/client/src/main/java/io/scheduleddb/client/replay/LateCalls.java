@@ -1,6 +1,5 @@
 package io.scheduleddb.client.replay;
 
-import io.scheduleddb.client.replay.PassMarks.MarkType;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +20,7 @@ final class LateCalls {
   private static final long MAX_MARGIN_MS = 10_000;
 
   private final PassState pass;
+  private final BranchLimit limit;
 
   /** The threads into which the suspension was thrown. */
   final Set<Thread> unwound = new HashSet<>();
@@ -29,76 +29,85 @@ final class LateCalls {
   private long suspendedAt;
   private long graceMs;
   private long knownLatenessMs;
-  private boolean hasUndecidedBranch;
+  private boolean isRace;
+  private boolean isLimited;
   private boolean isLate;
   private boolean isReported;
 
-  LateCalls(PassState pass) {
+  LateCalls(PassState pass, BranchLimit limit) {
+    this.limit = limit;
     this.pass = pass;
   }
 
   private String place() {
-    return pass.received + "." + pass.calls.size() + " ";
+    return pass.received + " " + pass.calls.size() + " ";
   }
 
   /** Returns the grace period that late calls of earlier passes require here, or 0. */
   long graceMs() {
-    return pass.marks.numbers(MarkType.LATE, place(), 2).max().orElse(0);
+    return pass.marks.numbers(Mark.LATE, place(), 3).max().orElse(0);
   }
 
-  /** Returns whether a call was late here, and no pass has waited for it since. */
-  boolean isCallExpected() {
-    long grace = graceMs();
-    return grace > 0
-        && pass.marks
-            .numbers(MarkType.SUSPENDED, pass.received + " ", 1)
-            .noneMatch(waited -> waited >= grace);
-  }
-
-  void suspended(long waitedMs, boolean isBranchUndecided) {
+  void suspended(long waitedMs) {
     // A pool may have reused the thread of a cancelled branch.
     unwound.clear();
     place = place();
     suspendedAt = pass.timer.millis();
     graceMs = waitedMs;
-    hasUndecidedBranch = isBranchUndecided;
-    knownLatenessMs = pass.marks.numbers(MarkType.LATE, place, 1).max().orElse(-1);
+    limit.suspending();
+    if (waitedMs > PassTimer.GRACE_MS) {
+      limit.markFull();
+    }
+    isLimited = limit.wasFull(0, pass.received);
+    isRace = pass.hasBranches && pass.threads.isIn("invokeAny");
+    knownLatenessMs = pass.marks.numbers(Mark.LATE, place, 2).max().orElse(-1);
   }
 
   /** Handles a call after the suspension. */
   void arrived(StepCall call) {
+    long lateness = pass.timer.millis() - suspendedAt;
+    if (call.isBranch && (lateness <= TOLERANCE_MS || unwound.contains(call.thread))) {
+      limit.markFull();
+    }
     if (unwound.add(call.thread)) {
-      late(pass.timer.millis() - suspendedAt);
+      late(lateness);
     } else if (call.isBranch) {
       // A pool may have given the thread a task that was queued behind the wait.
       late(0);
-      if (!isLate && !call.isStep()) {
+      if (isRace && !isLate && !call.isStep()) {
         pass.host.warn(
             "pool",
             "calls %s only after the suspension has freed a thread, so that wait begins when another has ended; give each branch its own thread, as a cached pool or virtual threads do"
                 .formatted(call.id));
       }
     }
+    // Behind a limiter, each refused call makes room for the next.
+    suspendedAt = pass.timer.millis();
   }
 
   /** Handles the end of the handler after the suspension. */
   void handlerEnded(boolean threwSuspension) {
     long lateness = pass.timer.millis() - suspendedAt;
-    boolean wasBusy = !threwSuspension || (hasUndecidedBranch && lateness > TOLERANCE_MS);
+    boolean wasBusy = !threwSuspension || (isRace && lateness > TOLERANCE_MS);
     if (wasBusy && !unwound.contains(Thread.currentThread())) {
       late(lateness);
     }
   }
 
   private void late(long latenessMs) {
-    if (knownLatenessMs >= 0 && latenessMs <= knownLatenessMs * 5 / 4 + TOLERANCE_MS) {
+    boolean isReaction =
+        knownLatenessMs >= 0 && latenessMs <= knownLatenessMs * 5 / 4 + TOLERANCE_MS;
+    // A pass that is repeated for a trial has no place, and continues at once anyway.
+    if (isReaction || place.isEmpty()) {
       return;
     }
     knownLatenessMs = latenessMs;
     if (pass.marks.allowWakeUp() ? graceMs < PassTimer.PERIOD_MS : graceMs == 0) {
-      long margin = PassTimer.GRACE_MS + Math.min(MAX_MARGIN_MS, latenessMs * MARGIN_FACTOR);
+      // Behind a limiter that was full before, a slightly late call is most likely queued too.
+      long factor = isLimited && latenessMs < PassTimer.GRACE_MS ? 0 : MARGIN_FACTOR;
+      long margin = PassTimer.GRACE_MS + Math.min(MAX_MARGIN_MS, latenessMs * factor);
       long next = Math.min(PassTimer.PERIOD_MS, graceMs + latenessMs + margin);
-      pass.marks.add(MarkType.LATE, place + latenessMs + " " + next);
+      pass.marks.add(Mark.LATE, place + latenessMs + " " + next);
       wake();
     } else if (latenessMs > TOLERANCE_MS) {
       pass.host.warn(
@@ -121,9 +130,6 @@ final class LateCalls {
 
   Map<String, Object> report(Suspension suspension) {
     isReported = true;
-    if (!isLate && (hasUndecidedBranch || knownLatenessMs >= 0)) {
-      pass.marks.add(MarkType.SUSPENDED, pass.received + " " + graceMs);
-    }
     return suspension.report(pass.stored.isOrdered, pass.marks.unsent());
   }
 }

@@ -1,8 +1,7 @@
 package io.scheduleddb.client.replay;
 
-import io.scheduleddb.client.replay.PassMarks.MarkType;
+import io.scheduleddb.client.replay.CallHistory.PastCall;
 import io.scheduleddb.client.replay.StepCall.Phase;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -18,11 +17,7 @@ final class PassGate {
   /** A thread that wakes this late was stalled, as by a garbage collection, and so were others. */
   private static final long STALL_MS = 25;
 
-  /** The time that a slow thread gets where a wake-up can't make up for missing it. */
-  private static final long LONG_GRACE_MS = PassTimer.PERIOD_MS / 4;
-
-  /** How often a pass grants a grace period to steps that then don't arrive. */
-  private static final int MAX_MISSES = 10;
+  private static final Comparator<StepCall> BY_RANK = Comparator.comparing(each -> each.rank);
 
   private final PassState pass;
   private final CallOrder order;
@@ -30,28 +25,23 @@ final class PassGate {
   private final PassReports reports;
   private final CaughtFailures caught;
   private final BusyBranches branches;
-  final ContestedRaces races;
+  final RaceTrials races;
   private @Nullable StepCall watcher;
   private long stalledMs;
   private long activeAt;
-  private int misses;
-  private boolean hasAddedSteps;
-  private boolean hasRemovedSteps;
+
+  /** How long a call out of turn waits. It is halved each time, which bounds the total. */
+  private long turnGraceMs = PassTimer.GRACE_MS;
 
   PassGate(
-      PassState pass,
-      CallOrder order,
-      LateCalls late,
-      PassReports reports,
-      CaughtFailures caught,
-      HandlerThreads threads) {
+      PassState pass, CallOrder order, LateCalls late, PassReports reports, CaughtFailures caught) {
     this.caught = caught;
     this.pass = pass;
     this.order = order;
     this.late = late;
     this.reports = reports;
-    branches = new BusyBranches(pass, threads);
-    races = new ContestedRaces(pass, order, branches);
+    branches = new BusyBranches(pass);
+    races = new RaceTrials(pass, order);
   }
 
   private long now() {
@@ -59,24 +49,14 @@ final class PassGate {
   }
 
   void entered(StepCall call) {
-    noteActivity();
+    activeAt = now();
     if (!call.isNested) {
       branches.entered(call);
     }
   }
 
-  /** Ends the pass and returns true if a call may follow another winner than in an earlier pass. */
-  boolean repeatsPassFor(StepCall call) {
-    if (call.isNested || !races.needsTrial(call)) {
-      return false;
-    }
-    repeatPass();
-    return true;
-  }
-
   void repeatPass() {
     pass.suspension = Suspension.of(List.of());
-    late.suspended(0, false);
     pass.wakeAll();
   }
 
@@ -99,6 +79,10 @@ final class PassGate {
   boolean await(StepCall call, Phase phase) {
     boolean isInterrupted = false;
     synchronized (pass) {
+      if (phase == Phase.READY && pass.isSequential() && pass.isOpen()) {
+        order.delivered(call);
+        return true;
+      }
       call.phase = phase;
       noteActivity();
     }
@@ -161,69 +145,63 @@ final class PassGate {
         (idle >= PassTimer.PERIOD_MS && !order.isAddedStepRunning())
             || (idle >= PassTimer.GRACE_MS && pass.host.isAboutToTimeOut());
     if (isOverdue && branches.isAnyAtWork()) {
-      pass.marks.add(MarkType.LONG_THREADS, "-");
+      pass.marks.add(Mark.ENDLESS, "-");
     }
-    List<StepCall> starting = pass.calls(Phase.STARTING);
-    if (!starting.isEmpty()
-        && (order.isReplayed()
-            || isOverdue
-            || (hasAddedSteps ? hasMissed(idle) : hasWaitedLong(idle)))) {
-      if (!order.isReplayed() && starting.stream().anyMatch(races::endsTrial)) {
-        repeatPass();
-        return;
-      }
-      hasAddedSteps |= !order.isReplayed();
-      misses += order.isReplayed() ? 0 : 1;
-      starting.forEach(each -> order.classify(each, true));
-      starting.forEach(this::release);
+    if (startNewWork(idle)) {
       return;
     }
-    List<StepCall> held = new ArrayList<>();
-    StepCall next = nextResult(held).or(() -> crowdedOut(held, idle, isOverdue)).orElse(null);
+    Optional<StepCall> inTurn =
+        ready().min(BY_RANK).filter(each -> order.awaitedBy(each).findAny().isEmpty());
+    StepCall next =
+        inTurn.or(() -> idle > turnGraceMs ? outOfTurn(idle) : Optional.empty()).orElse(null);
     if (pass.host.isStopped()
         && (next == null || (next.isBranch && !next.isStep()) || idle >= PassTimer.GRACE_MS)) {
       stop();
-    } else if (next != null && !isOverdue && isDelayed(next, idle)) {
-      return;
-    } else if (next != null && (isOverdue || !isPremature(next))) {
-      misses += next.isStep() && idle >= PassTimer.GRACE_MS ? 1 : 0;
-      hasRemovedSteps |= mayHaveLost(next);
+    } else if (next == null) {
+      stalled(idle, isOverdue);
+    } else if (isOverdue || !isDelayed(next, idle)) {
+      turnGraceMs /= inTurn.isPresent() ? 1 : 2;
+      next.wasOutOfTurn = inTurn.isEmpty();
       order.delivered(next);
+      races.delivered(next);
       branches.delivered(next, now());
-      next.isDelivered = true;
       release(next);
-    } else if (starting.isEmpty()) {
-      expireOrSuspend(
-          held,
-          next != null && next.isBranch && branches.isFarAheadOf(next, now()),
-          idle,
-          isOverdue);
     }
   }
 
-  private boolean hasWaitedLong(long idle) {
-    return idle >= LONG_GRACE_MS && !branches.isAnyAtWork();
+  private Stream<StepCall> ready() {
+    return pass.calls.stream()
+        .filter(
+            each -> each.phase == Phase.READY && !order.isLoser(each) && !races.withholds(each));
   }
 
-  private boolean mayHaveLost(StepCall call) {
-    return order.mayHaveLost(call) || races.followsOpenRace(call);
-  }
-
-  private boolean hasMissed(long idle) {
-    return idle >= (misses < MAX_MISSES ? PassTimer.GRACE_MS : 1);
-  }
-
-  /** Returns a withheld step that must give up its place, so that the missing ones can arrive. */
-  private Optional<StepCall> crowdedOut(List<StepCall> held, long idle, boolean isOverdue) {
-    long blocked =
-        pass.calls.stream().filter(each -> each.isStep() && each.phase != Phase.ACTIVE).count();
-    if (isOverdue && blocked > 1) {
-      pass.marks.add(MarkType.CROWDED, "-");
+  /** Starts new steps once the replay has caught up, or can't continue without them. */
+  private boolean startNewWork(long idle) {
+    List<StepCall> starting =
+        pass.calls(Phase.STARTING).stream().filter(each -> !races.withholds(each)).toList();
+    if (starting.isEmpty() || (order.isBehind() && idle <= turnGraceMs)) {
+      return false;
     }
-    return held.stream()
-        .filter(each -> each.isStep() && !order.isLoser(each))
+    turnGraceMs /= order.isBehind() ? 2 : 1;
+    starting.forEach(this::release);
+    activeAt = now();
+    return true;
+  }
+
+  /** Returns a result that is delivered without the missing calls, because it may block them. */
+  private Optional<StepCall> outOfTurn(long idle) {
+    List<StepCall> ready = ready().sorted(BY_RANK).toList();
+    if (ready.isEmpty()) {
+      return Optional.empty();
+    }
+    StepCall first = ready.get(0);
+    if (idle >= PassTimer.GRACE_MS && order.requiredBy(first).findAny().isEmpty()) {
+      return Optional.of(first);
+    }
+    return ready.stream()
+        .filter(each -> order.isOutOfTurn(each) || races.favors(each))
         .findFirst()
-        .filter(step -> hasMissed(idle) && order.isCrowdedOut(step, blocked));
+        .or(() -> Optional.of(first).filter(order::mustMakeRoom));
   }
 
   private boolean isLeaving(StepCall call) {
@@ -237,87 +215,51 @@ final class PassGate {
     }
   }
 
-  /** Returns the first result that isn't withheld, and collects those that are. */
-  private Optional<StepCall> nextResult(List<StepCall> held) {
-    long heldOrder = -1;
-    for (StepCall call :
-        pass.calls(Phase.READY).stream().sorted(Comparator.comparing(each -> each.rank)).toList()) {
-      if (call.isAdded || (call.since >= heldOrder && !order.isHeld(call))) {
-        return Optional.of(call);
-      }
-      held.add(call);
-      heldOrder = order.isLoser(call) ? heldOrder : call.rank.order();
-    }
-    return Optional.empty();
-  }
-
   private boolean isDelayed(StepCall next, long idle) {
-    if (!pass.hasBranches) {
-      return false;
-    }
-    for (StepCall other : pass.calls(Phase.ACTIVE)) {
-      // An earlier result is being converted, or a branch that is ahead runs an added step.
-      if (!other.isNested
-          && (order.rank(other).compareTo(next.rank) < 0
-              || (other.isAdded
-                  && other.isBranch
-                  && next.since < other.since
-                  && next.rank.order() > other.since
-                  && idle < PassTimer.PERIOD_MS))) {
-        return true;
-      }
-    }
-    return next.rank.order() > pass.stored.cursor()
-        || idle < next.delayMs
-        || (!hasRemovedSteps && !hasWaitedLong(idle) && mayHaveLost(next))
-        || (next.isBranch && !hasMissed(idle) && order.skipsResult(next))
-        || branches.delays(next, now());
+    boolean isEarlierResultConverted =
+        pass.calls(Phase.ACTIVE).stream()
+            .anyMatch(each -> !each.isNested && pass.rank(each).compareTo(next.rank) < 0);
+    return pass.hasBranches
+        && (isEarlierResultConverted
+            || next.rank.order() > pass.stored.cursor()
+            || idle < next.delayMs
+            || branches.delays(next, now()));
   }
 
-  /**
-   * Returns whether a wait has ended before any pass could act on the previous result, as during an
-   * outage. The pass is then suspended as it would have been, which reveals a late winner.
-   */
-  private boolean isPremature(StepCall next) {
-    return !next.isStep()
-        && next.rank.order() > Math.max(order.horizon, pass.received)
-        && pass.marks.allowWakeUp()
-        && (late.isCallExpected() || branches.isUndecidedBefore(next, now()));
-  }
-
-  private void expireOrSuspend(
-      List<StepCall> held, boolean followsOutage, long idle, boolean isOverdue) {
+  /** Ends a trial, gives up on missing calls or suspends, when no result can be delivered. */
+  private void stalled(long idle, boolean isOverdue) {
     List<StepCall> waiting = pass.calls(Phase.WAITING);
-    // A step that encloses a wait may be blocked by it.
-    boolean isBlocked = pass.calls(Phase.ACTIVE).stream().allMatch(each -> each.enclosesWait);
-    long grace = Math.max(late.graceMs(), mayHaveBranches(waiting) ? PassTimer.GRACE_MS : 0);
-    if (followsOutage
-        || caught.isHandlerBusy()
-        || waiting.stream()
-            .anyMatch(each -> !each.isBranch && caught.mayStillBeCaught(each.thread))) {
-      grace = Math.max(grace, LONG_GRACE_MS);
-    }
-    if (idle < Math.min(grace, PassTimer.GRACE_MS)) {
+    long grace = mayHaveBranches(waiting) ? PassTimer.GRACE_MS : 0;
+    boolean isBusy =
+        idle > grace / 2
+            && idle < BusyBranches.patienceMs(pass.calls)
+            && branches.wereJustAtWork(now());
+    if ((isBusy && !isOverdue) || (grace > 0 && idle <= grace)) {
       return;
     }
-    StepCall first =
-        Stream.concat(held.stream(), isBlocked ? waiting.stream() : Stream.empty())
-            .sorted(Comparator.comparing(order::isLoser))
-            .filter(order::isHeld)
+    if (pass.calls.stream().anyMatch(races::withholds)) {
+      if (races.stalled(isOverdue)) {
+        repeatPass();
+      }
+      return;
+    }
+    // A step that encloses a wait may be blocked by it.
+    boolean isBlocked = pass.calls(Phase.ACTIVE).stream().allMatch(each -> each.enclosesWait);
+    boolean awaitsCalls =
+        isBlocked && order.isBehind() && waiting.stream().noneMatch(order::maySuspend);
+    StepCall held =
+        Stream.concat(ready().sorted(BY_RANK), awaitsCalls ? waiting.stream() : Stream.empty())
+            .filter(each -> order.requiredBy(each).findAny().isPresent())
             .findFirst()
+            .or(() -> pass.calls(Phase.READY).stream().findFirst())
             .orElse(null);
-    boolean isStuck =
-        first != null && (isOverdue || (idle >= PassTimer.GRACE_MS && races.isJoining(held)));
-    if ((first != null
-            && pass.calls.stream().anyMatch(each -> races.endsBlockedTrial(each, isStuck)))
-        || (isStuck && races.abandonTrials(held))) {
-      repeatPass();
-    } else if (first != null && isOverdue) {
-      order.expire(first);
+    grace = Math.max(grace, late.graceMs());
+    if (held != null && isOverdue) {
+      order.expire(held);
       reports.sendExpiry();
-    } else if (first == null
+    } else if (held == null
         && isBlocked
-        && (isOverdue || (idle >= grace && !branches.isAnyAtWork()))) {
+        && (isOverdue || (idle >= grace && !caught.mayStillBeCaught()))) {
       suspend(grace);
     }
   }
@@ -325,12 +267,10 @@ final class PassGate {
   private boolean mayHaveBranches(List<StepCall> waiting) {
     // Without marks, a wait that was already open is the only trace of a wake-up.
     return pass.hasBranches
-        || waiting.stream()
-            .anyMatch(each ->
-                order.expectsCalls(each)
-                    || (!pass.marks.allowWakeUp()
-                        && pass.stored.isOrdered
-                        && pass.stored.get(each.id) != null));
+        || order.missing().anyMatch(PastCall::isBranch)
+        || (!pass.marks.allowWakeUp()
+            && pass.stored.isOrdered
+            && waiting.stream().anyMatch(each -> pass.stored.get(each.id) != null));
   }
 
   /** Ends the pass of a stopped handler. Only one that waits is suspended. */
@@ -347,9 +287,8 @@ final class PassGate {
     caught.suspending();
     Suspension suspension = Suspension.of(waiting);
     pass.suspension = pass.calls(Phase.READY).isEmpty() ? suspension : suspension.withoutDelay();
-    late.suspended(graceMs, branches.isAnyUndecided());
-    boolean mayBeBusy =
-        pass.hasBranches || late.isCallExpected() || waiting.stream().anyMatch(order::isHeld);
+    late.suspended(graceMs);
+    boolean mayBeBusy = pass.hasBranches || late.graceMs() > 0 || order.isBehind();
     if (mayBeBusy && (pass.host.isStopped() || pass.host.isWorkerStopping())) {
       late.wake();
     }

@@ -1,6 +1,5 @@
 package io.scheduleddb.client.replay;
 
-import io.scheduleddb.client.replay.PassMarks.MarkType;
 import io.scheduleddb.client.replay.StepFailure.Status;
 import io.scheduleddb.client.replay.WorkerNotes.Note;
 import io.scheduleddb.client.text.ErrorText;
@@ -90,7 +89,7 @@ public final class PassOutcome {
     }
     try {
       reports.store(revocation);
-      if (pass.locked(() -> pass.marks.has(MarkType.BACK, ""))) {
+      if (pass.locked(() -> pass.marks.has(Mark.RETURNED, ""))) {
         reports.flushMarks();
       }
     } catch (InterruptedException | RuntimeException e) {
@@ -108,6 +107,9 @@ public final class PassOutcome {
         && !pass.host.isStopped()
         && gate.races.needsTrialAtEnd(thrown != null)) {
       gate.repeatPass();
+    }
+    if (isHandler && pass.isOpen() && (thrown == null || pass.host.isFinal(thrown))) {
+      PathWarning.check(pass);
     }
     pass.isSettling = true;
     pass.wakeAll();

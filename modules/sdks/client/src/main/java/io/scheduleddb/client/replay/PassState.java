@@ -1,6 +1,7 @@
 package io.scheduleddb.client.replay;
 
 import io.scheduleddb.client.replay.StepCall.Phase;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,12 +17,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class PassState {
   final PassHost host;
+  final HandlerThreads threads;
   final PassTimer timer;
   final StoredSteps stored;
   final PassMarks marks;
 
   /** The calls that haven't returned. */
   final Set<StepCall> calls = new LinkedHashSet<>();
+
+  /** The first try of each call. */
+  final Map<StepId, StepCall> made = new LinkedHashMap<>();
+
+  /** The number of calls so far. */
+  int serial;
+
+  private @Nullable CallHistory history;
 
   /** The highest order among the results that have been delivered. */
   long received;
@@ -43,12 +53,31 @@ final class PassState {
   @Nullable Suspension suspension;
   @Nullable Throwable failure;
 
-  PassState(Map<String, ?> lease, PassHost host, PassTimer timer) {
+  PassState(Map<String, ?> lease, PassHost host, HandlerThreads threads, PassTimer timer) {
+    this.threads = threads;
     this.host = host;
     this.timer = timer;
     stored = new StoredSteps(lease);
     marks = new PassMarks(lease);
     failedStep = lease.get("failed_step");
+  }
+
+  /** Returns whether neither this pass nor an earlier one has shown any concurrency. */
+  boolean isSequential() {
+    return !hasBranches && marks.isEmpty();
+  }
+
+  /** Reads the history on its first use, so that a sequential handler doesn't pay for it. */
+  CallHistory history() {
+    if (history == null) {
+      history = new CallHistory(stored, marks);
+      made.values().forEach(history::claim);
+    }
+    return history;
+  }
+
+  Rank rank(StepCall call) {
+    return stored.rank(call.id).after(call.since);
   }
 
   boolean isFailedStep(StepId id) {

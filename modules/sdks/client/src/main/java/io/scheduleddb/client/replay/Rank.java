@@ -9,6 +9,11 @@ package io.scheduleddb.client.replay;
 record Rank(long order, long offset) implements Comparable<Rank> {
   static final Rank UNFINISHED = new Rank(Long.MAX_VALUE, 0);
 
+  /** Moves an early event or a failure behind the order at which the handler has called it. */
+  Rank after(long since) {
+    return order <= since ? new Rank(since, Math.max(order, offset)) : this;
+  }
+
   @Override
   public int compareTo(Rank other) {
     return order == other.order

@@ -21,7 +21,7 @@ final class StepCall {
   }
 
   final StepId id;
-  final String markId;
+  final int serial;
   final String kind;
   final Thread thread = Thread.currentThread();
   final boolean isBranch;
@@ -35,16 +35,21 @@ final class StepCall {
   /** The names of the steps that have succeeded inside it, at any depth. */
   final Set<String> inside = new LinkedHashSet<>();
 
-  /** Whether the end of its thread will show the end of its branch. */
-  final AtomicBoolean isTask = new AtomicBoolean();
+  /** Reports whether its branch is still at work after it has returned. */
+  Supplier<Activity> probe = () -> Activity.ENDED;
 
-  /** Tells whether its pooled branch is still at work after it has returned. */
-  Supplier<Activity> probe = () -> Activity.UNKNOWN;
+  /** The last call that has returned to its branch. */
+  @Nullable StepCall previous;
 
-  /** Whether it is a branch's unknown call that may be added, late or the loser of a past race. */
-  boolean awaitsReplay;
+  /** The mark that records it if it is concurrent. */
+  Mark role;
 
+  private @Nullable String markId;
   boolean isDelivered;
+
+  /** Whether it was delivered while earlier calls were missing. */
+  boolean wasOutOfTurn;
+
   Phase phase = Phase.ACTIVE;
   @Nullable PendingWait wait;
 
@@ -65,11 +70,19 @@ final class StepCall {
   /** The time since the last activity that must pass before its result is delivered. */
   long delayMs;
 
-  StepCall(StepId id, String kind, boolean isBranch) {
+  StepCall(StepId id, String kind, boolean isBranch, int serial) {
     this.id = id;
-    this.markId = id.markId();
+    this.serial = serial;
+    this.role = isBranch ? Mark.BRANCH : Mark.HANDLER;
     this.kind = kind;
     this.isBranch = isBranch;
+  }
+
+  String markId() {
+    if (markId == null) {
+      markId = id.markId();
+    }
+    return markId;
   }
 
   boolean isStep() {

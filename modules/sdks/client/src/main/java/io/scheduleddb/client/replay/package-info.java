@@ -4,5 +4,21 @@
  * <p>{@link HandlerPass} is the entry point. All mutable state of a pass is guarded by the lock of
  * its {@link PassState}, which is never held during a request or the work of a step. Nothing
  * outlives a pass except what the server stores.
+ *
+ * <p>A sequential handler gets each result at once. These rules keep a concurrent one on one path:
+ *
+ * <ol>
+ *   <li>Results are delivered one at a time, in their stored order. Each is withheld, for at most
+ *       the period, while a call that an earlier pass made before it is missing ({@link
+ *       CallHistory}).
+ *   <li>A withheld call may hold a permit that the missing one needs. If it is new or has arrived
+ *       before its turn ({@link CallOrder}), or if there is no room for more calls ({@link
+ *       BranchLimit}), it continues after a grace period.
+ *   <li>Delivering a result has no effect, but new work has. If the handler leaves its stored path
+ *       after a possible race, the pass is repeated with each possible winner before that work
+ *       starts ({@link RaceTrials}). If stored calls are never reached, the worker warns.
+ *   <li>A branch that is at work after its result delays later results and the suspension ({@link
+ *       BusyBranches}). A call after the suspension wakes the execution ({@link LateCalls}).
+ * </ol>
  */
 package io.scheduleddb.client.replay;

@@ -5,6 +5,7 @@ import static io.scheduleddb.client.replay.SimulatedJob.HOUR;
 import io.scheduleddb.client.replay.SimulatedJob.Code;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -38,7 +40,41 @@ final class RandomHandler {
     isPooled = random.nextBoolean();
     this.hasVersions = hasVersions;
     this.hasOutages = hasOutages;
-    code = then(sequence(2, 1 + random.nextInt(3)), job -> job.sleep("follow-up", 200 * HOUR));
+    Code body = sequence(2, 1 + random.nextInt(3));
+    Code start = random.nextInt(4) == 0 ? limited() : _ -> "";
+    Code whole = then(then(start, body), job -> job.sleep("follow-up", 200 * HOUR));
+    code = random.nextInt(4) == 0 ? withIdleThread(whole) : whole;
+  }
+
+  /** Returns branches that read, and then hold a permit during a step and a sleep. */
+  private Code limited() {
+    int width = 1 + random.nextInt(2);
+    Code read = read();
+    return job -> {
+      SimulatedLimiter limiter = new SimulatedLimiter(job.threads(), width);
+      Code[] branches = new Code[3];
+      Arrays.setAll(
+          branches,
+          i ->
+              then(
+                  read,
+                  _ -> limiter.run(() -> job.step("item " + i) + job.sleep("pause " + i, HOUR))));
+      job.threads().allOf(job.fork(isPooled, branches));
+      return "";
+    };
+  }
+
+  /** Adds a thread that runs a step, and then blocks as the consumer of a queue does. */
+  private Code withIdleThread(Code body) {
+    return job -> {
+      CompletableFuture<String> stop = new CompletableFuture<>();
+      job.fork(isPooled, _ -> job.step("subscribe") + job.threads().get(stop));
+      try {
+        return body.run(job);
+      } finally {
+        stop.complete("");
+      }
+    };
   }
 
   private static Code then(Code first, Code second) {

@@ -108,6 +108,57 @@ class ReadRacesTest {
     assertEquals(List.of(), execution.warnings);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "no call",
+        "nested",
+        "call during the race",
+        "branch after the race",
+        "wide",
+        "long read"
+      })
+  void anotherWinnerIsPreventedOrNamed(String shape) throws Exception {
+    for (int seed = 0; seed < 4; seed++) {
+      execution = new SimulatedExecution(seed);
+      Code race = unusualRace(shape, seed % 2 == 0, seed < 2);
+      execution.run(job ->
+          (shape.equals("nested") ? job.fork(true, race).getFirst().get() : race.run(job))
+              + job.sleep("rest", SimulatedJob.HOUR));
+      boolean isNamed =
+          execution.warnings.stream()
+              .anyMatch(each -> each.contains("\"A\"") && each.contains("\"B\""));
+      assertEquals(isNamed ? 2 : 1, execution.effects.size(), execution::toString);
+    }
+  }
+
+  /** Returns a race whose reads favor one branch at first, and the other in later passes. */
+  private Code unusualRace(String shape, boolean cancels, boolean favorsA) {
+    long slowMs = shape.equals("long read") ? 30_000 : 3000;
+    Code readA = favorsA ? read(200, slowMs) : read(slowMs, 200);
+    Code readB = favorsA ? read(slowMs, 200) : read(200, slowMs);
+    List<Code> branches = new ArrayList<>();
+    for (int i = 0; i < (shape.equals("wide") ? 10 : 1); i++) {
+      branches.add(branch("A", step("a" + i, 0), readA));
+    }
+    branches.add(
+        switch (shape) {
+          case "no call" -> branch("B", readB);
+          case "long read" -> branch("B", readB, step("b", 0));
+          default -> branch("B", step("b", 50), readB);
+        });
+    return job -> {
+      var tasks = job.fork(true, branches.toArray(Code[]::new));
+      if (shape.equals("call during the race")) {
+        step("audit", 100).run(job);
+      }
+      String winner = cancels ? job.threads().invokeAny(tasks) : job.threads().anyOf(tasks);
+      return shape.equals("branch after the race")
+          ? job.fork(true, _ -> job.step(winner)).getFirst().get()
+          : job.step(winner);
+    };
+  }
+
   static IntStream seeds() {
     int first = Integer.getInteger("replay.seed", 0);
     return IntStream.range(first, first + Integer.getInteger("replay.count", 60));

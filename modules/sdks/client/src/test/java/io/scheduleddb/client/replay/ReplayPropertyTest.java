@@ -68,6 +68,9 @@ class ReplayPropertyTest {
             .formatted(effect, actual, least, execution.errors);
       }
     }
+    // A removed step alongside a new one can't be distinguished from another winner.
+    execution.warnings.removeIf(
+        each -> deploys && each.matches(".*ends without (the call .optional|a concurrent).*"));
     if (!execution.errors.isEmpty() || !execution.warnings.isEmpty()) {
       return execution.errors + " " + execution.warnings;
     }
@@ -113,7 +116,8 @@ class ReplayPropertyTest {
                 "marks",
                 Stream.concat(
                         ((List<?>) lease.get("marks")).stream(),
-                        StepEntry.listedIn(lease).stream().map(each -> "f " + each.id().markId()))
+                        StepEntry.listedIn(lease).stream()
+                            .map(each -> "j:free " + each.id().markId()))
                     .toList());
     assertTrue(
         LongStream.range(0, 100)

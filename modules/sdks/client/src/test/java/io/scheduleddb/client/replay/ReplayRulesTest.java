@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks on a fake clock what a replay withholds, and what that costs. */
@@ -109,7 +110,7 @@ class ReplayRulesTest {
   void anOvertakenCallFailsTheAttemptBeforeNewWorkAndNamesBothSteps() throws Exception {
     execution.run(race(job -> read(execution.errors.isEmpty() ? 62_000 : 0).run(job), 5000));
     assertEquals(List.of("after ok"), execution.effects);
-    assertTrue(execution.errors.getFirst().contains("\"ok\" finished before \"limit\""));
+    assertTrue(execution.errors.getFirst().contains("\"ok\" finished before the call \"limit\""));
     assertEquals("completed", execution.outcome);
   }
 
@@ -250,9 +251,9 @@ class ReplayRulesTest {
   }
 
   @Test
-  void aSmallerPoolCostsOnePeriod() throws Exception {
+  void aSmallerPoolCostsNoPeriod() throws Exception {
     execution.run(job -> limited(job, execution.passes == 1 ? 8 : 2, new Random(0)));
-    assertCompleted(1);
+    assertCompleted(0);
   }
 
   @Test
@@ -278,6 +279,24 @@ class ReplayRulesTest {
       return job.sleep("rest", HOUR);
     });
     assertCompleted(0, "fast", "after fast");
+  }
+
+  @Test
+  void theMarksOfOtherSdksAreIgnored() throws Exception {
+    execution.editLease =
+        lease ->
+            lease.put(
+                "marks",
+                StepEntry.listedIn(lease).stream()
+                    .flatMap(each ->
+                        Stream.of("t:free ", "p:diverged ", "f ")
+                            .map(word -> word + each.id().markId()))
+                    .toList());
+    execution.run(race(read(10_000), 0));
+    assertCompleted(0, "after ok");
+    assertEquals(
+        List.of("j:"),
+        execution.server.marks.stream().map(each -> each.substring(0, 2)).distinct().toList());
   }
 
   @Test

@@ -84,7 +84,7 @@ final class SimulatedExecution {
   }
 
   long expiries() {
-    return server.marks.stream().filter(mark -> mark.matches("[xtj] .*")).count();
+    return server.marks.stream().filter(mark -> mark.matches("j:(expired|endless) .*")).count();
   }
 
   @Override
@@ -189,6 +189,7 @@ final class SimulatedExecution {
     public void effect(String text) {
       point();
       effects.add(text);
+      threads.noteActivity();
       point();
     }
 

@@ -34,6 +34,12 @@ interface SimulatedJob {
         });
   }
 
+  /** Lets time pass outside steps. */
+  default String read(long millis) throws InterruptedException {
+    threads().sleep(millis);
+    return "";
+  }
+
   default String failingStep(String name) throws Exception {
     return step(
         name,

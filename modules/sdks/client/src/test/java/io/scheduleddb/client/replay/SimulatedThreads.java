@@ -30,6 +30,10 @@ final class SimulatedThreads extends PassTimer {
   int engineParks;
   boolean isPoolKnown = true;
 
+  /** The longest time for which no thread has read or had an effect. */
+  long longestStallMs;
+
+  private long activeUntil;
   private final Random random;
   private final Map<Thread, Fiber> fibers = new LinkedHashMap<>();
   private final Semaphore yielded = new Semaphore(0);
@@ -101,6 +105,7 @@ final class SimulatedThreads extends PassTimer {
   }
 
   private void schedule() throws InterruptedException {
+    activeUntil = now;
     for (int turns = 0; !fibers.isEmpty(); turns++) {
       if (!isKilled) {
         now =
@@ -108,6 +113,7 @@ final class SimulatedThreads extends PassTimer {
                 now, fibers.values().stream().mapToLong(each -> each.wakeAt).min().orElseThrow());
       }
       assertTrue(now < FOREVER && turns < MAX_TURNS, "the handler is stuck");
+      longestStallMs = Math.max(longestStallMs, now - activeUntil);
       List<Thread> due =
           fibers.keySet().stream()
               .filter(each -> isKilled || fibers.get(each).wakeAt <= now)
@@ -154,9 +160,9 @@ final class SimulatedThreads extends PassTimer {
   Supplier<Activity> probe() {
     Fiber fiber = fibers.get(Thread.currentThread());
     return () ->
-        !isPoolKnown || !fiber.isPooled || fiber.isJoining
-            ? Activity.UNKNOWN
-            : fiber.result.isDone() ? Activity.ENDED : Activity.WORKING;
+        fiber.result.isDone()
+            ? Activity.ENDED
+            : isPoolKnown && !fiber.isJoining ? Activity.WORKING : Activity.BLOCKED;
   }
 
   @Override
@@ -178,12 +184,17 @@ final class SimulatedThreads extends PassTimer {
   }
 
   void sleep(long millis) throws InterruptedException {
+    activeUntil = Math.max(activeUntil, now + millis);
     for (long end = now + millis; now < end; ) {
       yieldFor(end - now);
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
     }
+  }
+
+  void noteActivity() {
+    activeUntil = Math.max(activeUntil, now);
   }
 
   /** Lets time pass as a request does, which ignores interrupts. */
@@ -195,7 +206,7 @@ final class SimulatedThreads extends PassTimer {
     }
   }
 
-  private <T> T get(CompletableFuture<T> future) throws Exception {
+  <T> T get(CompletableFuture<T> future) throws Exception {
     Thread waiter = Thread.currentThread();
     var _ = future.whenComplete((_, _) -> unpark(waiter));
     while (!future.isDone()) {

@@ -1,0 +1,55 @@
+package io.scheduleddb.client.replay;
+
+import java.util.Locale;
+
+/**
+ * What a pass records for later ones. A mark is {@code j:}, the name in lowercase, and words that
+ * are separated by spaces, as in {@code j:branch 3fa4c2d19b07 4}. Other marks are ignored.
+ *
+ * <p>ID and NEXT are values of {@link StepId#markId}. SINCE is the highest order that the handler
+ * had received when it first made the call.
+ */
+enum Mark {
+  /** ID SINCE: a call of the handler's own thread, alongside or directly after a branch. */
+  HANDLER,
+  /** ID SINCE: a call on another thread. */
+  BRANCH,
+  /** ID SINCE: the same, if that thread may have been waiting for another branch's result. */
+  FOLLOWER,
+  /** ID: the call was new while calls of earlier passes were missing. */
+  ADDED,
+  /** ID: the call withholds nothing, because it is nested, cancelled or after a revoked failure. */
+  FREE,
+  /** ID: the wait was cancelled, so its result is withheld until that happens again. */
+  CANCELLED,
+  /** ORDER COUNT: this many branches were pending at a suspension. */
+  WIDTH,
+  /** ORDER COUNT: the same, if a further call seemed to need the end of one of them. */
+  FULL,
+  /** ID ID: the period ran out for the first call, and the second, if any, was withheld. */
+  EXPIRED,
+  /**
+   * ORDER: an expired call was blocked by a limiter, so calls made before this order may overtake.
+   */
+  LIMITED,
+  /** ID: an expired call has arrived after all, and withholds results again. */
+  RETURNED,
+  /** ID: the same, if new work had started in between. */
+  DIVERGED,
+  /** NEXT ID: the handler's call NEXT may follow a race that the result ID has won. */
+  RIVAL,
+  /** NEXT: the handler has continued before the branches of all rivals had ended. */
+  RACED,
+  /** NEXT TRIAL ORDER: a trial of that race has left the stored path at this order. */
+  TRIED,
+  /** NEXT: the handler waits for several of the rivals, so they aren't in a race. */
+  JOINED,
+  /** ORDER CALLS LATENESS GRACE: a call followed the suspension at this place. In milliseconds. */
+  LATE,
+  /** A branch has worked for the whole period, so the pass doesn't wait for busy branches. */
+  ENDLESS;
+
+  static final String SDK_PREFIX = "j:";
+
+  final String prefix = SDK_PREFIX + name().toLowerCase(Locale.ROOT) + " ";
+}

@@ -1,0 +1,239 @@
+package io.scheduleddb.client.replay;
+
+import io.scheduleddb.client.replay.BranchProbe.Activity;
+import io.scheduleddb.client.replay.CallHistory.PastCall;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats a pass in which a race may have had another winner, before new work starts.
+ *
+ * <p>A race whose branches have all received their results looks like a join, and a call that
+ * follows another winner looks like one that a deployment has added. The first trial therefore
+ * withholds the last rival, to see whether the handler needs it. If not, each further trial
+ * delivers only one rival. A trial that stays on the stored path has found the winner, and later
+ * passes do the same. If none does, the one that got furthest applies.
+ */
+final class RaceTrials {
+  private static final int MAX_RIVALS = 8;
+  private static final int JOIN_TRIAL = 1;
+
+  private final PassState pass;
+  private final PassMarks marks;
+  private final CallOrder order;
+
+  /** The recorded races that the handler hasn't left in this pass, in their order. */
+  private final Deque<Race> ahead = new ArrayDeque<>();
+
+  /** The last result of each branch since the handler's last call. */
+  private final Map<Thread, String> finishers = new LinkedHashMap<>();
+
+  private final Map<String, StepCall> delivered = new HashMap<>();
+
+  /** The last race that the handler has left, if it could have had another winner. */
+  private @Nullable Race contested;
+
+  /** The rivals are sorted from the last result to the first, as they are tried. */
+  private record Race(String next, List<String> rivals, long end, int trial) {
+    int lastTrial() {
+      return JOIN_TRIAL + rivals.size();
+    }
+  }
+
+  RaceTrials(PassState pass, CallOrder order) {
+    this.pass = pass;
+    this.order = order;
+    marks = pass.marks;
+    marks.subjects(Mark.RIVAL).stream()
+        .map(this::read)
+        .sorted(Comparator.comparingLong(Race::end))
+        .forEach(ahead::add);
+  }
+
+  private Race read(String next) {
+    CallHistory history = pass.history();
+    Comparator<String> byRank = Comparator.comparing(history::rankOf);
+    List<String> rivals = marks.objects(Mark.RIVAL, next).sorted(byRank.reversed()).toList();
+    PastCall call = history.get(next);
+    int trial = (int) marks.numbers(Mark.TRIED, next, 1).max().orElse(-1) + 1;
+    return new Race(next, rivals, call == null ? 0 : call.since(), trial);
+  }
+
+  private String winner(Race race) {
+    Comparator<Integer> byReach =
+        Comparator.comparingLong(
+            trial -> marks.numbers(Mark.TRIED, race.next + " " + trial + " ", 2).max().orElse(0));
+    int best =
+        IntStream.rangeClosed(JOIN_TRIAL + 1, race.lastTrial())
+            .boxed()
+            .max(byReach.thenComparing(Comparator.naturalOrder()))
+            .orElseThrow();
+    return race.rivals.get((race.trial > race.lastTrial() ? best : race.trial) - JOIN_TRIAL - 1);
+  }
+
+  private @Nullable Race onTrial() {
+    Race race = ahead.peek();
+    return race == null || race.trial == 0 || marks.has(Mark.JOINED, race.next) ? null : race;
+  }
+
+  /** Returns whether a trial blocks a call until the handler continues. */
+  boolean withholds(StepCall call) {
+    Race race = onTrial();
+    if (race == null || !call.isBranch) {
+      return false;
+    }
+    String id = call.markId();
+    if (race.trial == JOIN_TRIAL) {
+      return race.rivals.contains(id)
+          && race.rivals.stream().allMatch(each -> each.equals(id) || delivered.containsKey(each));
+    }
+    return race.rivals.contains(id) ? !id.equals(winner(race)) : call.rank.order() > race.end;
+  }
+
+  boolean favors(StepCall call) {
+    Race race = onTrial();
+    return race != null && race.trial > JOIN_TRIAL && call.markId().equals(winner(race));
+  }
+
+  /** Handles a trial in which no thread is at work, and returns whether the pass is repeated. */
+  boolean stalled(boolean isOverdue) {
+    Race race = onTrial();
+    if (race == null) {
+      return false;
+    }
+    boolean isBlocked =
+        race.rivals.stream()
+                .anyMatch(
+                    marks.has(Mark.RACED, race.next) ? this::hasEnded : delivered::containsKey)
+            && pass.timer.isJoining(pass.threads.own());
+    boolean isStuck = isOverdue || (!isBlocked && order.limit.wasFull(0, race.end));
+    if (!isStuck && !isBlocked) {
+      return false;
+    }
+    boolean isJoin =
+        race.trial == JOIN_TRIAL
+            && !pass.threads.isIn("invokeAny")
+            && pass.calls.stream()
+                .allMatch(
+                    each -> each.previous == null || !race.rivals.contains(each.previous.markId()));
+    if (isStuck || isJoin || race.trial > race.lastTrial()) {
+      marks.add(Mark.JOINED, race.next);
+      return false;
+    }
+    marks.add(Mark.TRIED, race.next + " " + race.trial + " 0");
+    return true;
+  }
+
+  private boolean hasEnded(String id) {
+    StepCall call = delivered.get(id);
+    return call != null
+        && (!id.equals(finishers.get(call.thread)) || call.probe.get() == Activity.ENDED);
+  }
+
+  private void noteRace(String next, List<String> rivals) {
+    if (rivals.size() > 1 && !rivals.stream().allMatch(this::hasEnded)) {
+      marks.add(Mark.RACED, next);
+    }
+  }
+
+  void delivered(StepCall call) {
+    if (call.isBranch) {
+      delivered.put(call.markId(), call);
+      if (finishers.size() > MAX_RIVALS || !pass.threads.isIn("invokeAll")) {
+        finishers.put(call.thread, call.markId());
+      }
+    }
+  }
+
+  /** Returns whether a call may follow another winner, and otherwise records the race before it. */
+  boolean needsTrial(StepCall call) {
+    Race race = ahead.peek();
+    boolean isNew = pass.history().get(call.markId()) == null && !pass.stored.isDone(call.id);
+    if (call.isBranch) {
+      String previous = finishers.remove(call.thread);
+      // A loser must not get further than it did before its cancellation.
+      return isNew
+          && race != null
+          && race.rivals.size() > 1
+          && race.rivals.contains(previous)
+          && pass.threads.isIn("invokeAny")
+          && endTrial(race, "calls " + call.id);
+    }
+    boolean lacksWinner =
+        race != null
+            && race.next.equals(call.markId())
+            && race.rivals.stream().noneMatch(delivered::containsKey);
+    boolean isRecorded = leaveRace(isNew || lacksWinner);
+    if (((isNew && order.nextOfHandler().isPresent()) || (lacksWinner && isRecorded))
+        && endTrial(contested, "calls " + call.id)) {
+      return true;
+    }
+    if (isNew && !isRecorded && !finishers.isEmpty() && marks.allowWakeUp()) {
+      record(call.markId());
+    }
+    ahead.removeIf(each -> each.next.equals(call.markId()));
+    finishers.clear();
+    return false;
+  }
+
+  private void record(String next) {
+    Stream<String> bypassed =
+        order
+            .missing()
+            .filter(each -> each.isBranch() && !each.endedAfter(pass.received))
+            .map(PastCall::id);
+    List<String> rivals =
+        Stream.concat(finishers.values().stream(), bypassed).limit(MAX_RIVALS).toList();
+    rivals.forEach(id -> marks.add(Mark.RIVAL, next + " " + id));
+    noteRace(next, rivals);
+    pass.hasDecided = true;
+  }
+
+  /** Returns whether the results since the handler's last call belong to the next recorded race. */
+  private boolean leaveRace(boolean isOffPath) {
+    Race race = ahead.peek();
+    if (race == null
+        || finishers.isEmpty()
+        || !(isOffPath || race.rivals.stream().anyMatch(delivered::containsKey))) {
+      return false;
+    }
+    if (race.rivals.size() > 1
+        || finishers.size() > 1
+        || !delivered.keySet().containsAll(race.rivals)) {
+      contested = race;
+      noteRace(race.next, race.rivals);
+    }
+    return ahead.remove(race);
+  }
+
+  /** Returns whether the handler may have ended early because of another winner. */
+  boolean needsTrialAtEnd(boolean hasThrown) {
+    leaveRace(true);
+    return contested != null && (!hasThrown || contested.trial > 0) && endTrial(contested, "ends");
+  }
+
+  private boolean endTrial(@Nullable Race race, String action) {
+    PastCall skipped = order.nextOfHandler().orElse(null);
+    if (race == null
+        || skipped == null
+        || race.trial > race.lastTrial()
+        || marks.has(Mark.JOINED, race.next)
+        || !marks.allowWakeUp()) {
+      return false;
+    }
+    int trial = race.rivals.size() > 1 ? race.trial : Math.max(race.trial, JOIN_TRIAL);
+    marks.add(Mark.TRIED, race.next + " " + trial + " " + (skipped.since() + 1));
+    pass.host.log(
+        "The handler %s where an earlier pass made %s, so the pass is repeated to check that a race keeps its winner"
+            .formatted(action, pass.history().nameOf(skipped.id())));
+    return true;
+  }
+}
