@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.Precondition;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A late retry is dropped only if its job has both `retry.max_age` and `misfire_max_age`.
 class ExpiringRetriesTest {
@@ -109,5 +112,18 @@ class ExpiringRetriesTest {
     workers.request("a", expiring());
     failOnceAndLeave();
     assertEquals(List.of("a"), workers.polledIds());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 30})
+  void aPauseDoesNotExtendTheFirstAttempt(int delaySeconds) {
+    workers.request("a", expiring().set(JobSchema.DELAY, Duration.ofSeconds(delaySeconds)));
+    workers.advance(1);
+    simulation.askServices(
+        services -> services.pauses().pause(new JobId("a"), null, null, null, Precondition.none()));
+    workers.advance(100);
+    simulation.resume("a");
+    workers.advance(5);
+    assertEquals(List.of(Outcome.MISSED), simulation.outcomes("a"));
   }
 }

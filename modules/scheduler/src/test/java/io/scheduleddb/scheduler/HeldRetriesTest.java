@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.scheduler.ScenarioJob.Kind;
 import io.scheduleddb.scheduler.ScenarioJob.Operation;
 import java.nio.file.Path;
@@ -155,5 +159,23 @@ class HeldRetriesTest {
     assertEquals(2, observed.starts.size());
     observed.workUntil(51);
     assertEquals(Simulation.in(2), observed.starts.get(2).due());
+  }
+
+  @Test
+  void aHeldRetryIsNotOvertakenWithinItsKey() {
+    LeaseFixture workers = new LeaseFixture(simulation);
+    for (String id : List.of("first", "second")) {
+      workers.request(id, new JobValues().set(JobSchema.CONCURRENCY_KEY, "account"));
+      workers.advance(1);
+    }
+    workers.report(workers.take(), LeaseFixture.FAIL);
+
+    simulation.askServices(
+        it -> it.pauses().pause(new JobId("first"), null, null, true, null, Precondition.none()));
+    workers.advance(30);
+    assertEquals(List.of(), workers.polledIds());
+    simulation.resume("first");
+    workers.advance(1);
+    assertEquals(List.of("first"), workers.polledIds());
   }
 }

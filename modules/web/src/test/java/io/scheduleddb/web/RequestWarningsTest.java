@@ -81,7 +81,8 @@ final class RequestWarningsTest {
     assertQuiet(201, "PUT /jobs/a", once);
     http.advance(1);
     worker.complete(worker.take());
-    assertWarns("finished as completed", 200, "PUT /jobs/a", once);
+    assertQuiet(200, "PUT /jobs/a", once);
+    assertWarns("finished as completed", 200, "PATCH /jobs/a", "{'payload':1}");
     assertQuiet(202, "POST /jobs/a/trigger", "");
     worker.complete(worker.take());
     assertQuiet(200, "PATCH /jobs/a", "{'max_occurrences':5}");

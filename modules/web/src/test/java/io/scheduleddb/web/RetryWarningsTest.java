@@ -45,6 +45,7 @@ class RetryWarningsTest {
     assertEquals("", warnings(ONCE, "'max_attempts':3,'max_backoff':'24h'"));
     assertHas("max_attempts is 1", warnings(ONCE, "'max_attempts':1,'initial_backoff':'1m'"));
     assertHas("never retried", warnings(ONCE, "'max_age':'0s'"));
+    assertHas("jitter of 20 minutes", warnings(HOURLY + ",'jitter':'20m'", "'max_age':'10m'"));
     assertHas(
         "stop at the next",
         warnings(HOURLY, "'max_attempts':100,'max_age':'2h','until_next_execution':true"));

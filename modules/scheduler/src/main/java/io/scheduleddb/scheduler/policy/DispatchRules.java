@@ -189,8 +189,10 @@ public final class DispatchRules {
           ? skip(job, entry, Outcome.FAILED, OverlapRules.RETRIES_ENDED)
           : skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
     }
-    if (RetryRules.hasExpired(job.spec(), entry, now, reader.notes(), reader.leases())) {
-      return skip(job, entry, Outcome.FAILED, RetryRules.EXPIRED);
+    RetryRules.StartDeadline deadline =
+        RetryRules.startDeadline(job, entry, reader.notes(), reader.leases());
+    if (deadline != null && now.isAfter(deadline.at())) {
+      return skip(job, entry, deadline.outcome(), deadline.reason());
     }
     String exclusion = uncertain ? null : exclusion(entry, job);
     if (exclusion != null && !wasTried(entry, job)) {

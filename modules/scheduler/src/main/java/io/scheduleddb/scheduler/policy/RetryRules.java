@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
@@ -16,7 +17,11 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether an attempt ends its execution or is retried.
@@ -26,8 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class RetryRules {
   private static final int GONE = 410;
 
-  /// The reason of the outcome `failed` for a retry that [#hasExpired]. The state machine stores
-  /// it, so a change needs a new log format.
+  /// The reason of a retry that has passed its [StartDeadline].
   public static final String EXPIRED =
       "not retried, because retry.max_age passed before the retry could start";
 
@@ -140,21 +144,37 @@ public final class RetryRules {
     return expiry != null && at.isAfter(expiry);
   }
 
-  /// Returns whether a pending retry must be dropped instead of starting at `now`.
-  public static boolean hasExpired(
-      JobSpec spec, SlotEntry entry, Instant now, NoteStore.Reader notes, LeaseStore.View leases) {
-    Instant deadline = startDeadline(spec, entry, notes, leases);
-    return deadline != null && now.isAfter(deadline);
-  }
+  /// The last time at which a pending attempt may start, and how its execution ends afterward. The
+  /// state machine stores the reason, so a change needs a new log format.
+  public record StartDeadline(Instant at, Outcome outcome, String reason) {}
 
-  /// Returns the last time at which a pending retry may start, or null if it may be late. Only
-  /// `misfire_max_age` shows that late work is unwanted. A resumed attempt is no retry.
-  public static @Nullable Instant startDeadline(
-      JobSpec spec, SlotEntry entry, NoteStore.Reader notes, LeaseStore.View leases) {
-    return spec.policies().misfireMaxAge() != null
-            && entry.attempt() > ShutdownReturns.beforeBudget(notes, entry) + 1
-            && !leases.isSuspended(entry)
-        ? expiry(spec.retry(), entry, notes)
+  /// Returns the deadline of a pending attempt, or null if it may be late. Only a job with both
+  /// `misfire_max_age` and `retry.max_age` expires. A resumed attempt has already started.
+  public static @Nullable StartDeadline startDeadline(
+      Job job, SlotEntry entry, NoteStore.Reader notes, LeaseStore.View leases) {
+    JobSpec spec = job.spec();
+    Duration misfireAge = spec.policies().misfireMaxAge();
+    Instant expiry = misfireAge != null ? expiry(spec.retry(), entry, notes) : null;
+    if (expiry == null || leases.isSuspended(entry)) {
+      return null;
+    }
+    if (entry.attempt() > ShutdownReturns.beforeBudget(notes, entry) + 1) {
+      return new StartDeadline(expiry, Outcome.FAILED, EXPIRED);
+    }
+    // The misfire rules cover every first attempt except one that a pause has delayed.
+    boolean wasPaused =
+        job.missedAt(entry.due()) != null
+            || notes.note(entry.job(), entry.due(), ExecutionNote.RESUMED) != null;
+    return wasPaused
+            && !spec.schedule().recurring()
+            && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
+            && !StepRecords.stateOf(notes, entry).hasProgress()
+        ? new StartDeadline(
+            Collections.max(
+                List.of(
+                    expiry, spec.startOf(entry.due()).plus(Objects.requireNonNull(misfireAge)))),
+            Outcome.MISSED,
+            "older than misfire_max_age and retry.max_age after a pause")
         : null;
   }
 

@@ -25,8 +25,9 @@ record EndedDeclarations(DueTimes dueTimes, JobStore.Reader reader, Duration ret
     }
     return switch (spec.schedule()) {
       case Schedule.Once once ->
-          (stored == null ? draft.isDeclaration() : stored.isMarker())
-              && isPast(spec, once.due(), now);
+          ((stored == null ? draft.isDeclaration() : stored.isMarker())
+                  && isPast(spec, once.due(), now))
+              || (stored != null && wasPostponedFrom(once.due(), stored));
       case Schedule.After after ->
           draft.isDeclaration()
               && after.predecessors().stream()
@@ -40,6 +41,14 @@ record EndedDeclarations(DueTimes dueTimes, JobStore.Reader reader, Duration ret
           Schedule.Recurrence _ ->
           draft.isDeclaration() && (isUsedUp(spec, stored) || hasRunOut(draft, spec, now));
     };
+  }
+
+  /// Returns whether a declared job has finished at a later time than its file still states.
+  private static boolean wasPostponedFrom(Instant due, Job stored) {
+    return Declarations.needsMarker(stored)
+        && stored.spec().schedule() instanceof Schedule.Once ran
+        && due.isBefore(ran.due())
+        && due.isBefore(stored.updatedAt());
   }
 
   /// Returns whether a one-time job may have run and been purged, or is too late by its own policy.

@@ -125,6 +125,12 @@ final class RetryWarnings {
     if (age.compareTo(policy.jitter() ? Duration.ofMillis(1) : policy.initialBackoff()) < 0) {
       return field + " ends before the first retry, so the job is never retried";
     }
+    if (spec.jitter() != null && spec.jitter().compareTo(age) >= 0) {
+      return field
+          + " includes the job's jitter of "
+          + DurationText.of(spec.jitter())
+          + ", which can leave no time for a retry; raise it by that much";
+    }
     if (spec.schedule() instanceof Schedule.Once once && once.due().plus(age).isBefore(now)) {
       return field + " has already passed since the job's timestamp, so the job is never retried";
     }

@@ -88,4 +88,15 @@ class EndedDeclarationsTest {
     assertEquals(List.of(), campaign.apply());
     campaign.assertCalls();
   }
+
+  @Test
+  void aPostponedJobDoesNotRunAgainAtItsOriginalTime() throws IOException {
+    campaign.edit("03-05T", "04-14T");
+    campaign.apply();
+    shop.cli("jobs", "move", "launch", "--by", "1d");
+    shop.advance(Duration.ofDays(3));
+    assertEquals(List.of("job/launch changed (completed)"), campaign.apply());
+    shop.advance(Duration.ofDays(1));
+    campaign.assertCalls("launch");
+  }
 }

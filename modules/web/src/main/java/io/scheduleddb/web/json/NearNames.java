@@ -54,8 +54,18 @@ public final class NearNames {
     }
     int index = Arrays.mismatch(words, otherWords);
     return words.length == otherWords.length
-        && Math.max(words[index].length(), otherWords[index].length()) >= MIN_WORD_CHARS
+        && isProbablyTypo(words[index], otherWords[index])
         && (words[index] + otherWords[index]).chars().noneMatch(Character::isDigit);
+  }
+
+  /// Short words that differ in a letter, such as `mail` and `main`, are often both meant.
+  private static boolean isProbablyTypo(String word, String other) {
+    int length = Math.max(word.length(), other.length());
+    boolean isSwap =
+        Arrays.equals(word.chars().sorted().toArray(), other.chars().sorted().toArray());
+    return length > MIN_WORD_CHARS
+        || (length == MIN_WORD_CHARS
+            && (isSwap || word.startsWith(other) || other.startsWith(word)));
   }
 
   private static String withoutDigits(String name) {

@@ -64,8 +64,12 @@ public final class QueueTickets {
   /// Returns whether an execution has a limited concurrency key, and keeps it because of
   /// `hold_key`.
   public static boolean holdsKey(Job job, QueueTicket ticket, ApplyContext context) {
-    return job.spec().policies().holdsKey()
-        && ticket.stage().hasKey()
+    return job.spec().policies().holdsKey() && hasLimitedKey(ticket, context);
+  }
+
+  /// Returns whether an execution has a concurrency key for which others must wait.
+  public static boolean hasLimitedKey(QueueTicket ticket, ApplyContext context) {
+    return ticket.stage().hasKey()
         && ticket.placement().jobKey() != null
         && context.queues().settings(ticket.placement().name()).keyConcurrency() > 0;
   }

@@ -208,10 +208,10 @@ public final class QueuePromoter {
   /// did.
   public static boolean endIfTooOld(
       Job job, SlotEntry entry, QueueTicket ticket, ApplyContext context) {
-    Instant deadline = retryDeadline(job, entry, context);
-    if (deadline != null && context.now().isAfter(deadline)) {
+    RetryRules.StartDeadline deadline = startDeadline(job, entry, context);
+    if (deadline != null && context.now().isAfter(deadline.at())) {
       remove(entry, ticket, context);
-      ExecutionTransitions.end(job, entry, Outcome.FAILED, RetryRules.EXPIRED, context);
+      ExecutionTransitions.end(job, entry, deadline.outcome(), deadline.reason(), context);
       return true;
     }
     if (!isTooOld(job, entry, ticket, context)) {
@@ -246,10 +246,11 @@ public final class QueuePromoter {
     context.free(ticket.placement());
   }
 
-  /// Returns the last time at which a queued retry may start, or null.
-  static @Nullable Instant retryDeadline(Job job, SlotEntry entry, ApplyContext context) {
-    Instant deadline =
-        RetryRules.startDeadline(job.spec(), entry, context.notes(), context.writer().leases());
+  /// Returns the deadline of a queued attempt whose job expires, or null.
+  static RetryRules.@Nullable StartDeadline startDeadline(
+      Job job, SlotEntry entry, ApplyContext context) {
+    RetryRules.StartDeadline deadline =
+        RetryRules.startDeadline(job, entry, context.notes(), context.writer().leases());
     return deadline != null && expiresRetries(context) ? deadline : null;
   }
 

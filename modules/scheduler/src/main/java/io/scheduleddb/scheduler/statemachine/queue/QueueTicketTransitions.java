@@ -18,6 +18,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.Cancellation;
+import io.scheduleddb.scheduler.policy.PauseRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.GrantTransitions;
@@ -247,10 +248,13 @@ public final class QueueTicketTransitions {
   }
 
   /// An execution with `hold_key` that a worker has released between two steps isn't overtaken.
+  /// Neither is the held retry of a one-time job, on which the key's later jobs may depend.
   private static boolean keepsKeyWhileHeld(
       SlotEntry held, QueueTicket ticket, ApplyContext context) {
-    return QueueTickets.holdsKey(
-            Objects.requireNonNull(context.writer().job(held.job())), ticket, context)
-        && StepRecords.stateOf(context.notes(), held).hasProgress();
+    Job job = Objects.requireNonNull(context.writer().job(held.job()));
+    return !job.spec().schedule().recurring() && PauseRules.holdsRetry(job, held, context.notes())
+        ? QueueTickets.hasLimitedKey(ticket, context)
+        : QueueTickets.holdsKey(job, ticket, context)
+            && StepRecords.stateOf(context.notes(), held).hasProgress();
   }
 }

@@ -21,6 +21,7 @@ import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.store.Front;
 import io.scheduleddb.api.store.LeaseStore;
 import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -97,8 +98,8 @@ public final class WaitingWork {
   }
 
   private static @Nullable Instant retryExpiry(Job job, SlotEntry entry, ApplyContext context) {
-    Instant deadline = QueuePromoter.retryDeadline(job, entry, context);
-    return deadline == null ? null : deadline.plusMillis(1);
+    RetryRules.StartDeadline deadline = QueuePromoter.startDeadline(job, entry, context);
+    return deadline == null ? null : deadline.at().plusMillis(1);
   }
 
   private static boolean misfiresWithoutWorker(Job job, SlotEntry entry, ApplyContext context) {

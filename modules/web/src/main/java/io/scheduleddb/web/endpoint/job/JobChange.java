@@ -3,6 +3,7 @@ package io.scheduleddb.web.endpoint.job;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
@@ -64,7 +65,10 @@ record JobChange(Job before, JobSpec after, boolean isPatch) {
 
   private boolean hasEndedAsDeclared() {
     return before.status() == JobStatus.COMPLETED
-        && (!after.schedule().recurring() || after.bounds().last() != null);
+        && (!after.schedule().recurring()
+            || after.bounds().last() != null
+            || after.bounds().maxOccurrences() > 0
+            || after.schedule() instanceof Schedule.Recurrence);
   }
 
   private boolean changes(JobField<?> field) {

@@ -41,8 +41,7 @@ public final class JobControlEndpoints {
       }
       exchange.identityCheck().requireForTrigger(spec, form.payload);
     }
-    StepWarnings steps = new StepWarnings(exchange);
-    List<String> repeated = steps.ofTrigger(exchange.id(), form.payload);
+    List<String> repeated = new StepWarnings(exchange).ofTrigger(exchange.id(), form.payload);
     Reply.Placed placed =
         scheduling.trigger(
             exchange.id(),
@@ -54,11 +53,9 @@ public final class JobControlEndpoints {
     Job job = placed.job();
     boolean retryPending =
         !job.spec().schedule().recurring() && scheduling.pendingRetry(job) != null;
-    // With its own payload, the trigger asks for other work than that of a suspended execution.
     return placed(placed, scheduling, retryPending)
         .warning(PauseWarnings.of(exchange, job))
-        .warning(repeated)
-        .warning(form.payload == null ? steps.ofSuspension(job, placed.due()) : List.of());
+        .warning(repeated);
   }
 
   public static ApiResponse pause(ApiRequest exchange) {

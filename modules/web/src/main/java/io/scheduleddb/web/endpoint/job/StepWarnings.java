@@ -9,13 +9,14 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.Services;
+import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.web.http.ApiRequest;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Warns if a new execution starts from the first step, although an earlier one could continue.
@@ -26,12 +27,19 @@ record StepWarnings(Services services, JobService jobs) {
     this(exchange.parts().services(), exchange.parts().scheduling());
   }
 
-  /// Returns [#ofFailure] for a job that is about to be triggered. Afterward, the new execution
+  /// Returns the warnings for a job that is about to be triggered. Afterward, the new execution
   /// could already be the latest one.
   List<String> ofTrigger(JobId id, @Nullable String payload) {
     try {
       Job job = jobs.job(id, Consistency.LOCAL);
-      return job.status() == JobStatus.CANCELLED ? List.of() : ofFailure(job, payload);
+      if (job.status() == JobStatus.CANCELLED) {
+        return List.of();
+      }
+      // With its own payload, the trigger asks for other work than that of a suspended execution.
+      return Stream.concat(
+              ofFailure(job, payload).stream(),
+              payload == null ? ofSuspension(job).stream() : Stream.empty())
+          .toList();
     } catch (ProblemException e) {
       return List.of(); // The trigger reports the problem.
     }
@@ -71,14 +79,15 @@ record StepWarnings(Services services, JobService jobs) {
                 failed.outcome() == null ? "retry the job" : "redeliver that execution"));
   }
 
-  /// Returns a warning if an execution other than the triggered one is suspended.
-  List<String> ofSuspension(Job job, Instant triggered) {
+  /// Returns a warning if an execution is suspended.
+  private List<String> ofSuspension(Job job) {
     return services.steps().resumableExecutions(job).stream()
-        .filter(each -> each.isSuspended() && !each.due().equals(triggered))
+        .filter(StepService.Resumable::isSuspended)
         .limit(1)
         .map(each ->
-            "the execution at %s is suspended, and a trigger doesn't wake it: unless overlap_policy skips the new execution, that starts from the first step%s"
+            "job %s: the execution at %s is suspended, and a trigger doesn't wake it: unless overlap_policy skips the new execution, that starts from the first step%s"
                 .formatted(
+                    job.id().name(),
                     each.due(),
                     each.isHeld() ? "; to continue, resume the job instead" : remedyForWait(job)))
         .toList();
