@@ -143,7 +143,7 @@ final class UserActions {
         users.random().nextBoolean()
             ? users.now().plusMillis(1_000 + users.random().nextInt(15_000))
             : null;
-    boolean holdsRetries = users.random().nextBoolean();
+    boolean holdsRetries = users.now().toEpochMilli() % 2 == 0;
     Misfire misfire = misfire();
     users.requestServices(
         history,

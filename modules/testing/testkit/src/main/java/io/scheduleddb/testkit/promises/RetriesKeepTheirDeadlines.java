@@ -12,7 +12,7 @@ public final class RetriesKeepTheirDeadlines extends Promise {
   /// Covers the delay of a poll.
   private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
-  /// @param lastAttempt the age at the last attempt of a job whose worker was away at `max_age`
+  /// @param lastAttempt the age at the last attempt of a job whose worker was down at `max_age`
   public void checkAfterAbsence(Job job, Duration lastAttempt) {
     boolean wasLate =
         lastAttempt.minus(TOLERANCE).compareTo(Objects.requireNonNull(job.spec().retry().maxAge()))
