@@ -1361,8 +1361,8 @@ export interface RetryRequest {
    */
   jitter?: 'full' | 'none' | boolean;
   /**
-   * No retry is due later than this after the scheduled time. If only this or `max_backoff` is set, beyond the reach of
-   * five quick attempts, the default policy supplies the rest. At most 10 years
+   * No retry is due later than this after the scheduled time. Alone, it makes the job keep trying for that long. With
+   * `misfire_max_age`, no retry starts later either. At most 10 years
    */
   max_age?: string;
   /**

@@ -142,7 +142,7 @@ final class RetryWarnings {
           + " isn't reached, because retries stop at the next scheduled time; to continue, set retry.until_next_execution to false and overlap_policy to allow";
     }
     Duration calls = spec.target().timeout().multipliedBy(policy.maxAttempts() - 1L);
-    // Whoever leaves the attempts to the defaults expects them to last under any jitter.
+    // A user who leaves the attempts to the defaults expects them to last under any jitter.
     Duration backoffs = policy.totalBackoff().dividedBy(policy.isBasedOnDefault() ? 2 : 1);
     return age.compareTo(backoffs.plus(calls)) > 0
         ? "%s isn't reached, because the policy gives %s%s; %s"
