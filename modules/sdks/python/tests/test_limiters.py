@@ -1,12 +1,13 @@
-"""Limiters and background tasks neither fail, warn nor stall."""
+"""Limiters and background tasks never fail a job, and delay it only where they might be reading."""
 
 import asyncio
 from concurrent.futures import Future
+from functools import partial
 from random import Random
 
 import concurrency
 import pytest
-from simulation import Execution
+from simulation import DAY, Execution
 from test_branches import race, simulate
 from test_replay_property import SEEDS
 
@@ -21,6 +22,10 @@ def test_a_generated_limiter_runs_each_step_without_a_stall(seed):
     sleeps, adds, background = random.random() < 0.5, random.random() < 0.3, random.choice([None] * 4 + BACKGROUND)
     faults = {random.randrange(60): "crash" for _ in range(random.choice([0, 2]))}
     execution = Execution(faults=faults, has_marks=random.random() < 0.8, seed=seed)
+    # The places at which a task can be left behind. A pool has its producers, its consumers and `join`.
+    doubts = bool(background) + sleeps * {concurrency.with_tokens: 1, concurrency.with_consumers: 3}.get(limiter, 0)
+    if sleeps and limiter is concurrency.with_tokens:
+        limiter = partial(limiter, timeout=DAY)  # It must outlast the sleeps, as in an uninterrupted run.
 
     async def read():
         if random.random() < 0.7:
@@ -47,14 +52,18 @@ def test_a_generated_limiter_runs_each_step_without_a_stall(seed):
                 await job.asleep("rest", "1d")
 
     execution.run(handler)
-    assert (execution.outcome, execution.errors, execution.log) == ("completed", [], [])
+    assert (execution.outcome, execution.errors) == ("completed", [])
+    assert all(doubts and "was suspended while" in each for each in execution.log)
     assert len(execution.times) == len(items) * (2 + adds) + adds
-    assert execution.leased_seconds < 2.5 * execution.passes
+    if execution.has_marks or not doubts:
+        assert execution.leased_seconds < 2.5 * execution.passes + 60 * (doubts and doubts + len(faults))
+    else:
+        assert execution.leased_seconds < 30 * execution.passes
 
 
 @pytest.mark.parametrize("background", BACKGROUND)
 @pytest.mark.parametrize("is_awaited", [True, False])
-def test_a_background_task_delays_a_pass_by_less_than_two_seconds(background, is_awaited):
+def test_a_background_task_delays_an_execution_once_and_is_logged(background, is_awaited):
     async def work(job):
         for _ in range(3):
             await job.astep("work", int)
@@ -65,21 +74,9 @@ def test_a_background_task_delays_a_pass_by_less_than_two_seconds(background, is
             await (race(work(job), task) if is_awaited else work(job))
 
     execution = simulate(flow)
-    assert (execution.outcome, execution.passes, execution.log) == ("completed", 4, [])
-    assert execution.leased_seconds < 6
-
-
-def test_a_heartbeat_can_return_a_value_when_it_is_stopped():
-    async def flow(job, world):
-        async def heartbeat():
-            while not job.suspended:
-                await asyncio.sleep(1)
-            return "stopped"
-
-        async with concurrency.alongside(heartbeat):
-            await job.asleep("rest", "1d")
-
-    assert simulate(flow).leased_seconds < 2
+    [line] = execution.log
+    assert (execution.outcome, execution.passes, round(execution.leased_seconds)) == ("completed", 4, 60)
+    assert f'"{background.__name__}"' in line
 
 
 @pytest.mark.parametrize("kind", ["executor", "timer", "shared lock"])

@@ -231,7 +231,8 @@ def check(seed):
     assert [name for name, _ in actual] == [name for name, _ in wanted]
     assert dict(actual) == pytest.approx(dict(wanted), abs=MARGIN)
     if not program.deployed_at and not execution.errors:
-        assert [line for line in execution.log if line.startswith("The handler")] == []
+        lines = [each for each in execution.log if 'task "heartbeat"' not in each and 'task "consumer"' not in each]
+        assert [line for line in lines if line.startswith("The handler")] == []
 
 
 def failures(seeds):

@@ -1,22 +1,25 @@
-"""How much longer a pass waits for branches that work outside steps."""
+"""How much longer a pass waits for branches that work outside steps.
+
+Nothing distinguishes a heartbeat from a polling loop that precedes a call, or an idle consumer from a read through a
+queue. Even a task that nothing awaits yet can make a call. So each gets one period, and is logged if it is left behind.
+"""
 
 import math
 from collections.abc import Collection, Iterator
 from functools import cached_property
 
 from .._wire import parse_iso_duration
-from .branches import MAX_PAUSE_SECONDS, Branch, Branches
+from .branches import Branch, Branches
 from .calls import Call
 from .handler_pass import HandlerPass
 from .order import time_of
-from .states import State, may_call, may_hold_lock, only_loops
+from .states import State, entering, is_variable
 
 PERIOD_SECONDS = 60
 # How long a busy branch delays a pass that can't record the delay, so that every later pass pays it too.
 _SECONDS_WITHOUT_MARKS = 5
-# The graces for branches that seem to be blocked, or to be background tasks.
-_SHORT_GRACE_SECONDS = 0.25
-_LONG_GRACE_SECONDS = 1.5
+# How long a branch that seems to be blocked delays the skipping of a record.
+_GRACE_SECONDS = 0.25
 _UNJOINED = (State.BUSY, State.IDLE, State.LIMITED)
 
 
@@ -28,7 +31,7 @@ class Activity:
         self._loop = branches.loop
         self._started_at = self._active_at = self._loop.time()
         self._stuck_at: float | None = None
-        # The positions at which branches were busy for a whole period.
+        # The positions at which branches were busy for a whole period, and the sites at which they were blocked.
         self.overdue: set[str] = set()
         # The loop's time minus the server's time at which the last result was stored.
         self._lag = math.inf
@@ -49,43 +52,67 @@ class Activity:
         self._active_at = self._loop.time()
         self._branches.on_change()
 
-    def _is_background(self, branch: Branch) -> bool:
-        if (
-            not (parent := branch.parent)
-            or branch.name in self._branches.calling_names
-            or may_call(frames := branch.frames)
-        ):
-            return False
-        if parent.state in (State.JOINING, State.RACING) and not parent.calling_children:
-            return self._is_background(parent)  # It is a part of its parent's read.
-        is_asleep = bool(frames) and frames[-1].f_code.co_name == "sleep" and not branch.timeouts
-        is_watchdog = is_asleep and branch.timer_left > MAX_PAUSE_SECONDS
-        return is_watchdog or only_loops(frames, is_awaited=not parent.call) or self._is_background(parent)
+    def busy(self) -> Iterator[Branch]:
+        """Return the branches that will continue by themselves."""
+        return filter(self._is_busy, self._undecided())
 
-    def busy(self, owner: Branch | None = None) -> Iterator[Branch]:
-        """Return the branches that will continue by themselves. The `owner` of an expected call is no background."""
-        for each in self._undecided():
-            is_working = each.state is State.BUSY and (each is owner or not self._is_background(each))
-            if is_working or each.id in self._marks["slow"]:
-                yield each
+    def _is_busy(self, branch: Branch) -> bool:
+        return branch.state is State.BUSY or branch.id in self._marks["slow"]
 
     def _undecided(self) -> Iterator[Branch]:
         ignored = self.overdue.union(self._marks["endless"])
-        return (each for each in self._branches.outside_calls(*_UNJOINED) if each.position not in ignored)
+        for branch in self._branches.outside_calls(*_UNJOINED):
+            if not ignored or ignored.isdisjoint(each.position for each in branch.readers):
+                yield branch
 
-    def _wait_for(self, busy: Iterator[Branch], seconds: float) -> float:
+    def _reading(self, after: float = -math.inf) -> Iterator[Branch]:
+        """Return the branches past a rank that are busy, or that something outside the handler may unblock."""
+        yield from (each for each in self.busy() if each.rank > after)
+        own_locks: set[int] = set()
+        for each in self._undecided():
+            if each.rank <= after or self._is_busy(each):
+                continue
+            lock = entering(each.frames) if each.state is State.LIMITED else None
+            if lock is not None and (id(lock) in own_locks or self._is_own(lock, each)):
+                own_locks.add(id(lock))
+            elif (site := each.site) not in self.overdue and site not in self._marks["endless"]:
+                yield each
+
+    def _is_own(self, lock: object, queued: Branch) -> bool:
+        """Return whether a lock or semaphore is a variable of the handler, and another of its branches holds it."""
+        others = (each for each in self._branches.live.values() if entering(each.frames) is not lock)
+        is_held = any(manager is lock for each in others for manager in each.managers)
+        return is_held and any(is_variable(lock, each.frames) for each in queued.lineage)
+
+    def _subject(self, branch: Branch) -> str:
+        """Return what is ignored after a period. A blocked branch gets another period once it continues."""
+        return branch.readers[-1].position if self._is_busy(branch) else branch.site
+
+    def _wait_for(self, branches: Iterator[Branch], seconds: float) -> float:
         if left := self.left(seconds):
-            return left if any(busy) else 0
-        self.overdue.update(each.position for each in busy)
+            return left if any(branches) else 0
+        self.overdue.update(list(map(self._subject, branches)))
         return 0
+
+    def _may_need_background(self, owner: Branch | None) -> bool:
+        """Return whether a branch's record may depend on a background task. If it is queued, the path check applies."""
+        if owner and owner.state is State.IDLE:
+            return not any(each.call and each.name == owner.name for each in self._branches.live.values())
+        return not owner or owner.state in (State.JOINING, State.RACING)
 
     def before_skipping(self, owner: Branch | None) -> float:
         """Return how long an expected record can still arrive. A pass grants the grace only once."""
-        if left := self._wait_for(self.busy(owner), PERIOD_SECONDS):
+        counts_all = self._may_need_background(owner)
+        if counts_all and not self._marks.have_room:
+            if (left := self.left(_SECONDS_WITHOUT_MARKS)) and any(self.busy()):
+                return left
+            counts_all = False
+        busy = (each for each in self.busy() if counts_all or each is owner or not each.is_background)
+        if left := self._wait_for(busy, PERIOD_SECONDS):
             return left
         if self._stuck_at is None and any(self._undecided()):
             self._stuck_at = self._loop.time()
-        return 0 if self._stuck_at is None else self.left(_SHORT_GRACE_SECONDS, self._stuck_at)
+        return 0 if self._stuck_at is None else self.left(_GRACE_SECONDS, self._stuck_at)
 
     def before_delivering(self, call: Call, horizon: float) -> float:
         """Give busy branches as much time before a fresh result as they would have had in an uninterrupted run."""
@@ -94,27 +121,14 @@ class Activity:
             self._lag = self._lag if call.is_added else -math.inf
             return 0
         if call.rank > horizon and (left := self.left(0, ended + self._lag)):
-            reacting = (each for each in self.busy() if each.rank > call.since)
-            if left := min(left, self._wait_for(reacting, self._period)):
+            if left := min(left, self._wait_for(self._reading(call.since), self._period)):
                 return left
         if call.id not in self._marks["added"]:
             self._lag = min(self._lag, self._loop.time() - ended)
         return 0
 
-    def before_suspending(self, owner: Branch | None) -> float:
-        if left := self._wait_for(self.busy(owner), self._period):
-            return left
-        if not (others := list(self._undecided())):
-            return 0
-        queued = [each for each in others if each.state is State.LIMITED]
-        if queued and self._waits_for_other_job(queued[0]) and (left := self._wait_for(iter(queued), self._period)):
-            return left
-        return self.left(_SHORT_GRACE_SECONDS if queued == others else _LONG_GRACE_SECONDS)
-
-    def _waits_for_other_job(self, queued: Branch) -> bool:
-        others = (each for each in self._branches.live.values() if each.call or each not in queued.ancestors)
-        is_held_here = any(may_hold_lock(each.frames) for each in others if each.state is not State.LIMITED)
-        return not is_held_here and any(each.f_code.co_name == "__aenter__" for each in queued.frames)
+    def before_suspending(self) -> float:
+        return self._wait_for(self._reading(), self._period)
 
     @property
     def _period(self) -> float:
@@ -126,10 +140,21 @@ class Activity:
                 "was suspended inside a timeout of asyncio, which can't end a wait; "
                 "use the wait's own timeout, or race it against job.asleep"
             )
-        if positions := self.overdue.intersection(each.position for each in self._branches.outside_calls(*_UNJOINED)):
-            for each in positions:
-                self._marks.add("endless", each)
+        for each in self._branches.outside_calls(*_UNJOINED) if self.overdue else ():
+            if (subject := self._subject(each)) in self.overdue and subject not in self._marks["endless"]:
+                self._marks.add("endless", subject)
+                self._report(each)
+
+    def _report(self, branch: Branch) -> None:
+        reader = branch.readers[-1]
+        task = f'its asyncio task "{reader.name.rpartition(".")[2]}"' if reader.parent else "it"
+        if self._is_busy(branch):
             self._pass.warn(
-                "was suspended while one of its asyncio tasks was still working outside steps; "
+                f"was suspended while {task} was still working outside steps; "
                 "while a wait is pending, do slow work only inside steps"
+            )
+        else:  # This is correct if it waits for another branch.
+            self._pass.lease.log(
+                f"The handler was suspended while {task} was waiting for a lock, queue, event or future. "
+                "Unless it waits for another branch, move that into a step"
             )

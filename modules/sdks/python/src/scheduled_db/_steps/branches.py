@@ -8,12 +8,13 @@ import asyncio
 import sys
 from collections.abc import Callable, Coroutine, Generator, Iterator
 from functools import partial
+from itertools import takewhile
 from types import BuiltinMethodType, FrameType
 from typing import Any
 
 from .calls import Call, running_step
 from .marks import id_of
-from .states import State, frames_of, state_of
+from .states import State, frames_of, managers_of, state_of
 
 # How many loop iterations a result can spend in callbacks between two tasks. Each nested `gather` takes one.
 _CALLBACK_ITERATIONS = 8
@@ -22,7 +23,7 @@ _MAX_ANCESTORS = 100
 _MAX_TIMERS = 16
 _MAX_REMEMBERED_BRANCHES = 2000
 # A longer timer belongs to a watchdog, and not to a read.
-MAX_PAUSE_SECONDS = 15
+_MAX_PAUSE_SECONDS = 15
 
 
 class WaitForLimit:
@@ -139,7 +140,6 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
             self.id, by_id[recorded_id] = recorded_id, self
         for each in self.lineage:
             each.has_calls = True
-            self._branches.calling_names.add(each.name)
             if each.parent and not each.has_ended:
                 each.parent.calling_children.add(each)
 
@@ -149,8 +149,34 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         return all(each.state is State.JOINING for each in self.ancestors)
 
     @property
+    def is_background(self) -> bool:
+        """Whether it has made no call, and nothing joins it or the task that it works for."""
+        if self.has_calls or not self.parent:
+            return False
+        is_awaited = self._watchers or any(each.awaited is self.task for each in self._branches.live.values())
+        return not is_awaited or self.parent.is_background
+
+    @property
     def frames(self) -> list[FrameType]:
         return frames_of(self._coroutine)
+
+    @property
+    def managers(self) -> Iterator[object]:
+        return managers_of(self._coroutine)
+
+    @property
+    def site(self) -> str:
+        """The ID of the `await` at which it is, which all tasks that run the same code share."""
+        return id_of("site", [(each.f_code.co_qualname, each.f_lasti) for each in self.frames])
+
+    @property
+    def readers(self) -> list["Branch"]:
+        """This branch, and the ancestors of whose read it is a part."""
+        joining = (State.JOINING, State.RACING)
+        return [
+            self,
+            *takewhile(lambda each: not (each.call or each.calling_children) and each.state in joining, self.ancestors),
+        ]
 
     @property
     def state(self) -> State:
@@ -163,7 +189,7 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         if not self._state and (frames := self.frames):
             self._state = state_of(frames, self.awaited, self._branches.application, watches=self._watching > 0)
             if self._state is State.IDLE and self._has_new_timer and not self.timeouts:
-                self._state = State.BUSY if self.timer_left < MAX_PAUSE_SECONDS else State.IDLE
+                self._state = State.BUSY if self.timer_left < _MAX_PAUSE_SECONDS else State.IDLE
         return State.BUSY if self._state is State.RACING and not self._watching else self._state or State.BUSY
 
     @property
@@ -247,8 +273,6 @@ class Branches:
         self.root = Branch(self, handler, None)
         self.live: dict[object, Branch] = {}
         self.by_id = {self.root.id: self.root}
-        # The coroutine functions whose tasks have made calls.
-        self.calling_names: set[str] = set()
         self.has_ended = False
         self.current: Branch | None = None
         self.changed = asyncio.Event()

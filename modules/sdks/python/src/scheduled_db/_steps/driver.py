@@ -9,7 +9,7 @@
 4. Only new work and the handler's end have effects, so both are checked for a stored call that they displace
    (`path_check.py`). If this pass's timing may be the cause, it is repeated more strictly, or fails. If not, and the
    execution ends without that call, both calls are logged.
-5. The handler is suspended when only waits are left and no branch is busy. The period bounds each wait for a branch.
+5. The handler is suspended when only waits are left and no branch may be reading. The period bounds each delay.
 """
 
 import asyncio
@@ -114,7 +114,8 @@ class Driver:
             order.record_call(call, branch)
         if self._pass.unhandled:
             # A branch that is still busy with a failure may yet raise it, and one that has raised it didn't catch it.
-            ranks = {each.rank for each in self.activity.busy() if each not in branch.lineage}
+            readers = {reader for each in self.activity.busy() for reader in each.readers}.difference(branch.lineage)
+            ranks = {each.rank for each in readers if each.has_calls or each.rank != each.own_rank}
             raised = [link for error in self._unobserved_errors() for link in chain_of(error)]
             self._pass.handle_failures(
                 call, [each for each in self._pass.unhandled if each.rank in ranks or each.error in raised]
@@ -188,7 +189,7 @@ class Driver:
             return self._unblock(expected, owner)
         if self.working or not self._waits:
             return math.inf
-        return self.activity.before_suspending(owner) or self._suspend()
+        return self.activity.before_suspending() or self._suspend()
 
     def _release(self, *holds: Hold) -> float:
         for place, _, future, branch, record_id in holds:
@@ -214,7 +215,7 @@ class Driver:
             # Siblings that are in no race need not wait for each other's added steps.
             siblings = [each for each in holds if each.branch.parent is running[0].parent and each.branch.call]
             return self._release(siblings[0]) if siblings and running[0].is_joined else _STEP_CHECK_SECONDS
-        if pause := activity.before_skipping(owner if expected.is_call else None):
+        if pause := activity.before_skipping(owner):
             return pause
         if not is_queued and (causes := self._possible_causes(expected, owner, holds)):
             return self._release(*causes)

@@ -12,7 +12,7 @@ ignored. CALL and BRANCH are IDs, and `order.py` defines places.
     void ID                  Later passes need not repeat the call, end or wake.
     instead CALL CALL        The first call was new where the second was expected.
     slow BRANCH              The branch may be reading even if it seems to be blocked.
-    endless ID               A branch was busy at this position for a whole period, so no pass waits for it again.
+    endless ID               A branch spent a whole period at this position or site, so no pass waits there again.
     arguments CALL DIGEST    The step's arguments.
 """
 

@@ -9,7 +9,7 @@ from .branches import Branch, Branches
 from .handler_pass import HandlerPass
 from .marks import id_of
 from .order import Order
-from .states import State, may_call, only_loops
+from .states import State, may_call
 
 # Delayed branches read one after another, which would slow down the replay of a wide fan-out.
 _MAX_DELAYED_SIBLINGS = 8
@@ -73,7 +73,7 @@ class Races:
         return any(each.id in self._marks["rival"] and each.id not in self._marks["end"] for each in branch.lineage)
 
     def _can_compete(self, branch: Branch, parent: Branch) -> bool:
-        return branch.has_calls or (parent.state in (State.RACING, State.IDLE) and not only_loops(branch.frames))
+        return branch.has_calls or parent.state in (State.RACING, State.IDLE)
 
     def _is_contested(self, branch: Branch, parent: Branch) -> bool:
         """Return whether the time of an end can matter. It doesn't within a read, or if all branches are joined."""

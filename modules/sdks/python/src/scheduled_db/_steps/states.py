@@ -1,13 +1,11 @@
 """Estimates from the frames of a suspended coroutine whether it can continue by itself."""
 
-import ast
 import asyncio
-import functools
 import gc
-import inspect
+from collections.abc import Iterator
 from enum import Enum, auto
-from tokenize import TokenError
-from types import AsyncGeneratorType, CodeType, CoroutineType, FrameType, GeneratorType
+from itertools import pairwise
+from types import AsyncGeneratorType, CoroutineType, FrameType, FunctionType, GeneratorType, MethodType
 
 _PRIMITIVES = ("asyncio.locks", "asyncio.queues")
 _RELAYS = ("wait_for", "Event.wait")
@@ -78,46 +76,19 @@ def may_call(frames: list[FrameType]) -> bool:
     return any(_WORK_NAMES.intersection(each.f_code.co_names) for each in frames)
 
 
-def _is_open_loop(node: ast.AST) -> bool:
-    is_counting = isinstance(node, ast.For) and ast.unparse(node.iter).startswith(("count(", "itertools.count("))
-    return is_counting or isinstance(node, ast.While | ast.AsyncFor)
+def entering(frames: list[FrameType]) -> object:
+    """Return the innermost context manager that a coroutine waits to enter, if any."""
+    return next((each.f_locals.get("self") for each in reversed(frames) if each.f_code.co_name == "__aenter__"), None)
 
 
-def only_loops(frames: list[FrameType], *, is_awaited: bool = True) -> bool:
-    """Return whether a coroutine has nothing left but an open-ended loop, like a heartbeat."""
-    for frame in frames:
-        nodes, around = _nodes_of(frame.f_code), _statements_around(frame)
-        is_in_loop = any(map(_is_open_loop, around))
-        # A `try` statement extends over its cleanup.
-        ends = (each.end_lineno or 0 for each in around if _is_open_loop(each) or isinstance(each, ast.Try))
-        end = max(ends) if is_in_loop else frame.f_lineno
-        has_value = is_awaited and any(isinstance(each, ast.Return) and each.value for each in nodes)
-        if has_value or any(isinstance(each, ast.Await) and each.lineno > end for each in nodes):
-            return False
-        if is_in_loop:
-            return True
-    return False
+def managers_of(link: object) -> Iterator[object]:
+    """Return the context managers of a coroutine's open `async with` statements. Missing one only costs time."""
+    while isinstance(link, CoroutineType):
+        for each, following in pairwise([*gc.get_referents(link), None]):
+            if type(each) in (MethodType, FunctionType) and getattr(each, "__name__", "") == "__aexit__":
+                yield getattr(each, "__self__", following)  # From Python 3.14, the method isn't bound.
+        link = link.cr_await
 
 
-def may_hold_lock(frames: list[FrameType]) -> bool:
-    """Return whether a coroutine is inside `async with`, or handles a lock by hand."""
-    return any(
-        {"acquire", "release"}.intersection(frame.f_code.co_names)
-        or any(isinstance(each, ast.AsyncWith) for each in _statements_around(frame))
-        or not _nodes_of(frame.f_code)
-        for frame in frames
-    )
-
-
-@functools.lru_cache(maxsize=256)
-def _nodes_of(code: CodeType) -> list[ast.stmt | ast.Await]:
-    try:
-        lines, first = inspect.getsourcelines(code)
-        tree = ast.parse(("if True:\n" if lines[0][0].isspace() else "\n") + "".join(lines))
-    except (OSError, SyntaxError, TokenError):
-        return []
-    return [each for each in ast.walk(ast.increment_lineno(tree, first - 2)) if isinstance(each, ast.stmt | ast.Await)]
-
-
-def _statements_around(frame: FrameType) -> list[ast.stmt | ast.Await]:
-    return [each for each in _nodes_of(frame.f_code) if each.lineno <= frame.f_lineno <= (each.end_lineno or 0)]
+def is_variable(value: object, frames: list[FrameType]) -> bool:
+    return any(each is value for frame in frames for name, each in frame.f_locals.items() if name != "self")
