@@ -91,6 +91,12 @@ export class Branches {
     return [...this.#combinators].filter(({ isSettled }) => !isSettled);
   }
 
+  /** Whether a branch that may have made a call is still running after its combinator has ended. */
+  get hasLoser(): boolean {
+    const losers = [...this.#combinators].flatMap(({ isSettled, members = [] }) => (isSettled ? [...members] : []));
+    return losers.some(({ parent }) => this.#branches.has(parent?.promise));
+  }
+
   /** Is called just before the promise of a call is created. Returns the call whose result has led to this one. */
   onCall(): Call | undefined {
     if (current !== this) {
@@ -174,6 +180,8 @@ export class Branches {
     if (input.cause && !input.cause.hasSuccessor) {
       input.cause.work = (input.cause.work ?? new Set()).add(input);
     }
+    // An async function that returns a promise can't also be a branch of it.
+    parent.members?.forEach((each) => each.parent === this.#running && this.#removeMember(each));
     // The inputs of a `new Promise` are known once it is awaited. The last link of each chain is a branch.
     parent.owner.#removeMember(parent);
     const inputs = parent === created.at(-1) && !parent.members ? parent.inputs : undefined;
@@ -242,7 +250,9 @@ export class Branches {
       target.hasSuspension ||= this.isUnwinding;
       const last = this.#cause === cause ? undefined : this.#cause;
       // The branch has ended, whatever timers it leaves behind.
-      last?.work?.clear();
+      if (!this.isUnwinding) {
+        last?.work?.clear();
+      }
       this.listener?.onChange(last);
     }
   }

@@ -252,7 +252,7 @@ export class HandlerPass extends PassState {
       this.#suspend(blocked);
     } else {
       const dropped = blocked.find(({ promise }) => promise.isObserved && !promise.isCombined);
-      if (hasReturned && dropped) {
+      if (hasReturned && dropped && !this.host.branches.hasLoser) {
         this.warn(
           'dropped',
           `returned while one of its branches was waiting in ${describe(dropped)}, so that branch is dropped; ` +

@@ -14,21 +14,21 @@ const TIMEOUT_RESERVE = 0.1;
 /** Measures the time since a pass last made a call, finished a step or delivered a result. */
 export class IdleTimer {
   readonly #deadline: number;
-  #activeAt = performance.now();
+  activeAt = performance.now();
   #cancel: (() => void) | undefined;
 
   constructor(private readonly pass: PassState) {
     const { host } = pass;
-    this.#deadline = host.deadline - Math.min(PERIOD_MS, host.deadline - this.#activeAt) * TIMEOUT_RESERVE;
+    this.#deadline = host.deadline - Math.min(PERIOD_MS, host.deadline - this.activeAt) * TIMEOUT_RESERVE;
   }
 
   get elapsedMs(): number {
-    return performance.now() - this.#activeAt;
+    return performance.now() - this.activeAt;
   }
 
   reset(): void {
     this.stop();
-    this.#activeAt = performance.now();
+    this.activeAt = performance.now();
   }
 
   stop(): void {
@@ -38,7 +38,7 @@ export class IdleTimer {
   /** Returns whether the pass has been idle for this long. If not, it gets another turn. */
   hasWaited(ms: number): boolean {
     const { signal } = this.pass.host.job;
-    const leftMs = Math.min(this.#activeAt + ms, this.#deadline) - performance.now();
+    const leftMs = Math.min(this.activeAt + ms, this.#deadline) - performance.now();
     if (leftMs > 0 && signal.aborted) {
       this.pass.fail(signal.reason);
     } else if (leftMs > 0) {

@@ -33,6 +33,8 @@ const LIMITS = {
   awaited: ORDINARY,
   /** ID: the call was queued behind a limiter that has changed the order of calls. */
   queued: ORDINARY,
+  /** ID: the suspension has released the branch that this result had resumed, so it was waiting for another branch. */
+  blocked: ORDINARY,
   /** ID OTHER ORDER FENCE: the period ran out while the result of the call OTHER was waiting for this one. */
   expired: ESSENTIAL,
   /** ID ATTEMPT FENCE: an expired call has arrived after all. Unless ATTEMPT is 0, that attempt must still fail. */
@@ -43,6 +45,8 @@ const LIMITS = {
   late: ESSENTIAL,
   /** ID: the call has waited for a branch in vain. The keys `polling` and `clock` stand for suspensions. */
   idle: ESSENTIAL,
+  /** - MS: the total time for which results were withheld in vain, for branches that earlier passes had left working. */
+  withheld: ESSENTIAL,
 };
 
 type Word = keyof typeof LIMITS;

@@ -1,16 +1,18 @@
+import { HeadStarts } from './head-starts.js';
 import { GRACE_MS, PERIOD_MS } from './idle-timer.js';
 import type { CheckedPass } from './missing-calls.js';
-import { type Call, type Interval, isWorkingAfter } from './pending-call.js';
+import type { Call, Interval } from './pending-call.js';
 import type { RaceGuard } from './race-guard.js';
-import { isWait } from './step-journal.js';
 
 /**
  * Chooses the result that a pass delivers next. Replay has five rules:
  *
  * 1. Results are delivered in the order in which they finished. One is withheld while a call that was pending together with
- *    it is missing, which means that an earlier pass has made it and this one hasn't (`ResultOrder`).
+ *    it is missing, which means that an earlier pass has made it and this one hasn't (`ResultOrder`). The end of a wait is
+ *    also withheld until the working branches have had the time that they would have had in one run (`HeadStarts`).
  * 2. A call that is new or has arrived before its turn may be what the missing calls wait for: it owns a limiter's permit,
- *    or a deployment has added it. After one grace period per pass, results then overtake the missing calls.
+ *    or a deployment has added it. After one grace period per pass, results then overtake the missing calls, unless
+ *    that call is a running step.
  * 3. Only new work and completion have effects. Both wait while a race has ended in a way that no earlier pass confirms. If
  *    the replay then can't finish, the pass is repeated with the winning result deferred (`RaceGuard`).
  * 4. The period bounds every delay. A stored call that expires, arrives after that, or is replaced by new work is reported
@@ -19,11 +21,12 @@ import { isWait } from './step-journal.js';
  *    (`Suspender`).
  */
 export class Pacer {
-  /** The waits that had ended before this pass, and that no earlier pass has received. */
-  #backlog: Call[] = [];
+  readonly #headStarts: HeadStarts;
   #hadGrace = false;
 
-  constructor(private readonly pass: CheckedPass & { races: RaceGuard }) {}
+  constructor(private readonly pass: CheckedPass & { races: RaceGuard }) {
+    this.#headStarts = new HeadStarts(pass);
+  }
 
   /** Returns the finished call to settle now, if any. */
   next(): Call | 'withheld' | undefined {
@@ -39,7 +42,7 @@ export class Pacer {
     const missing = call ? order.missingFor(call) : [];
     if (call && (missing.length === 0 || this.#isSerialized(call, missing))) {
       missing.forEach((each) => this.pass.marks.add('free', order.release(each)));
-      return (call !== finished[0] && !call.promise.isObserved) || this.#awaitsBranch(call) ? 'withheld' : call;
+      return (call !== finished[0] && !call.promise.isObserved) || !this.#headStarts.admit(call) ? 'withheld' : call;
     }
     const overtaking = call && this.#overtaking(call, finished, missing);
     if (overtaking) {
@@ -59,7 +62,7 @@ export class Pacer {
     const { order, working, host, marks } = this.pass;
     const displaced = order.displaced(missing);
     const ready = finished.find((call) => displaced.has(call) && isAddedStep(call));
-    const mayLeadOn = working <= 0 && host.branches.joined.size === 0 && [...displaced].some((each) => each.isRunning);
+    const mayLeadOn = host.branches.joined.size === 0 && [...displaced].some((each) => each.isRunning);
     // Release 1.3 stores no marks, so a limiter can have reordered its calls without a trace.
     const isUnknown = !marks.isSupported || (working !== 0 && !missing[0]?.isMarked);
     const hasEvidence = isUnknown || displaced.size > 0 || missing.every(({ isLoose }) => isLoose);
@@ -91,24 +94,6 @@ export class Pacer {
     const { isSupported, count } = this.pass.host.branches;
     const isAlone = isSupported && count === 1 && queue.pending.size === 1 && promise.isAwaited;
     return isAlone && interval !== undefined && order.wereJoined([interval, ...missing]);
-  }
-
-  /** If several waits have ended while no worker was free, gives the handler the time that was between them. */
-  #awaitsBranch(call: Call): boolean {
-    const { order, idle } = this.pass;
-    const { entry, rank = 0 } = call.interval ?? {};
-    if (!entry?.done || !isWait(entry) || rank <= order.receivedBefore) {
-      return false;
-    }
-    const isUnjoined =
-      !call.promise.isObserved || !this.pass.host.branches.waiting.some(({ isStandard }) => isStandard);
-    const rival = this.#backlog.findLast((each) => !each.hasSuccessor && (isUnjoined || isWorkingAfter(each)));
-    const gapMs = Date.parse(entry.ended_at ?? '') - Date.parse(rival?.interval?.entry?.ended_at ?? '');
-    if (gapMs > 0 && !idle.hasWaitedForBranches(call, gapMs)) {
-      return true;
-    }
-    this.#backlog = [...(gapMs > 0 ? [] : this.#backlog.filter(isWorkingAfter)), call];
-    return false;
   }
 }
 

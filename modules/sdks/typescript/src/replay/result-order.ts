@@ -1,7 +1,7 @@
 import type * as Api from '../api/schemas.js';
 import { idOf } from './marks.js';
 import type { PassState } from './pass-state.js';
-import type { Call, Interval } from './pending-call.js';
+import { type Call, type Interval, isWorkingAfter } from './pending-call.js';
 import { type Entry, isWait, keyOf } from './step-journal.js';
 
 /** Places early events directly after a rank, and before any failure. */
@@ -14,7 +14,7 @@ const EARLY_EVENT_OFFSET = 2 ** -24;
 export class ResultOrder {
   /** The highest rank that the handler has received. */
   received = 0;
-  /** The highest rank to which an earlier pass has had the time to react. */
+  /** The highest rank after which an earlier pass has made a call. */
   receivedBefore = 0;
   /** The calls of earlier passes that this one hasn't made, including those that hold nothing back. */
   readonly unreached = new Set<Interval>();
@@ -51,8 +51,6 @@ export class ResultOrder {
     this.#missing = new Set([...this.unreached].filter(({ id }) => !marks.get('free', id)));
     const orders = new Set(steps.map(({ order = 0 }) => order)).add(0);
     this.#gaps = [...orders].map((order) => order + 1).filter((next) => !orders.has(next) && next <= journal.cursor);
-    const hadTime = (place: string) => marks.number('suspended', place) === (marks.number('late', place) ?? 0);
-    this.receivedBefore = Math.max(this.receivedBefore, ...marks.keys('suspended').filter(hadTime).map(Number));
   }
 
   #add(interval: Interval): Interval {
@@ -93,6 +91,18 @@ export class ResultOrder {
   get isLimited(): boolean {
     const intervals = this.pass.marks.keys('queued').flatMap((id) => this.find(id) ?? []);
     return intervals.some(({ since, rank, call }) => Math.min(since, rank - 1) <= this.received && !call?.settledAt);
+  }
+
+  /** The calls after whose results a branch is working outside steps. */
+  get resumed(): Call[] {
+    return this.#calls.filter(isWorkingAfter);
+  }
+
+  /** Returns whether an event has arrived before this rank, and the handler hasn't waited for it yet. */
+  hasEarlyEvent(rank: number): boolean {
+    const isClaimed = (entry: Entry) => this.#calls.some(({ name }) => name === entry.name);
+    const entries = [...this.pass.journal.entries.values()];
+    return entries.some((entry) => isEarly(entry) && (entry.order ?? rank) < rank && !isClaimed(entry));
   }
 
   /** Records that the handler has made a call. */

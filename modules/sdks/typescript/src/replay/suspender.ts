@@ -2,7 +2,7 @@ import { startTimer } from '../http/timing.js';
 import { GRACE_MS, PERIOD_MS } from './idle-timer.js';
 import { idOf } from './marks.js';
 import type { CheckedPass } from './missing-calls.js';
-import type { Call } from './pending-call.js';
+import { type Call, isWorkingAfter } from './pending-call.js';
 
 const POLL_MS = 10;
 /** The number of consecutive reads from which a branch can be taken for a polling loop. */
@@ -14,6 +14,8 @@ const TEST_CLOCK_BRANCH_MS = 4000;
 export class Suspender {
   /** The number of branches that seemed to be working at the suspension. */
   #working = 0;
+  /** The calls whose results had resumed those branches. */
+  #resumed: Call[] = [];
   /** The calls that the suspension has released, before any that work outside steps has led to. */
   readonly #released: { name: string; use: number }[] = [];
   #hasContinued = false;
@@ -44,6 +46,7 @@ export class Suspender {
       return false;
     }
     this.#working = this.pass.working;
+    this.#resumed = this.#working > 0 ? this.pass.order.resumed : [];
     const isUnsure =
       this.#working !== 0 || (!branches.isSupported && awaited.some(({ promise }) => promise.isCombined));
     const [wasSeen] = marks.get('late', this.#place) ?? [];
@@ -65,6 +68,8 @@ export class Suspender {
     if (this.#released.some((call) => due.includes(order.intervalOf(call)))) {
       this.#released.forEach((call) => marks.add('queued', idOf(call)));
     }
+    const blocked = this.#hasContinued ? [] : this.#resumed.filter((call) => !isWorkingAfter(call));
+    blocked.forEach((call) => marks.add('blocked', idOf(call)));
     // A pass that has a mark is observed from its start.
     const mustObserve = () => branches.isIncomplete && marks.add('late', this.#place, 1, 0);
     const isUnsure = () => branches.pending.work > 0 && !this.isWoken;
