@@ -381,7 +381,8 @@ final class JobEndpointsTest {
             + "\"next\":[{\"scheduled_at\":\"2026-01-02T05:00:00.000Z\","
             + "\"local_time\":\"2026-01-02T00:00:00.000-05:00\"},"
             + "{\"scheduled_at\":\"2026-01-03T05:00:00.000Z\","
-            + "\"local_time\":\"2026-01-03T00:00:00.000-05:00\"}]}",
+            + "\"local_time\":\"2026-01-03T00:00:00.000-05:00\"}],"
+            + "\"retry_summary\":\"5 attempts over 15 seconds\"}",
         server.get("/jobs/b/next?count=2").body());
     assertEquals(
         "{\"slots\":[{\"start\":\"2030-01-01T00:00:00.000Z\",\"end\":\"2030-01-01T00:00:10.000Z\","

@@ -16,7 +16,8 @@ public final class Declarations {
   /// The reason of a job that was created as a marker. It is stored, so it must not change.
   public static final String ALREADY_ENDED = "its schedule had ended before it was created";
 
-  /// Distinguishes generated IDs from names. [IdOrigin] can't, because any change of a job resets it.
+  /// Distinguishes generated IDs from names. [IdOrigin] can't, because any change of a job resets
+  /// it.
   private static final Pattern UUID =
       Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}");
 
