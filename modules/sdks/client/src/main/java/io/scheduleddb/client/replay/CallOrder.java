@@ -186,6 +186,19 @@ final class CallOrder {
     return pass.calls.stream().anyMatch(each -> each.isAdded && each.phase == Phase.ACTIVE);
   }
 
+  /** Returns whether an added step runs. One that may await a stored result gets the period. */
+  boolean awaitsAddedStep(long idle) {
+    return pass.calls(Phase.ACTIVE).stream()
+        .anyMatch(each -> each.isAdded && (idle < PassTimer.PERIOD_MS || !pass.timer.isJoining(each.thread)));
+  }
+
+  /** Returns whether a branch's result would be delivered before one that has finished earlier. */
+  boolean couldOvertake(StepCall call) {
+    return call.isBranch
+        && !(call.isAdded && call.isStep())
+        && awaitedBy(call).anyMatch(each -> each.rank().compareTo(call.rank) < 0);
+  }
+
   /** Returns whether an earlier pass has cancelled a wait. */
   boolean isLoser(StepCall call) {
     return call.isBranch

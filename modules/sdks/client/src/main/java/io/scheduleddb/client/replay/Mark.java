@@ -42,6 +42,8 @@ enum Mark {
   RACED,
   /** NEXT TRIAL ORDER: a trial of that race has left the stored path at this order. */
   TRIED,
+  /** ID: no trial withholds this added step, because the handler didn't continue without it. */
+  NEEDED,
   /** NEXT: the handler waits for several of the rivals, so they aren't in a race. */
   JOINED,
   /** ORDER CALLS LATENESS GRACE: a call followed the suspension at this place. In milliseconds. */

@@ -190,11 +190,19 @@ final class PassGate {
 
   /** Returns a result that is delivered without the missing calls, because it may block them. */
   private Optional<StepCall> outOfTurn(long idle) {
-    List<StepCall> ready = ready().sorted(BY_RANK).toList();
+    boolean isCatchingUp = order.awaitsAddedStep(idle) || branches.isAnyAtWork();
+    List<StepCall> ready =
+        ready().filter(each -> !isCatchingUp || !order.couldOvertake(each)).sorted(BY_RANK).toList();
     if (ready.isEmpty()) {
       return Optional.empty();
     }
     StepCall first = ready.get(0);
+    // An added step has the last rank, but belongs before the results that have waited for it.
+    Optional<StepCall> added =
+        ready.stream().filter(each -> each.isAdded && each.isStep() && order.isOutOfTurn(each)).findFirst();
+    if (added.isPresent()) {
+      return added;
+    }
     if (idle >= PassTimer.GRACE_MS && order.requiredBy(first).findAny().isEmpty()) {
       return Optional.of(first);
     }
@@ -238,7 +246,7 @@ final class PassGate {
       return;
     }
     if (pass.calls.stream().anyMatch(races::withholds)) {
-      if (races.stalled(isOverdue)) {
+      if (!order.awaitsAddedStep(idle) && races.stalled(isOverdue)) {
         repeatPass();
       }
       return;

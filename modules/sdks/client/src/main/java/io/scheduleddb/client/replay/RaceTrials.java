@@ -87,7 +87,7 @@ final class RaceTrials {
   /** Returns whether a trial blocks a call until the handler continues. */
   boolean withholds(StepCall call) {
     Race race = onTrial();
-    if (race == null || !call.isBranch) {
+    if (race == null || !call.isBranch || marks.has(Mark.NEEDED, call.markId())) {
       return false;
     }
     String id = call.markId();
@@ -125,7 +125,13 @@ final class RaceTrials {
                 .allMatch(
                     each -> each.previous == null || !race.rivals.contains(each.previous.markId()));
     if (isStuck || isJoin || race.trial > race.lastTrial()) {
-      marks.add(Mark.JOINED, race.next);
+      // The winner may need only an added step, most likely one that follows its result.
+      pass.calls.stream()
+          .filter(each -> race.trial > JOIN_TRIAL && each.isAdded && each.isStep() && withholds(each))
+          .min(Comparator.comparing(each -> each.previous == null))
+          .ifPresentOrElse(
+              each -> marks.add(Mark.NEEDED, each.markId()),
+              () -> marks.add(Mark.JOINED, race.next));
       return false;
     }
     marks.add(Mark.TRIED, race.next + " " + race.trial + " 0");
@@ -206,7 +212,7 @@ final class RaceTrials {
       return false;
     }
     if (race.rivals.size() > 1
-        || finishers.size() > 1
+        || !race.rivals.containsAll(finishers.values())
         || !delivered.keySet().containsAll(race.rivals)) {
       contested = race;
       noteRace(race.next, race.rivals);
