@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 final class BranchProbe implements Supplier<BranchProbe.Activity> {
   enum Activity {
     WORKING,
-    /** It waits for another thread, which may be a branch or may do its work. */
+    /** It waits for the result of another thread, which may do its work or may be a branch. */
+    AWAITING,
+    /** It waits for a lock, a permit or a queue. */
     BLOCKED,
     ENDED
   }
@@ -38,9 +40,27 @@ final class BranchProbe implements Supplier<BranchProbe.Activity> {
     if (isFinished) {
       return Activity.ENDED;
     }
-    return thread.getState() == Thread.State.BLOCKED || isJoining(stack)
-        ? Activity.BLOCKED
-        : Activity.WORKING;
+    if (!isJoining(stack)) {
+      return thread.getState() == Thread.State.BLOCKED ? Activity.BLOCKED : Activity.WORKING;
+    }
+    boolean awaitsResult =
+        stack.stream()
+            .takeWhile(BranchProbe::isJdk)
+            .map(BranchProbe::nameOf)
+            .anyMatch(each ->
+                each.matches(".*(Future|Executor|ForkJoinTask|CountDownLatch|Thread\\.join).*"));
+    return awaitsResult ? Activity.AWAITING : Activity.BLOCKED;
+  }
+
+  /**
+   * Returns whether the current thread runs a task as {@code invokeAll} submits it. {@code
+   * invokeAny}, a completion service and a completable future wrap theirs differently.
+   */
+  static boolean isPlainTask() {
+    List<String> methods =
+        Stream.of(Thread.currentThread().getStackTrace()).map(BranchProbe::nameOf).toList();
+    return methods.stream().filter("java.util.concurrent.FutureTask.run"::equals).count() == 1
+        && methods.stream().noneMatch(each -> each.contains("CompletableFuture"));
   }
 
   /** Returns whether application code may be waiting for another branch, and not for I/O. */

@@ -68,7 +68,21 @@ final class BusyBranches {
   }
 
   private boolean isWorking(StepCall call) {
-    return call.probe.get() == Activity.WORKING && !pass.marks.has(Mark.ENDLESS, "");
+    return switch (call.probe.get()) {
+      case WORKING -> !pass.marks.has(Mark.ENDLESS, "");
+      case AWAITING -> !pass.marks.has(Mark.DEPENDENT, "") && !pass.cannotRace(call);
+      case BLOCKED, ENDED -> false;
+    };
+  }
+
+  /** Stops waiting for the kinds of work that have outlasted the period. */
+  void expire() {
+    for (Receipt each : receipts.values()) {
+      if (isWorking(each.call)) {
+        pass.marks.add(
+            each.call.probe.get() == Activity.WORKING ? Mark.ENDLESS : Mark.DEPENDENT, "-");
+      }
+    }
   }
 
   boolean isAnyAtWork() {
@@ -100,9 +114,11 @@ final class BusyBranches {
     }
     // These branches would still be ahead in an uninterrupted run.
     long limit = patienceMs(List.of(next));
+    // A branch may await this very result, so only the first pass to receive it waits for that.
+    boolean isFirstReceipt = next.rank.order() > pass.history().horizon;
     return receipts.values().stream()
-        .anyMatch(
-            each -> now - each.at < Math.min(limit, end - each.endedAt) && isWorking(each.call));
+        .filter(each -> now - each.at < Math.min(limit, end - each.endedAt) && isWorking(each.call))
+        .anyMatch(each -> isFirstReceipt || each.call.probe.get() == Activity.WORKING);
   }
 
   /** Returns how long calls wait for a busy branch. The handler's own can't race with it. */

@@ -72,6 +72,10 @@ final class CallGuard {
       order.enter(call, isRetry);
       if (isBranch && !call.isNested) {
         call.probe = pass.timer.probe();
+        call.isInInvokeAll = pass.threads.isIn("invokeAll");
+        if (call.isInInvokeAll && !pass.timer.isPlainTask()) {
+          pass.marks.add(Mark.MIXED, "-");
+        }
       }
       return call;
     }

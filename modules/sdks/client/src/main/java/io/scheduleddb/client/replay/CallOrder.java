@@ -158,6 +158,10 @@ final class CallOrder {
 
   /** Returns whether the first result must be delivered, because waits hold the other permits. */
   boolean mustMakeRoom(StepCall first) {
+    // Without a race, a late call is enough evidence of a limiter.
+    if (pass.cannotRace(first) && marks.has(Mark.LATE, "")) {
+      return true;
+    }
     if (first.isStep()) {
       return isCrowded(first)
           || pass.calls.stream().anyMatch(each -> !each.isStep() && maySuspend(each));
@@ -189,7 +193,8 @@ final class CallOrder {
   /** Returns whether an added step runs. One that may await a stored result gets the period. */
   boolean awaitsAddedStep(long idle) {
     return pass.calls(Phase.ACTIVE).stream()
-        .anyMatch(each -> each.isAdded && (idle < PassTimer.PERIOD_MS || !pass.timer.isJoining(each.thread)));
+        .anyMatch(each ->
+            each.isAdded && (idle < PassTimer.PERIOD_MS || !pass.timer.isJoining(each.thread)));
   }
 
   /** Returns whether a branch's result would be delivered before one that has finished earlier. */

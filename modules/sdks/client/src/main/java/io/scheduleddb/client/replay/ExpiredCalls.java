@@ -68,7 +68,7 @@ final class ExpiredCalls {
     String id = call.markId();
     if (!overtakers.containsKey(id)) {
       return null;
-    } else if (wasQueued(call)) {
+    } else if (wasQueued(call) || pass.cannotRace(overtakers.get(id))) {
       marks.add(Mark.LIMITED, String.valueOf(overtakers.get(id).rank.order()));
       return null;
     }

@@ -48,6 +48,10 @@ enum Mark {
   JOINED,
   /** ORDER CALLS LATENESS GRACE: a call followed the suspension at this place. In milliseconds. */
   LATE,
+  /** A branch has awaited a future for the whole period, so that doesn't count as work. */
+  DEPENDENT,
+  /** A call during {@code invokeAll} came from another kind of task, which may be in a race. */
+  MIXED,
   /** A branch has worked for the whole period, so the pass doesn't wait for busy branches. */
   ENDLESS;
 

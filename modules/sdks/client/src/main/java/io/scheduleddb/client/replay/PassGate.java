@@ -144,8 +144,8 @@ final class PassGate {
     boolean isOverdue =
         (idle >= PassTimer.PERIOD_MS && !order.isAddedStepRunning())
             || (idle >= PassTimer.GRACE_MS && pass.host.isAboutToTimeOut());
-    if (isOverdue && branches.isAnyAtWork()) {
-      pass.marks.add(Mark.ENDLESS, "-");
+    if (isOverdue || idle >= PassTimer.PERIOD_MS) {
+      branches.expire();
     }
     if (startNewWork(idle)) {
       return;
@@ -192,14 +192,19 @@ final class PassGate {
   private Optional<StepCall> outOfTurn(long idle) {
     boolean isCatchingUp = order.awaitsAddedStep(idle) || branches.isAnyAtWork();
     List<StepCall> ready =
-        ready().filter(each -> !isCatchingUp || !order.couldOvertake(each)).sorted(BY_RANK).toList();
+        ready()
+            .filter(each -> !isCatchingUp || !order.couldOvertake(each))
+            .sorted(BY_RANK)
+            .toList();
     if (ready.isEmpty()) {
       return Optional.empty();
     }
     StepCall first = ready.get(0);
     // An added step has the last rank, but belongs before the results that have waited for it.
     Optional<StepCall> added =
-        ready.stream().filter(each -> each.isAdded && each.isStep() && order.isOutOfTurn(each)).findFirst();
+        ready.stream()
+            .filter(each -> each.isAdded && each.isStep() && order.isOutOfTurn(each))
+            .findFirst();
     if (added.isPresent()) {
       return added;
     }

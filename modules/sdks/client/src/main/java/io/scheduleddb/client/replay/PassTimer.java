@@ -32,6 +32,10 @@ class PassTimer {
     return BranchProbe.isJoining(List.of(thread.getStackTrace()));
   }
 
+  boolean isPlainTask() {
+    return BranchProbe.isPlainTask();
+  }
+
   void unpark(Thread thread) {
     LockSupport.unpark(thread);
   }

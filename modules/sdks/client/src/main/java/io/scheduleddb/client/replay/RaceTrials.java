@@ -127,7 +127,8 @@ final class RaceTrials {
     if (isStuck || isJoin || race.trial > race.lastTrial()) {
       // The winner may need only an added step, most likely one that follows its result.
       pass.calls.stream()
-          .filter(each -> race.trial > JOIN_TRIAL && each.isAdded && each.isStep() && withholds(each))
+          .filter(
+              each -> race.trial > JOIN_TRIAL && each.isAdded && each.isStep() && withholds(each))
           .min(Comparator.comparing(each -> each.previous == null))
           .ifPresentOrElse(
               each -> marks.add(Mark.NEEDED, each.markId()),

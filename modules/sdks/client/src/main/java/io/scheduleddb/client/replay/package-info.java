@@ -13,7 +13,7 @@
  *       CallHistory}).
  *   <li>A withheld call may hold a permit that the missing one needs. If it is new or has arrived
  *       before its turn ({@link CallOrder}), or if there is no room for more calls ({@link
- *       BranchLimit}), it continues after a grace period.
+ *       BranchLimit}), it continues after a grace period, once no added step or branch is at work.
  *   <li>Delivering a result has no effect, but new work has. If the handler leaves its stored path
  *       after a possible race, the pass is repeated with each possible winner before that work
  *       starts ({@link RaceTrials}). If stored calls are never reached, the worker warns.

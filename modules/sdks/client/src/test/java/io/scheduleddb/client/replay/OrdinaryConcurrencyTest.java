@@ -129,7 +129,8 @@ class OrdinaryConcurrencyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aBranchCanAwaitAnother(boolean isPooled) throws Exception {
+  void aBranchThatAwaitsAnotherCostsThePeriodOnce(boolean isPooled) throws Exception {
+    maxStallMs += PassTimer.PERIOD_MS;
     assertRunsPromptly(
         3,
         job -> {
@@ -139,6 +140,7 @@ class OrdinaryConcurrencyTest {
               .getFirst()
               .get();
         });
+    assertTrue(execution.leasedMs < maxStallMs + MAX_STALL_MS, execution::toString);
   }
 
   @Test

@@ -20,7 +20,7 @@ final class SimulatedLimiter {
     if (permits-- <= 0) {
       CompletableFuture<Boolean> turn = new CompletableFuture<>();
       waiters.add(turn);
-      threads.get(turn);
+      threads.acquire(turn);
     }
     try {
       return task.call();

@@ -52,6 +52,8 @@ final class SimulatedThreads extends PassTimer {
     private boolean isInterrupted;
     private boolean isPooled;
     private boolean isJoining;
+    private boolean needsPermit;
+    private boolean isPlainTask;
 
     void interrupt() {
       isInterrupted = true;
@@ -162,7 +164,14 @@ final class SimulatedThreads extends PassTimer {
     return () ->
         fiber.result.isDone()
             ? Activity.ENDED
-            : isPoolKnown && !fiber.isJoining ? Activity.WORKING : Activity.BLOCKED;
+            : !isPoolKnown || fiber.needsPermit
+                ? Activity.BLOCKED
+                : fiber.isJoining ? Activity.AWAITING : Activity.WORKING;
+  }
+
+  @Override
+  boolean isPlainTask() {
+    return fibers.get(Thread.currentThread()).isPlainTask;
   }
 
   @Override
@@ -203,6 +212,16 @@ final class SimulatedThreads extends PassTimer {
     yieldFor(random.nextInt(5));
     if (isInterrupted) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  void acquire(CompletableFuture<Boolean> permit) throws Exception {
+    Fiber fiber = fibers.get(Thread.currentThread());
+    fiber.needsPermit = true;
+    try {
+      get(permit);
+    } finally {
+      fiber.needsPermit = false;
     }
   }
 
@@ -249,6 +268,7 @@ final class SimulatedThreads extends PassTimer {
 
   /** Waits for all tasks, and throws if one has failed. */
   String invokeAll(List<Fiber> tasks) throws Exception {
+    tasks.forEach(each -> each.isPlainTask = true);
     try {
       allOf(tasks);
       return tasks.stream().map(each -> each.result.join()).toList().toString();
