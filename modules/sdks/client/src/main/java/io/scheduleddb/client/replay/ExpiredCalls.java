@@ -83,7 +83,9 @@ final class ExpiredCalls {
   }
 
   private boolean wasQueued(StepCall call) {
+    long order = pass.history().rankOf(call.markId()).order();
     return marks.has(Mark.FULL, "")
+        || marks.numbers(Mark.LIMITED, "", 0).anyMatch(limited -> order < limited)
         || receivers.contains(call.thread)
         || pass.timer.millis() - deliveredAt < HANDOVER_MS;
   }

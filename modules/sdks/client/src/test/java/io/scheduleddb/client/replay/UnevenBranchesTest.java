@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,24 +85,43 @@ class UnevenBranchesTest {
     for (int seed = 0; seed < Integer.getInteger("replay.count", 8); seed++) {
       execution = new SimulatedExecution(seed);
       Random random = new Random(new SplittableRandom(seed).nextLong());
-      Code[] items = new Code[permits + 2];
       execution.run(job -> {
-        SimulatedLimiter limiter = new SimulatedLimiter(job.threads(), permits);
-        int millis = random.nextInt(3) == 0 ? 60 : readMs;
-        Arrays.setAll(
-            items,
-            i ->
-                _ ->
-                    job.read(random.nextInt(millis))
-                        + limiter.run(() ->
-                            (permits == 1 ? job.read(millis / 3) : job.step("a" + i, () -> ""))
-                                + job.sleep("z" + i, sleepMs)
-                                + job.step("b" + i)));
+        Code[] items = batch(job, random, permits, readMs, sleepMs);
         return job.threads().invokeAll(job.fork(true, items)) + job.sleep("rest", HOUR);
       });
       assertEquals(List.of(), execution.errors, execution::toString);
-      assertEquals(items.length, execution.effects.size(), execution::toString);
+      assertEquals(permits + 2, execution.effects.size(), execution::toString);
       assertTrue(execution.threads.longestStallMs < 30_000, execution::toString);
     }
+  }
+
+  @Test
+  void aCallThatWasQueuedInOnePassCanBeSlowInTheNext() throws Exception {
+    for (int seed = 0; seed < 30; seed++) {
+      execution = new SimulatedExecution(seed);
+      Random random = new Random(new SplittableRandom(seed).nextLong());
+      execution.run(job -> {
+        job.threads().allOf(job.fork(true, batch(job, random, 2, 5000, 2000)));
+        return job.sleep("rest", HOUR);
+      });
+      assertEquals(List.of(), execution.errors, execution::toString);
+    }
+  }
+
+  private static Code[] batch(
+      SimulatedJob job, Random random, int permits, int readMs, long sleepMs) {
+    Code[] items = new Code[permits + 2];
+    SimulatedLimiter limiter = new SimulatedLimiter(job.threads(), permits);
+    int millis = random.nextInt(3) == 0 ? 60 : readMs;
+    Arrays.setAll(
+        items,
+        i ->
+            _ ->
+                job.read(random.nextInt(millis))
+                    + limiter.run(() ->
+                        (permits == 1 ? job.read(millis / 3) : job.step("a" + i, () -> ""))
+                            + job.sleep("z" + i, sleepMs)
+                            + job.step("b" + i)));
+    return items;
   }
 }
