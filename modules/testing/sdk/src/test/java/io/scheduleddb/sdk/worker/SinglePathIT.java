@@ -25,7 +25,7 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -171,14 +171,19 @@ class SinglePathIT {
     assertEnds(JobStatus.COMPLETED, "ship added");
   }
 
-  private void assertSlowWinnerShips(ExecutorService executor) {
+  private String read() throws InterruptedException {
+    Await.pause(effects.isEmpty() ? READ : Duration.ZERO);
+    return "";
+  }
+
+  private void assertSlowWinnerShips(ExecutorService executor, Callable<String> read) {
     start(job -> {
       var race = new ExecutorCompletionService<String>(executor);
       var _ = race.submit(deadline(job));
       var _ =
           race.submit(() -> {
             String value = event(job, "paid").call();
-            Await.pause(effects.isEmpty() ? READ : Duration.ZERO);
+            read.call();
             return value;
           });
       step(job, race.take().get(), 0);
@@ -191,29 +196,35 @@ class SinglePathIT {
 
   @Test
   void aWinnerThatReadsAfterItsLastCallWinsInAThreadPool() {
-    assertSlowWinnerShips(pool);
+    assertSlowWinnerShips(pool, this::read);
   }
 
   @Test
   void aWinnerThatReadsAfterItsLastCallWinsInAForkJoinPool() {
-    assertSlowWinnerShips(ForkJoinPool.commonPool());
+    assertSlowWinnerShips(ForkJoinPool.commonPool(), this::read);
   }
 
   @Test
-  void aRaceKeepsItsFirstWinnerIfABranchBlocksOnAFuture() {
+  void aWinnerThatReadsOnAnotherThreadWins() {
+    assertSlowWinnerShips(pool, () -> pool.submit(this::read).get());
+  }
+
+  @Test
+  void aRaceKeepsItsFirstWinnerIfABranchBlocksOnAPermit() {
     start(job -> {
       var race = new ExecutorCompletionService<String>(pool);
-      var read = new FutureTask<>(() -> "");
+      var permit = new Semaphore(effects.size());
       var _ = race.submit(deadline(job));
       var _ =
           race.submit(() -> {
             String value = event(job, "paid").call();
-            return effects.isEmpty() ? value + read.get() : value;
+            permit.acquire();
+            return value;
           });
       try {
         step(job, race.take().get(), 0);
       } finally {
-        read.run();
+        permit.release();
       }
       job.sleep("follow-up", DAY.plus(DAY));
     });
