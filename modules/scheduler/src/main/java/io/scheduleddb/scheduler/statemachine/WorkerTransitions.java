@@ -95,6 +95,7 @@ public final class WorkerTransitions {
     ReadyTickets ready = new ReadyTickets(request, context);
     Reservations reservations = Reservations.in(context.writer());
     WriteBudget budget = context.writer().writeBudget();
+    boolean isResumable = request.isResumable();
     long reserved = 0;
     for (int left = allowed; left > 0 && ready.hasNext(left); left--) {
       QueueTicket ticket = ready.next();
@@ -120,8 +121,7 @@ public final class WorkerTransitions {
       }
       boolean hasSteps =
           ResumableHandlers.isMarked(Objects.requireNonNull(ticket.work()).handler())
-              || (request.isResumable()
-                  && StepRecords.stateOf(context.notes(), entry).hasOnlyEvents);
+              || (isResumable && StepRecords.stateOf(context.notes(), entry).hasOnlyEvents);
       // An execution that has been leased before may have kept an earlier payload.
       boolean mayHaveInputs =
           hasSteps

@@ -26,7 +26,8 @@ public final class WriteBuffers {
 
   void flushFor(String statement) {
     if (!buffers.isEmpty()) {
-      flush(byStatement.computeIfAbsent(statement, this::usedBy));
+      List<Buffer> known = byStatement.get(statement);
+      flush(known != null ? known : byStatement.computeIfAbsent(statement, this::usedBy));
     }
   }
 

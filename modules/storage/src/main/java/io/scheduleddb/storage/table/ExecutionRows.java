@@ -61,6 +61,17 @@ public final class ExecutionRows {
     Key(long job, Instant due) {
       this(job, due.toEpochMilli());
     }
+
+    // The generated methods use method handles, which the quick compiler doesn't inline.
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Key key && job == key.job && dueMillis == key.dueMillis;
+    }
+
+    @Override
+    public int hashCode() {
+      return Long.hashCode(31 * job + dueMillis);
+    }
   }
 
   private record Change(Key key, ExecutionRow stored, ExecutionRow changed) {}
