@@ -49,7 +49,10 @@ final class BranchProbe implements Supplier<BranchProbe.Activity> {
             .map(BranchProbe::nameOf)
             .anyMatch(each ->
                 each.matches(".*(Future|Executor|ForkJoinTask|CountDownLatch|Thread\\.join).*"));
-    return awaitsResult ? Activity.AWAITING : Activity.BLOCKED;
+    // The tasks of invokeAll and invokeAny are usually branches, which have their own probes.
+    boolean hasBranches =
+        stack.stream().anyMatch(each -> each.getMethodName().matches("invokeAll|invokeAny"));
+    return awaitsResult && !hasBranches ? Activity.AWAITING : Activity.BLOCKED;
   }
 
   /**
