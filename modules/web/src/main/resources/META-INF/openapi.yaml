@@ -3047,6 +3047,30 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
+  /backup/log:
+    get:
+      tags: [cluster]
+      operationId: getBackupLog
+      summary: Download committed log entries for an archive
+      description: |
+        `scheduled-db backup --follow` polls this route, which needs the permissions of a backup. A response has about
+        1 MiB of entries at most. The node keeps no entries for a reader, so 409 means that they have been compacted, or
+        that the position isn't in this cluster's log. The audit log records each caller once per hour and node.
+      security: [{apiKey: []}]
+      parameters:
+        - {name: after, in: query, description: 'The last entry that the archive has, as `CLUSTER_ID/TERM/INDEX`. Without it, the response has only the current position', schema: {type: string}}
+        - {name: restorable, in: query, description: 'Whether the archive has a base backup and all entries since. Only then does the request reset `scheduled_db_backup_age_seconds`', schema: {type: boolean, default: false}}
+      responses:
+        '200':
+          description: The entries, in the format of an archive's log file
+          content:
+            application/octet-stream: {schema: {type: string, format: binary}}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /admin/tz-impact:
     get:
       tags: [cluster]

@@ -1,5 +1,8 @@
 package io.scheduleddb.consensus;
 
+import io.scheduleddb.consensus.ratis.CommittedLogReader;
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.CallExchange;
@@ -115,6 +118,7 @@ public final class RatisReplicator implements Replicator {
   private final Watchdog watchdog;
   private final NodeTrouble nodeTrouble;
   private final ClusterViews views;
+  private final CommittedLogReader committedLog;
   private final LeaderExchange exchange;
   private final VoterCapacity capacity;
   private final MemberStanding standing;
@@ -203,6 +207,7 @@ public final class RatisReplicator implements Replicator {
     views =
         new ClusterViews(
             options, raft, applier, committed, nodeTrouble, removal, replicaCheck, contact);
+    committedLog = new CommittedLogReader(options, raft);
     exchange = new LeaderExchange(options, routes, link, fenceWindow, this::others);
     announcer = new AddressAnnouncer(options, raft, routes, link, names);
     members =
@@ -431,6 +436,12 @@ public final class RatisReplicator implements Replicator {
   @Override
   public CompletableFuture<Long> reached(long index, Duration timeout) {
     return reads.reached(index, timeout);
+  }
+
+  @Override
+  public LogChunk committedAfter(@Nullable LogPosition after) {
+    return committedLog.read(
+        after, () -> readable(Consistency.LINEARIZABLE).thenApply(_ -> applier.applied()).join());
   }
 
   @Override

@@ -1,5 +1,9 @@
 package io.scheduleddb.link;
 
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.cluster.PeerStatus;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 import io.scheduleddb.api.log.LogPosition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,6 +69,43 @@ public final class BackupClient implements AutoCloseable {
       HttpResponse<byte[]> response = await(exchange, deadline, body, address.toString());
       PeerResponses.body(address.toString(), response);
       return verified(address.toString(), response.headers(), body);
+    } finally {
+      exchange.cancel(true);
+    }
+  }
+
+  /// Returns the committed entries that follow `last`, or the current position if that is null.
+  /// Fails like [#download].
+  ///
+  /// @param restorable whether the caller's archive can be restored up to `last`
+  public LogChunk entries(URI address, @Nullable LogChunk last, boolean restorable) {
+    String query =
+        last == null
+            ? ""
+            : "?after=%s/%d/%d&restorable=%s"
+                .formatted(last.cluster(), last.last().term(), last.last().index(), restorable);
+    return get(address, "/backup/log" + query, options.token(), LogChunk::decode);
+  }
+
+  /// Returns the status of the node at `address`, without sending the token.
+  public PeerStatus status(URI address) {
+    return get(address, "/cluster/self", null, PeerJsonCodec::status);
+  }
+
+  private <T> T get(URI address, String path, @Nullable String token, Function<byte[], T> decode) {
+    // The request's own timeout ends with the headers, so that a hung node is noticed quickly.
+    CompletableFuture<HttpResponse<byte[]>> exchange =
+        client.sendAsync(
+            NodeRequests.get(address, path, token).timeout(options.limits().self()).build(),
+            BodyHandlers.limiting(BodyHandlers.ofByteArray(), LogChunk.MAX_BYTES));
+    String name = address.toString();
+    try {
+      return decode.apply(
+          PeerResponses.body(name, new Deadline(options.limits().silence()).await(exchange, name)));
+    } catch (ExecutionException e) {
+      throw PeerResponses.failure(name, e.getCause() == null ? e : e.getCause());
+    } catch (IllegalArgumentException e) {
+      throw PeerResponses.badResponse(name, "sent an invalid response: " + e.getMessage());
     } finally {
       exchange.cancel(true);
     }

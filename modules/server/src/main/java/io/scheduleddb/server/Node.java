@@ -1,5 +1,6 @@
 package io.scheduleddb.server;
 
+import io.scheduleddb.server.data.TrackedBackups;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.ProblemException;
@@ -93,7 +94,7 @@ final class Node implements AutoCloseable {
   private final MemberClusterService clusterService;
   private final DiskWatch diskWatch;
   private final DiskCapacity disk;
-  private final Snapshots snapshots;
+  private final TrackedBackups snapshots;
   private final ReadinessWatch watch;
   private final ZoneImpactWatch zoneWatch;
   private final PortWatch port;
@@ -150,7 +151,8 @@ final class Node implements AutoCloseable {
             link,
             failStop);
     snapshots =
-        new VerifiedSnapshots(new SqliteSnapshots(store, directory.copies(), clock), verifier);
+        new TrackedBackups(new VerifiedSnapshots(new SqliteSnapshots(store, directory.copies(), clock), verifier), directory.database(), clock);
+    web.telemetry().store().watchBackups(snapshots::ageSeconds, configuration.limits().backupMaxAge());
     diskWatch = DiskWatch.start(directory, new SpaceReclaimer(store, directory.copies()), failStop);
     disk =
         new DiskCapacity(

@@ -23,17 +23,26 @@ final class ProgramHelp {
                       + "               [--output FILE] [settings]",
                   "Back up a running cluster to FILE (default: a new file in the current"
                       + " directory); - is standard output. The default server is the node with"
-                      + " these settings.")),
+                      + " these settings.",
+                  "backup --follow --output DIRECTORY [--keep DURATION]\n"
+                      + "               [--max-size SIZE] [--server URL,...] [options as above]",
+                  "Keep an archive in DIRECTORY: base backups, and committed writes as they arrive."
+                      + " It reaches back 7d by default, and takes at most half of the disk.")),
           new Command(
               "restore",
               "Check a backup, or create a new cluster from it.",
               List.of(
-                  "restore [--paused] FILE [settings]",
-                  "Create a new cluster from a backup on this node, which must have no data yet; -"
-                      + " is standard input. With --paused, no call is made until \"deliveries"
-                      + " resume\".",
-                  "restore --check FILE",
-                  "Check a backup; show what it contains and what a restore would deliver again.")),
+                  "restore [--paused] [--until TIME] [--ran-until TIME]\n"
+                      + "               FILE|DIRECTORY [settings]",
+                  "Create a new cluster from a backup or an archive on this node, which must have"
+                      + " no data yet; - is standard input. With --paused, no call is made until"
+                      + " \"deliveries resume\". --until restores an archive's state at a time such"
+                      + " as 2030-03-05T14:29Z. --ran-until says when the old cluster stopped: what"
+                      + " it may have started becomes unknown instead of running again.",
+                  "restore --check FILE|DIRECTORY [options as above]",
+                  "Check a backup; show what it contains and what a restore would deliver again.",
+                  "restore --output FILE [--until TIME] DIRECTORY",
+                  "Check an archive, and save its state as one backup file.")),
           new Command(
               "audit verify",
               "Verify that the audit log is unmodified.",

@@ -142,26 +142,15 @@ class RestoreTest {
   }
 
   @Test
-  void needsRoomOnTheDisk() {
-    RestorePlan plan = at(MADE, 4711);
-    plan.requireRoom(directory, 1000);
-    CommandFailedException full =
-        assertThrows(
-            CommandFailedException.class,
-            () -> plan.requireRoom(directory, directory.toFile().getUsableSpace()));
-    assertEquals(CommandFailedException.OUTPUT, full.exitCode());
-    assertTrue(String.valueOf(full.getMessage()).contains("MB are free on the disk of DATA_DIR"));
-  }
-
-  @Test
   void reportsTheContentsOfABackup() {
     assertEquals(
         """
         backup of cluster 0198c0de-0000-7000-8000-000000000001 "prod", made by n2 at 2026-06-01T12:00:00Z
         up to term 7, index 4711 of its log; slots of PT10S; schema 1
         jobs: 4, 3 pending, 1 failed
+        state reached: 2026-06-01T12:00:00Z (log entries replayed: 9)
         """,
-        BackupReport.of(backup(4711)));
+        BackupReport.of(backup(4711), backup(4720)));
   }
 
   @Test

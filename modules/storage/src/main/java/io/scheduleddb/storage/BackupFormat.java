@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.storage.image.StagedImage;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogPosition;
@@ -85,6 +86,12 @@ public final class BackupFormat {
     });
   }
 
+  /// Writes a verified backup of `store` to a new file.
+  public static void write(SqliteJobStore store, Path file, BackupLabel label) throws IOException {
+    label(new StagedImage(file, store.copyTo(file)), label);
+    DatabaseFiles.sync(file);
+  }
+
   private static int labelPageNumber(Session session) {
     return Integer.parseInt(session.ask(ROOT_PAGE));
   }
@@ -129,9 +136,9 @@ public final class BackupFormat {
 
   /// Like [#verify], for a backup that a node has just made. If the hash shows that these are the
   /// bytes that the node verified, the rows and indexes aren't verified again.
-  public static void verifyDownload(Path file) {
+  public static Contents verifyDownload(Path file) {
     FileHeader.require(file);
-    DatabaseFiles.inside(file, session -> contents(file, session, false));
+    return DatabaseFiles.inside(file, session -> contents(file, session, false));
   }
 
   private static Contents contents(Path file, Session session, boolean alwaysVerifyRows) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.web;
 
+import io.scheduleddb.web.endpoint.BackupLogEndpoint;
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.endpoint.AuditEndpoints;
 import io.scheduleddb.web.endpoint.BackupEndpoints;
@@ -266,6 +267,7 @@ final class Endpoints {
         Endpoint.cluster("GET", "/cluster/snapshot", ClusterEndpoints::snapshot)
             .needing(Permission.NODE),
         Endpoint.cluster("GET", "/backup", consistency, BackupEndpoints::backup),
+        Endpoint.cluster("GET", "/backup/log", Set.of("after", "restorable"), new BackupLogEndpoint()),
         Endpoint.cluster("GET", "/admin/tz-impact", paged, ZoneEndpoints::look),
         Endpoint.cluster(
             "POST", "/admin/tz-impact/apply", Set.of("cursor", "limit"), ZoneEndpoints::apply),

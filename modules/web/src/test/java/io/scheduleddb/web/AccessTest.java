@@ -396,6 +396,7 @@ final class AccessTest {
     assertEquals(403, get(lead, "/audit"));
     assertEquals(404, get(lead, "/namespaces/billing/audit"));
     assertEquals(403, ask(lead, "GET", "/backup", null).statusCode());
+    assertEquals(403, ask(lead, "GET", "/backup/log", null).statusCode());
     String others = key("{\"name\":\"other\",\"scopes\":[\"read\"]}");
     String id = others.substring("sdb_".length(), others.lastIndexOf('_'));
     assertEquals(404, ask(lead, "DELETE", "/namespaces/billing/keys/" + id, null).statusCode());

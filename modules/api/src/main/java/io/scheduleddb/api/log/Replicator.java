@@ -1,5 +1,8 @@
 package io.scheduleddb.api.log;
 
+import org.jspecify.annotations.Nullable;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -44,6 +47,15 @@ public interface Replicator extends AutoCloseable {
   /// Completes with the applied index once this node has applied the log up to `index`. Fails with
   /// a `ProblemException` of kind `UNAVAILABLE` after `timeout`.
   CompletableFuture<Long> reached(long index, Duration timeout);
+
+  /// Returns the committed entries that follow `after`, as far as they fit into a chunk. Blocks for
+  /// a linearizable read, but delays neither writes nor compaction. Throws a `ProblemException` of
+  /// kind `CONFLICT` if this node's log doesn't continue from there.
+  ///
+  /// @param after null for an empty chunk at the current position
+  default LogChunk committedAfter(@Nullable LogPosition after) {
+    throw new ProblemException(Problem.Kind.NOT_FOUND, "this node keeps no log");
+  }
 
   /// Returns whether this node may start a delivery now. That requires that it is the leader, and
   /// that a majority has confirmed its leadership within the fence window. A new leader waits for

@@ -13,4 +13,9 @@ import java.util.UUID;
 /// @param createdAt the time on that node's clock, in whole milliseconds; the backup includes every
 ///   write acknowledged before it
 public record BackupLabel(
-    UUID cluster, String clusterName, Duration slotGap, String node, Instant createdAt) {}
+    UUID cluster, String clusterName, Duration slotGap, String node, Instant createdAt) {
+  /// Returns the label for this backup after a replay up to `time`.
+  public BackupLabel at(Instant time) {
+    return new BackupLabel(cluster, clusterName, slotGap, node, time);
+  }
+}

@@ -30,6 +30,9 @@ public interface Snapshots {
   /// while another backup is in progress.
   Copy backup(BackupLabel label);
 
+  /// Records that an archive holds everything that this node has applied.
+  default void markArchived() {}
+
   /// A copy of the store. It occupies disk space until it is closed, so close it promptly.
   interface Copy extends AutoCloseable {
     /// Returns the number of bytes of the database file.

@@ -105,6 +105,10 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// Registers a gauge for the number of stored jobs that are affected by an update of the time
     /// zone data.
     default void watchZoneImpact(LongSupplier jobs) {}
+
+    /// Registers the gauges for the age of the last backup and for its limit, which is zero if no
+    /// backup is expected.
+    default void watchBackups(LongSupplier ageSeconds, Duration maxAge) {}
   }
 
   /// Metrics of the link to other nodes.

@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.command;
 
+import io.scheduleddb.api.SizeParser;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
@@ -10,25 +11,17 @@ import java.util.regex.Pattern;
 
 /// Sizes in bytes on the command line and in tables.
 final class ByteSizes {
-  private static final Pattern SIZE = Pattern.compile("([0-9]{1,16}) ?(?:([kKMGT])(i?))?B?");
   private static final String PREFIXES = "KMGT";
 
   private ByteSizes() {}
 
   /// Parses bytes with an optional decimal (`MB`) or binary (`MiB`, `Mi`) unit.
   static long parse(String option, String text) {
-    Matcher size = SIZE.matcher(text);
-    if (size.matches()) {
-      String prefix = size.group(2);
-      int power = prefix == null ? 0 : PREFIXES.indexOf(prefix.toUpperCase(Locale.ROOT)) + 1;
-      BigInteger unit = BigInteger.valueOf("i".equals(size.group(3)) ? 1_024 : 1_000).pow(power);
-      BigInteger bytes = new BigInteger(size.group(1)).multiply(unit);
-      if (bytes.signum() > 0 && bytes.bitLength() < Long.SIZE) {
-        return bytes.longValue();
-      }
+    Long bytes = SizeParser.parse(text);
+    if (bytes == null) {
+      throw CliException.usage(option + ": \"" + text + "\" must be " + SizeParser.SHAPE + ", or none");
     }
-    throw CliException.usage(
-        option + ": \"" + text + "\" must be a positive whole size such as 500MB or 2GiB, or none");
+    return bytes;
   }
 
   /// Formats a field of a response, such as `1.5MiB`; empty if the field is missing.

@@ -98,6 +98,18 @@ public final class EntryCodec {
     }
   }
 
+  /// Returns the time of an entry, without decoding its commands.
+  public static Instant time(byte[] bytes) {
+    ProtoReader in = new ProtoReader(bytes);
+    while (in.next()) {
+      if (in.field() == 2) {
+        return in.time();
+      }
+      in.skip();
+    }
+    return Instant.EPOCH;
+  }
+
   /// Returns the commit index at the time the entry was proposed, or -1 if it isn't recorded.
   public static long committed(ByteString bytes) {
     ProtoReader in = new ProtoReader(bytes.toByteArray());

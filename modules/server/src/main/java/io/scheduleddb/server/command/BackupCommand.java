@@ -1,5 +1,9 @@
 package io.scheduleddb.server.command;
 
+import io.scheduleddb.server.archive.FailoverSource;
+import io.scheduleddb.server.data.ToolSpace;
+import io.scheduleddb.server.process.LoggingSetup;
+import io.scheduleddb.server.archive.Archiver;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.store.StorageException;
@@ -40,6 +44,9 @@ public final class BackupCommand {
   /// How long the download may stall. The timeout is long because the reader of a pipe may pause.
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
+  /// How long an archiver waits for a node before it tries the next.
+  private static final Duration POLL_TIMEOUT = Duration.ofSeconds(3);
+
   private final BackupClient client;
   private final URI node;
 
@@ -53,18 +60,16 @@ public final class BackupCommand {
         CommandArguments.of(
             arguments,
             Set.of(
-                NodeUrl.SERVER, NodeUrl.URL, CommandArguments.KEY_FILE, NodeTrust.CA_FILE, OUTPUT),
-            Set.of());
+                NodeUrl.SERVER, NodeUrl.URL, CommandArguments.KEY_FILE, NodeTrust.CA_FILE, OUTPUT, FollowArguments.KEEP, FollowArguments.MAX_SIZE), Set.of(FollowArguments.FOLLOW));
     words.requireNoObjects();
     Map<String, String> environment = System.getenv();
     Configuration configuration = words.configuration(environment);
-    URI node = NodeUrl.of(words, configuration, environment);
     String output = words.option(OUTPUT);
     LinkOptions.Limits usual = LinkOptions.Limits.DEFAULT;
     LinkOptions.Limits limits =
         new LinkOptions.Limits(
             Duration.ofSeconds(10),
-            usual.self(),
+            POLL_TIMEOUT,
             CREATION_TIMEOUT,
             IDLE_TIMEOUT,
             usual.documentBytes(),
@@ -72,12 +77,21 @@ public final class BackupCommand {
     String token = configuration.operatorToken();
     SSLContext tls = NodeTrust.of(words, configuration, environment);
     try (BackupClient client = new BackupClient(new LinkOptions(token, limits, tls))) {
-      BackupCommand command = new BackupCommand(client, node);
+      if (FollowArguments.follows(words)) {
+        List<URI> servers = NodeUrl.all(words, configuration, environment);
+        LoggingSetup.setUp(
+            new Configuration.Logging(Configuration.Level.INFO, configuration.logging().format()), "", System.err);
+        Archiver.run(FollowArguments.options(words, output, configuration), new FailoverSource(client, servers));
+        return;
+      }
+      BackupCommand command = new BackupCommand(client, NodeUrl.of(words, configuration, environment));
       if (PIPE.equals(output)) {
         command.pipe();
       } else {
-        command.store(Path.of(output == null ? "" : output).toAbsolutePath());
+        command.store(Path.of(output == null ? "" : output).toAbsolutePath(), configuration);
       }
+    } catch (IOException | UncheckedIOException e) {
+      throw new CommandFailedException(CommandFailedException.OUTPUT, "the backup can't be written: " + e);
     }
   }
 
@@ -101,11 +115,12 @@ public final class BackupCommand {
     }
   }
 
-  private void store(Path wanted) {
+  private void store(Path wanted, Configuration configuration) throws IOException {
     boolean named = !Files.isDirectory(wanted);
     Path folder = named ? PartialFile.folder(wanted) : wanted;
     try (PartialFile partial = PartialFile.in(folder)) {
-      BackupClient.Received received = download(partial.channel());
+      ToolSpace space = ToolSpace.of(folder, configuration, "Use --output on another disk, or --output - for a pipe");
+      BackupClient.Received received = download(space.guard(partial.channel()));
       partial.finish();
       try (var _ = new ProgressLine("Verifying the backup")) {
         BackupFormat.verifyDownload(partial.file());
@@ -117,9 +132,6 @@ public final class BackupCommand {
       throw new CommandFailedException(
           CommandFailedException.BAD_DATA,
           "the backup failed verification: " + String.valueOf(e.getMessage()));
-    } catch (IOException e) {
-      throw new CommandFailedException(
-          CommandFailedException.OUTPUT, "the backup can't be written: " + e);
     }
   }
 

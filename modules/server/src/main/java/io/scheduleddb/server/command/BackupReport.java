@@ -9,11 +9,14 @@ import java.util.stream.Stream;
 public final class BackupReport {
   private BackupReport() {}
 
-  public static String of(BackupFormat.Contents contents) {
+  /// @param restored the state after the replay, if there was one
+  public static String of(BackupFormat.Contents contents, BackupFormat.Contents restored) {
+    long replayed = restored.position().index() - contents.position().index();
     return """
     backup of cluster %s "%s", made by %s at %s
     up to term %d, index %d of its log; slots of %s; schema %d
     jobs: %s
+    state reached: %s%s
     """
         .formatted(
             contents.label().cluster(),
@@ -24,7 +27,7 @@ public final class BackupReport {
             contents.position().index(),
             contents.label().slotGap(),
             contents.schema(),
-            jobs(contents));
+            jobs(restored), restored.label().createdAt(), replayed == 0 ? "" : " (log entries replayed: " + replayed + ")");
   }
 
   private static String jobs(BackupFormat.Contents contents) {

@@ -31,6 +31,15 @@ public final class NodeUrl {
     return named ? of(words, configuration) : url(server.strip());
   }
 
+  /// Like [#of(CommandArguments, Configuration, Map)], but accepts several URLs with commas.
+  static List<URI> all(CommandArguments words, Configuration configuration, Map<String, String> environment) {
+    String variable = environment.getOrDefault(URL_VARIABLE, "");
+    String given = words.options().getOrDefault(SERVER, words.options().getOrDefault(URL, variable));
+    return given.contains(",")
+        ? Stream.of(given.split(",", -1)).map(String::strip).map(NodeUrl::url).toList()
+        : List.of(of(words, configuration, environment));
+  }
+
   /// Returns the URL in `words`, or otherwise the URL of the node that `configuration` describes.
   public static URI of(CommandArguments words, Configuration configuration) {
     String given = words.has(SERVER) ? words.option(SERVER) : words.option(URL);

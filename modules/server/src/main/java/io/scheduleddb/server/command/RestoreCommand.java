@@ -1,5 +1,10 @@
 package io.scheduleddb.server.command;
 
+import java.time.Instant;
+import io.scheduleddb.server.data.ToolSpace;
+import io.scheduleddb.api.Invariant;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.store.StorageException;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -33,26 +38,21 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/// `scheduled-db restore FILE`: creates a new single-node cluster from a backup, in an empty data
-/// directory. `-` reads the backup from standard input, with or without `--check`.
+/// `scheduled-db restore`: creates a new single-node cluster from a backup or an archive, in an
+/// empty data directory.
 ///
 /// The directory is marked while the restore is in progress, so that no node starts on it. After a
 /// crash, running the command again starts over.
 public final class RestoreCommand {
-  private static final String CHECK = "--check";
-  private static final String PAUSED = "--paused";
-  private static final String PIPE = "-";
+  private static final String FAILED = "the restore failed; run it again: ";
 
+  private final RestoreArguments arguments;
   private final ModuleOptionsFactory options;
   private final ProcessHalt failStop;
-  private final boolean paused;
-  private final ProgressLine progress;
 
-  private RestoreCommand(
-      ModuleOptionsFactory options, ProcessHalt failStop, boolean paused, ProgressLine progress) {
-    this.progress = progress;
-    this.options = options;
-    this.paused = paused;
+  private RestoreCommand(RestoreArguments arguments, String version, ProcessHalt failStop) {
+    this.arguments = arguments;
+    this.options = new ModuleOptionsFactory(Configuration.of(new SettingSource(arguments.settings(), System.getenv())), version);
     this.failStop = failStop;
   }
 
@@ -62,52 +62,27 @@ public final class RestoreCommand {
   ///   backup
   /// @throws CommandFailedException if the file isn't a valid backup or can't be written to the
   ///   directory
-  public static String run(List<String> arguments, String version, ProcessHalt failStop) {
-    CommandArguments words = CommandArguments.of(arguments, Set.of(), Set.of(CHECK, PAUSED));
-    if (words.objects().size() != 1) {
-      throw new InvalidSettingException("restore takes one FILE, or - for standard input");
-    }
+  public static String run(List<String> words, String version, ProcessHalt failStop) {
+    RestoreArguments arguments = RestoreArguments.of(words, Instant.now());
     try (ProgressLine progress = new ProgressLine("Reading and verifying the backup")) {
-      return run(words, version, failStop, progress);
+      return arguments.checks()
+          ? RestoreCheck.run(arguments, version, progress)
+          : new RestoreCommand(arguments, version, failStop).restore(progress);
+    } catch (IOException | UncheckedIOException e) {
+      throw failure(arguments.checks() ? "the check failed: " : FAILED, e);
     }
   }
 
-  private static String run(
-      CommandArguments words, String version, ProcessHalt failStop, ProgressLine progress) {
-    String file = words.objects().getFirst();
-    SettingSource settings = new SettingSource(words.settings(), System.getenv());
-    if (words.has(CHECK)) {
-      // The check migrates a copy of an old backup, which logs its progress.
-      LoggingSetup.setUp(
-          new Configuration.Logging(Configuration.Level.INFO, Configuration.Format.TEXT),
-          "",
-          progress.erasing(System.err));
-      return file.equals(PIPE) ? checkPipe(settings) : check(Path.of(file), settings);
-    }
-    Configuration configuration = Configuration.of(settings);
-    LoggingSetup.setUp(configuration.logging(), configuration.node(), progress.erasing(System.out));
-    RestoreCommand command =
-        new RestoreCommand(
-            new ModuleOptionsFactory(configuration, version),
-            failStop,
-            words.has(PAUSED),
-            progress);
-    try {
-      return file.equals(PIPE) ? command.fromPipe() : command.fromFile(Path.of(file));
-    } catch (IOException e) {
-      throw failure(e);
-    }
-  }
-
-  private static CommandFailedException failure(IOException cause) {
+  private static CommandFailedException failure(String prefix, Exception cause) {
+    // The message of a file system's exception can be just a path.
     return new CommandFailedException(
-        CommandFailedException.OUTPUT, "the restore failed; run it again: " + cause);
+        CommandFailedException.OUTPUT, prefix + (cause instanceof FileSystemException ? cause : cause.getMessage()));
   }
 
   /// Drains standard input after a rejected restore. Some senders block until their data is
   /// consumed, and `kubectl exec` would block forever.
   public static void readToTheEnd(List<String> arguments) {
-    if (arguments.contains(PIPE)) {
+    if (arguments.contains(RestoreArguments.PIPE)) {
       try {
         System.in.transferTo(OutputStream.nullOutputStream());
       } catch (IOException e) {
@@ -116,110 +91,41 @@ public final class RestoreCommand {
     }
   }
 
-  private static String check(Path file, SettingSource settings) {
-    BackupFormat.Contents contents = verify(file);
-    return BackupReport.of(contents)
-        + ForecastReport.ofFile(file, contents, temporaryFolder(settings));
-  }
-
-  /// Returns the system's temporary directory if it is writable, otherwise the data directory,
-  /// which may be the only writable directory in a container.
-  private static Path temporaryFolder(SettingSource settings) {
-    Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-    return Files.isWritable(temporary) ? temporary : Configuration.of(settings).dataDirectory();
-  }
-
-  private static String checkPipe(SettingSource settings) {
-    Path folder = temporaryFolder(settings);
-    try (PartialFile partial = PartialFile.in(folder)) {
-      System.in.transferTo(Channels.newOutputStream(partial.channel()));
-      return check(partial.file(), settings);
-    } catch (IOException e) {
-      throw new CommandFailedException(
-          CommandFailedException.OUTPUT,
-          "can't write a temporary copy of the backup to " + folder + ": " + e);
-    }
-  }
-
-  private static BackupFormat.Contents verify(Path file) {
-    try {
-      return BackupFormat.verify(file);
-    } catch (StorageException e) {
-      throw new CommandFailedException(
-          CommandFailedException.BAD_DATA, String.valueOf(e.getMessage()));
-    }
-  }
-
-  private String fromFile(Path file) throws IOException {
-    RestorePlan plan = new RestorePlan(options.configuration(), verify(file), Clock.systemUTC());
-    RestoreMark.Staging staging =
-        staged -> {
-          plan.requireRoom(options.configuration().dataDirectory(), Files.size(file));
-          progress.show("Copying the backup", "");
-          Files.copy(file, staged);
-        };
-    try (DataDirectory directory = open(staging)) {
-      return restore(directory, plan);
-    }
-  }
-
-  private String fromPipe() throws IOException {
-    CompletableFuture<RestorePlan> planned = new CompletableFuture<>();
-    RestoreMark.Staging staging =
-        staged -> {
-          Files.copy(System.in, staged);
-          var plan = new RestorePlan(options.configuration(), verify(staged), Clock.systemUTC());
-          plan.requireSpareRoom(options.configuration().dataDirectory(), Files.size(staged));
-          planned.complete(plan);
-        };
-    try (DataDirectory directory = open(staging)) {
-      return restore(directory, planned.resultNow());
-    }
-  }
-
-  private DataDirectory open(RestoreMark.Staging staging) {
-    return DataDirectory.forRestore(
-        options.configuration(),
-        staged -> {
+  private String restore(ProgressLine progress) throws IOException {
+    Configuration configuration = options.configuration();
+    LoggingSetup.setUp(configuration.logging(), configuration.node(), progress.erasing(System.out));
+    RestoreStaging staging = new RestoreStaging(arguments, _ -> options, progress);
+    CompletableFuture<RestoreStaging.Result> staged = new CompletableFuture<>();
+    RestoreMark.Staging stage =
+        file -> {
           try {
-            staging.stage(staged);
+            staged.complete(staging.stage(file, ToolSpace.ofLocked(configuration.dataDirectory())));
           } catch (IOException e) {
-            throw failure(e);
+            throw failure(FAILED, e);
           }
-        });
+        };
+    try (DataDirectory directory = DataDirectory.forRestore(configuration, stage)) {
+      RestoreStaging.Result result = staged.resultNow();
+      return result.report()
+          + install(directory, result)
+          + (arguments.paused() || result.paused()
+              ? "Deliveries are paused until you run: scheduled-db deliveries resume\n"
+              : "Deliveries start once the node is ready; restore --paused would hold them back.\n");
+    }
   }
 
-  private String restore(DataDirectory directory, RestorePlan plan) throws IOException {
-    progress.show("Restoring the jobs", "");
+  private String install(DataDirectory directory, RestoreStaging.Result staged) throws IOException {
     directory.mark().install(directory.database());
-    BackupFormat.unlabel(directory.database());
-    long unknown;
-    RestoreForecast forecast;
     UUID cluster = UUID.randomUUID();
     Peer self =
-        options.self(
-            directory.peer(),
-            RaftPort.of(options.configuration(), directory),
-            options.configuration().http().port());
+        options.self(directory.peer(), RaftPort.of(options.configuration(), directory), options.configuration().http().port());
     try (SqliteJobStore store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.database()), failStop, Telemetry.Store.NONE)) {
-      forecast = RestoreForecast.of(store, plan.contents().label().slotGap(), plan.now());
-      BackupRestorer restorer =
-          new BackupRestorer(options.scheduler(), store, plan.first(), plan.now());
-      unknown = restorer.run();
-      if (paused) {
-        restorer.pauseDeliveries();
-      }
+        SqliteJobStore.open(StorageOptions.of(directory.database()), failStop, Telemetry.Store.NONE)) {
+      Invariant.check(store.applied().equals(staged.position()), "the staged store ends at", store.applied());
       SeededLog.make(directory.raft(), cluster, self, store.checkpoint());
     }
     directory.standing().store(MembershipState.alone(cluster));
     directory.mark().end();
-    return BackupReport.of(plan.contents())
-        + ForecastReport.of(forecast)
-        + plan.report(self, cluster, unknown)
-        + (paused || forecast.isPaused()
-            ? "Deliveries are paused until you run: scheduled-db deliveries resume\n"
-            : "Deliveries start once the node is ready; restore --paused would hold them back.\n");
+    return staged.plan().report(self, cluster, staged.unknown());
   }
 }

@@ -1,5 +1,8 @@
 package io.scheduleddb.server.command;
 
+import java.util.List;
+import java.util.Collections;
+import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.server.config.Configuration;
@@ -28,36 +31,31 @@ public final class RestorePlan {
   /// How far this machine's clock may lag behind the clock of the node that made the backup.
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
-  /// A restore needs extra space of one eighth of the backup's size, because the changes that it
-  /// makes are also written to the write-ahead log.
-  private static final int SPARE_PART = 8;
-
-  private static final long SPARE_BYTES = 16 << 20;
-
   private final BackupFormat.Contents contents;
   private final Instant now;
 
   /// @throws InvalidSettingException if the settings or the clock conflict with the backup
   public RestorePlan(Configuration configuration, BackupFormat.Contents contents, Clock clock) {
     this.contents = contents;
-    Duration gap = contents.label().slotGap();
+    Instant machine = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    validate(configuration, contents.label(), machine);
+    now = Collections.max(List.of(machine, contents.label().createdAt()));
+  }
+
+  /// @throws InvalidSettingException if the settings or the machine's time conflict with the backup
+  static void validate(Configuration configuration, BackupLabel label, Instant machine) {
+    Duration gap = label.slotGap();
     if (!gap.equals(configuration.slotGap())) {
       throw new InvalidSettingException(
           "%s (%s): \"%s\", but the backup was made with \"%s\", which can't be changed"
               .formatted(Setting.SLOT_GAP, Setting.SLOT_GAP.flag(), configuration.slotGap(), gap));
     }
-    Instant machine = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    Instant made = contents.label().createdAt();
+    Instant made = label.createdAt();
     if (machine.plus(MAX_CLOCK_SKEW).isBefore(made)) {
       throw new InvalidSettingException(
           "this machine's time is %s, but the backup was made at %s: correct the clock"
               .formatted(machine, made));
     }
-    now = machine.isBefore(made) ? made : machine;
-  }
-
-  BackupFormat.Contents contents() {
-    return contents;
   }
 
   /// Returns the time at which the old cluster is assumed to have stopped. The old cluster can't
@@ -76,26 +74,6 @@ public final class RestorePlan {
   static LogPosition first(LogPosition last, Instant now) {
     long micros = ChronoUnit.MICROS.between(Instant.EPOCH, now);
     return new LogPosition(last.term() + 1, Math.max(last.index() + 1, micros));
-  }
-
-  /// @throws CommandFailedException if the disk has too little free space
-  public void requireRoom(Path directory, long bytes) {
-    requireFree(directory, bytes + bytes / SPARE_PART + SPARE_BYTES);
-  }
-
-  /// Like [#requireRoom], for a backup that is already on that disk.
-  void requireSpareRoom(Path directory, long bytes) {
-    requireFree(directory, bytes / SPARE_PART + SPARE_BYTES);
-  }
-
-  private static void requireFree(Path directory, long needed) {
-    long free = directory.toFile().getUsableSpace();
-    if (free < needed) {
-      throw new CommandFailedException(
-          CommandFailedException.OUTPUT,
-          "only %d MB are free on the disk of DATA_DIR %s, but the restore needs %d MB"
-              .formatted(free >> 20, directory, needed >> 20));
-    }
   }
 
   /// Returns the result of the restore, for the operator.

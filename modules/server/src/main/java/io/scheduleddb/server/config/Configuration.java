@@ -107,6 +107,7 @@ public record Configuration(
       int gossipPort) {}
 
   /// @param storage the disk usage at which new jobs are refused
+  /// @param backupMaxAge zero if no backup is expected
   /// @param attempts the maximum attempts for jobs without retry settings, or null for the default
   ///   retry policy
   /// @param shutdown how long a shutdown waits for in-flight calls
@@ -121,6 +122,7 @@ public record Configuration(
       EarlyPurge earlyPurge,
       AuditSummaries auditSummaries,
       Duration auditRetention,
+      Duration backupMaxAge,
       @Nullable Integer attempts,
       Duration attemptTimeout,
       Duration shutdown) {}
@@ -291,6 +293,7 @@ public record Configuration(
             Duration.ofHours(720),
             Duration.ofMinutes(1),
             Duration.ofDays(3660)),
+        settings.duration(Setting.BACKUP_MAX_AGE, Duration.ZERO, Duration.ZERO, Duration.ofDays(366)),
         settings.get(Setting.MAX_EXECUTION_ATTEMPTS) == null
             ? null
             : (int) settings.number(Setting.MAX_EXECUTION_ATTEMPTS, 5, 1, 100),

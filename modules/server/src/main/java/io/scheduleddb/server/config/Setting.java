@@ -135,6 +135,7 @@ public enum Setting {
       "purge the least valuable history when space runs short: all, on, off or auto; default auto,"
           + " which is all for a new cluster, and keeps the behavior of an upgraded one"),
   AUDIT_RETENTION("how long the audit log is kept; default 720h"),
+  BACKUP_MAX_AGE("the age from which the last backup is overdue; default: no backup is expected"),
   AUDIT_SUMMARIES(
       "summarize creates with generated IDs once the audit log is large: all, on, off or auto, or"
           + " extended to include events and changes of existing jobs; default auto,"

@@ -302,7 +302,7 @@ public final class DataDirectory implements AutoCloseable {
     return database(path);
   }
 
-  private static Path database(Path path) {
+  static Path database(Path path) {
     return path.resolve("state").resolve("scheduled.db");
   }
 

@@ -26,7 +26,7 @@ public final class DiskCapacity implements Capacity {
   /// second. With a limit of 80%, they are 70% and 68% of the disk.
   private static final double PRESSURE_BEGINS = 0.875;
 
-  private static final double PRESSURE_ENDS = 0.85;
+  static final double PRESSURE_ENDS = 0.85;
 
   /// The Raft log and SQLite's write-ahead log can't reuse the store's free pages, so the file
   /// system itself must have this much free space.

@@ -1,5 +1,6 @@
 package io.scheduleddb.server.data;
 
+import java.util.UUID;
 import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.server.process.CommandFailedException;
 import java.io.IOException;
@@ -24,7 +25,7 @@ public record PartialFile(Path file, FileChannel channel) implements AutoCloseab
       throw new CommandFailedException(
           CommandFailedException.OUTPUT, "no such directory: " + folder);
     }
-    Path file = folder.resolve(".scheduled-db-" + ProcessHandle.current().pid() + ".partial");
+    Path file = folder.resolve(".scheduled-db-" + UUID.randomUUID() + ".partial");
     return new PartialFile(file, PlatformFiles.createPrivateFile(file));
   }
 

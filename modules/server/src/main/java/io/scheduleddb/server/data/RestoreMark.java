@@ -1,5 +1,6 @@
 package io.scheduleddb.server.data;
 
+import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.server.config.InvalidSettingException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,6 +92,8 @@ public record RestoreMark(Path directory) {
   public void install(Path database) throws IOException {
     Files.createDirectories(PartialFile.folder(database));
     Files.move(staged(), database);
+    PlatformFiles.syncFile(database);
+    PlatformFiles.syncDirectory(PartialFile.folder(database));
     DataDirectory.delete(directory.resolve(STAGING));
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Repeatedly kills the leader under load.
+/// Repeatedly kills the leader under load, while an archiver follows the log.
 @Timeout(7200)
 class LeaderLossIT {
   private static final Duration BETWEEN = Duration.ofSeconds(4);
@@ -36,18 +36,21 @@ class LeaderLossIT {
     int kills = Clusters.soak("kills", 1);
     try (ServerCluster cluster = Clusters.forLoad(folder, 3)) {
       cluster.nodes().forEach(node -> node.set("LOG_FORMAT", "json"));
-      cluster.form(WAIT_TIMEOUT);
-      try (Trial trial = Clusters.trial(cluster)) {
+      try (RunningArchiver archiver = new RunningArchiver(folder, cluster.form(WAIT_TIMEOUT));
+          Trial trial = Clusters.trial(cluster)) {
+        archiver.awaitBase();
         for (int round = 0; round < kills; round++) {
           cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
           Await.pause(BETWEEN);
           ServerProcess leader = trial.harmLeader(Fault.Kind.KILL, node -> node::kill);
           cluster.awaitAgreed(WAIT_TIMEOUT, cluster.others(leader));
           Await.pause(BETWEEN);
+          RunningArchiver.awaitServedBy(cluster.others(leader));
           leader.start();
         }
         cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
         assertShort(Clusters.assertGuaranteesHeld(trial).gaps(), kills);
+        archiver.assertReplaysToTheDigestOf(cluster.nodes());
       }
       assertLeaderChangesAreLogged(cluster, kills);
     }

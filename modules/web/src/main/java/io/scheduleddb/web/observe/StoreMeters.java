@@ -17,6 +17,8 @@ final class StoreMeters implements Telemetry.Store {
   private final Timer checkpoints;
   private volatile LongSupplier quarantineBytes = () -> 0;
   private volatile LongSupplier zoneImpactJobs = () -> 0;
+  private volatile LongSupplier backupAgeSeconds = () -> System.currentTimeMillis() / 1_000;
+  private volatile Duration backupMaxAge = Duration.ZERO;
 
   StoreMeters(MeterFactory meterFactory) {
     commits =
@@ -41,6 +43,14 @@ final class StoreMeters implements Telemetry.Store {
         "scheduled_db_time_zone_affected_jobs",
         "Jobs that need rescheduling after a time zone data update",
         () -> zoneImpactJobs.getAsLong());
+    meterFactory.gauge(
+        "scheduled_db_backup_age_seconds",
+        "Time since this node last served a backup or an up-to-date archiver",
+        () -> backupAgeSeconds.getAsLong());
+    meterFactory.gauge(
+        "scheduled_db_backup_max_age_seconds",
+        "BACKUP_MAX_AGE, or 0 if no backup is expected",
+        () -> backupMaxAge.toSeconds());
   }
 
   @Override
@@ -61,5 +71,11 @@ final class StoreMeters implements Telemetry.Store {
   @Override
   public void watchZoneImpact(LongSupplier jobs) {
     zoneImpactJobs = jobs;
+  }
+
+  @Override
+  public void watchBackups(LongSupplier ageSeconds, Duration maxAge) {
+    backupAgeSeconds = ageSeconds;
+    backupMaxAge = maxAge;
   }
 }

@@ -123,6 +123,11 @@ public final class ServerProcess implements AutoCloseable {
     return awaitEnd(launch(builder(arguments)), timeout, arguments);
   }
 
+  /// Like [#run], but doesn't wait. The caller must end the process.
+  public Process spawn(Path log, String... arguments) {
+    return launch(builder(arguments).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
+  }
+
   /// Like [#run], with `in` as standard input and `out` as standard output.
   public int pipe(Duration timeout, Path in, Path out, String... arguments)
       throws InterruptedException {

@@ -1,0 +1,10 @@
+package io.scheduleddb.server.archive;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import io.scheduleddb.server.data.ToolSpace;
+/// Where an archive is, and how much it keeps.
+///
+/// @param keep how far back a restore can go
+/// @param maxBytes the size that the archive exceeds only to keep its last chains
+public record ArchiveOptions(Path folder, Duration keep, long maxBytes, ToolSpace space) {}

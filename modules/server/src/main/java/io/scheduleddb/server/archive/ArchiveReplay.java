@@ -1,0 +1,100 @@
+package io.scheduleddb.server.archive;
+
+import java.util.List;
+import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.log.LogChunk;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.api.store.JobStore;
+import java.util.Objects;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
+import java.util.function.IntConsumer;
+import java.time.Instant;
+import java.nio.file.Path;
+import io.scheduleddb.consensus.ArchivedEntries;
+import java.util.ArrayList;
+import io.scheduleddb.api.codec.UnreadableMessageException;
+/// Applies an archive's log to a copy of its base. The state machine has no dispatcher, so nothing
+/// is delivered.
+public final class ArchiveReplay {
+  /// The limits of a transaction, which bound the memory of decoded commands and their replies.
+  private static final int TRANSACTION_COMMANDS = 512;
+
+  private static final int TRANSACTION_BYTES = 256 << 10;
+
+  private final LogChain chain;
+  private final Instant until;
+
+  /// Verifies all files that the replay needs.
+  ///
+  /// @param until null for the latest state
+  /// @throws io.scheduleddb.server.process.CommandFailedException if the archive lacks that state
+  public ArchiveReplay(Path folder, @Nullable Instant until, Consumer<String> warnings) {
+    this.until = Objects.requireNonNullElse(until, Instant.MAX);
+    chain = ChainSelector.select(folder, this.until, warnings);
+  }
+
+  public Path base() {
+    return chain.base().path();
+  }
+
+  /// Returns the time of the state that the replay gives.
+  public Instant time() {
+    return chain.reached().isAfter(until) ? until : chain.reached();
+  }
+
+  /// @param store a store with the content of [#base]
+  /// @param progress receives the percentage that is done, before each file
+  public void applyTo(JobStore store, SchedulerOptions options, IntConsumer progress) {
+    long first = chain.base().last();
+    Instant usable = chain.base().time();
+    for (ArchiveFile file : chain.files()) {
+      progress.accept((int) (100 * (store.applied().index() - first) / (chain.lastIndex() - first)));
+      try {
+        if (!apply(file.readLog(chain.contents().label().cluster()), store, options)) {
+          return;
+        }
+      } catch (UnusableFileException | UnreadableMessageException e) {
+        throw ChainSelector.badData(
+            "%s can't be replayed: %s. The latest usable time is %s"
+                .formatted(file.path(), e.getMessage(), usable));
+      }
+      usable = file.time().isAfter(usable) ? file.time() : usable;
+    }
+  }
+
+  /// Returns false if the chunk has an entry that is later than `until`.
+  private boolean apply(LogChunk chunk, JobStore store, SchedulerOptions options) {
+    // A state machine collects messages for its dispatcher, so it must be short-lived.
+    StateMachine stateMachine = SchedulerStateMachine.alone(options, store);
+    while (store.applied().index() < chunk.last().index()) {
+      List<LogEntry> entries = transaction(chunk, store.applied().index() + 1);
+      if (entries.isEmpty()) {
+        return false;
+      }
+      stateMachine.apply(entries);
+    }
+    return true;
+  }
+
+  private List<LogEntry> transaction(LogChunk chunk, long first) {
+    List<LogEntry> entries = new ArrayList<>();
+    int commands = 0;
+    int bytes = 0;
+    for (long index = first;
+        index <= chunk.last().index() && commands < TRANSACTION_COMMANDS && bytes < TRANSACTION_BYTES;
+        index++) {
+      LogChunk.Entry encoded = chunk.entries().get((int) (index - chunk.after().index() - 1));
+      LogEntry entry = ArchivedEntries.decode(index, encoded);
+      if (entry.time().isAfter(until)) {
+        break;
+      }
+      entries.add(entry);
+      commands += entry.commands().size();
+      bytes += encoded.bytes();
+    }
+    return entries;
+  }
+}

@@ -1,0 +1,132 @@
+package io.scheduleddb.server.archive;
+
+import io.scheduleddb.server.data.PartialFile;
+import org.jspecify.annotations.Nullable;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.UUID;
+import io.scheduleddb.api.Event;
+import java.util.List;
+import io.scheduleddb.storage.BackupFormat;
+import java.time.Instant;
+import java.util.Collections;
+import java.io.IOException;
+/// Takes base backups, verifies the newest chain, and deletes what has expired.
+final class BaseKeeper {
+  private static final Duration MAX_BASE_AGE = Duration.ofDays(1);
+  private static final Duration VERIFY_PERIOD = Duration.ofHours(1);
+
+  /// A log shorter than this replays quickly, however small its base is.
+  private static final long SHORT_LOG_BYTES = 64 << 20;
+
+  /// A base is expensive for a node, so the delay between attempts doubles while they are frequent.
+  private static final Duration MIN_BACKOFF = Duration.ofSeconds(5);
+
+  private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
+
+  private final ArchiveOptions options;
+  private final ArchiveSource source;
+  private final ArchiveState state;
+  private final InstantSource clock;
+  private Instant nextVerification = Instant.MIN;
+  private Instant nextAttempt = Instant.MIN;
+  private Duration backoff = MIN_BACKOFF;
+
+  BaseKeeper(ArchiveOptions options, ArchiveSource source, ArchiveState state, InstantSource clock) {
+    this.options = options;
+    this.source = source;
+    this.state = state;
+    this.clock = clock;
+  }
+
+  /// Does whatever is due.
+  void maintain() throws IOException {
+    if (!clock.instant().isBefore(nextVerification)) {
+      verifyAndPrune();
+    }
+    if (clock.instant().isBefore(nextAttempt) || !isBaseDue()) {
+      return;
+    }
+    if (clock.instant().isAfter(nextAttempt.plus(MAX_BACKOFF))) {
+      backoff = MIN_BACKOFF;
+    }
+    try {
+      takeBase();
+    } finally {
+      nextAttempt = clock.instant().plus(backoff);
+      backoff = Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
+      verifyAndPrune();
+    }
+  }
+
+  private @Nullable ArchiveFile newestBase(@Nullable UUID cluster) {
+    List<ArchiveFile> bases =
+        cluster == null ? List.of() : ClusterArchive.of(options.folder(), cluster).bases();
+    return bases.isEmpty() ? null : bases.getLast();
+  }
+
+  private boolean isBaseDue() {
+    ArchiveFile base = newestBase(state.cluster());
+    Duration maxAge = Collections.min(List.of(MAX_BASE_AGE, options.keep()));
+    return base == null
+        || state.isBroken()
+        || clock.instant().isAfter(base.time().plus(maxAge))
+        || state.logBytes() >= maxLogBytes(base);
+  }
+
+  private long maxLogBytes(ArchiveFile base) {
+    return Math.min(Math.max(base.bytes(), SHORT_LOG_BYTES), options.maxBytes() / 8);
+  }
+
+  private void takeBase() throws IOException {
+    long breaks = state.breaks();
+    Instant start = clock.instant();
+    try (PartialFile file = PartialFile.in(options.folder())) {
+      source.download(options.space().guard(file.channel()));
+      Duration took = Duration.between(start, clock.instant()).abs();
+      file.finish();
+      BackupFormat.Contents contents = BackupFormat.verifyDownload(file.file());
+      UUID cluster = contents.label().cluster();
+      // A node labels a backup before it copies the store, so the backup can have later writes.
+      String name = ArchiveFile.baseName(contents.label().createdAt().plus(took), contents.position().index());
+      ClusterArchive.of(options.folder(), cluster).add(file, name);
+      Event.of("archive-base").with("file", cluster + "/" + name).info("stored a base backup");
+      state.baseTaken(cluster, breaks);
+    }
+  }
+
+  /// Deletes files only right after it has verified the base that stays.
+  private void verifyAndPrune() throws IOException {
+    nextVerification = clock.instant().plus(VERIFY_PERIOD);
+    UUID cluster = state.cluster();
+    ArchiveFile base = newestBase(cluster);
+    if (cluster == null) {
+      return;
+    }
+    if (base == null) {
+      state.chainLost();
+      return;
+    }
+    ClusterArchive archive = ClusterArchive.of(options.folder(), cluster);
+    try {
+      LogChain chain = new LogChain(archive, base, Instant.MAX);
+      long logBytes = chain.files().stream().mapToLong(ArchiveFile::bytes).sum();
+      if (chain.defect() == null) {
+        state.chainVerified(logBytes);
+      } else {
+        reportDamage(chain.defect());
+      }
+      long growth = base.bytes() + Math.max(0, maxLogBytes(base) - logBytes);
+      new ArchiveRetention(options, archive, chain.reached(), growth).prune();
+    } catch (UnusableFileException e) {
+      reportDamage(e.getMessage());
+    }
+  }
+
+  private void reportDamage(@Nullable String defect) {
+    if (!state.isBroken()) {
+      Event.of("archive-damaged").warn(defect + "; taking a new base backup");
+      state.chainLost();
+    }
+  }
+}

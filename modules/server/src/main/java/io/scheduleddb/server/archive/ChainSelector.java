@@ -1,0 +1,95 @@
+package io.scheduleddb.server.archive;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.Objects;
+import io.scheduleddb.server.config.InvalidSettingException;
+import io.scheduleddb.server.process.CommandFailedException;
+import java.time.Instant;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+/// Chooses the files that restore an archive to a time, or explains why there are none.
+final class ChainSelector {
+  private ChainSelector() {}
+
+  /// @param until [Instant#MAX] for the latest state
+  /// @param warnings receives the defects that don't affect the result
+  /// @throws CommandFailedException if the archive doesn't have that state
+  static LogChain select(Path folder, Instant until, Consumer<String> warnings) {
+    ClusterArchive archive = cluster(folder, until);
+    List<String> defects = new ArrayList<>();
+    long neededIndex = -1;
+    for (ArchiveFile base : archive.bases().reversed()) {
+      if (base.time().isAfter(until)) {
+        continue;
+      }
+      try {
+        LogChain chain = new LogChain(archive, base, until);
+        boolean complete =
+            until.equals(Instant.MAX)
+                ? chain.defect() == null && chain.lastIndex() >= neededIndex
+                : !chain.latestUsable().isBefore(until);
+        if (!complete) {
+          throw incomplete(archive, chain, until, defects);
+        }
+        defects.forEach(each -> warnings.accept(each + "; an older base and the log replace it"));
+        return chain;
+      } catch (UnusableFileException e) {
+        defects.add(String.valueOf(e.getMessage()));
+        neededIndex = Math.max(neededIndex, base.last());
+      }
+    }
+    String period = until.equals(Instant.MAX) ? "" : " up to " + until;
+    defects.add("%s has no usable base backup%s, so no time%2$s is usable".formatted(archive.path(), period));
+    throw badData(String.join("; ", defects) + nextBase(archive, until));
+  }
+
+  private static CommandFailedException incomplete(
+      ClusterArchive archive, LogChain chain, Instant until, List<String> defects) {
+    String end = until.equals(Instant.MAX) ? "that base" : "--until " + until;
+    defects.add(Objects.requireNonNullElse(chain.defect(), "the archived log ends before " + end));
+    return badData(
+        "%s. The latest usable time is %s; to restore that state, use --until %2$s%s"
+            .formatted(String.join("; ", defects), chain.latestUsable(), nextBase(archive, until)));
+  }
+
+  private static String nextBase(ClusterArchive archive, Instant until) {
+    return archive.bases().stream()
+        .filter(base -> base.time().isAfter(until))
+        .findFirst()
+        .map(base -> ". The next base backup covers the times from " + base.time())
+        .orElse("");
+  }
+
+  private static ClusterArchive cluster(Path folder, Instant until) {
+    List<ClusterArchive> all = ClusterArchive.in(folder);
+    if (all.isEmpty()) {
+      ClusterArchive named = new ClusterArchive(folder);
+      if (named.isEmpty()) {
+        throw badData(folder + " isn't an archive; expected the --output of backup --follow, or a backup file");
+      }
+      return named;
+    }
+    List<ClusterArchive> begun = all.stream().filter(each -> !each.start().isAfter(until)).toList();
+    if (begun.isEmpty()) {
+      return all.getFirst();
+    }
+    ClusterArchive newest = begun.getLast();
+    if (begun.stream().allMatch(each -> each.equals(newest) || newest.replaces(each))) {
+      return newest;
+    }
+    throw new InvalidSettingException(
+        folder
+            + " has the files of several clusters. Nodes that lose all their data form a new, empty"
+            + " cluster, so the newest may be the wrong one. Name one of these directories, which"
+            + " restore --check describes: "
+            + all.stream()
+                .map(each -> "%s (from %s to %s)".formatted(each.path(), each.start(), each.end()))
+                .collect(Collectors.joining(", ")));
+  }
+
+  static CommandFailedException badData(String message) {
+    return new CommandFailedException(CommandFailedException.BAD_DATA, message);
+  }
+}

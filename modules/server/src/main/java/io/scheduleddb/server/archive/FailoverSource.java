@@ -1,0 +1,98 @@
+package io.scheduleddb.server.archive;
+
+import java.net.URI;
+import io.scheduleddb.api.log.LogChunk;
+import org.jspecify.annotations.Nullable;
+import io.scheduleddb.api.Problem;
+import java.util.Comparator;
+import java.util.UUID;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import java.nio.channels.WritableByteChannel;
+import io.scheduleddb.api.cluster.PeerLinkException;
+import io.scheduleddb.link.BackupClient;
+import java.util.Collections;
+import java.util.ArrayList;
+import io.scheduleddb.api.ProblemException;
+/// Reads from one node for as long as it responds, and then tries the other named servers and the
+/// members that they have reported. Only one thread may call [#entries].
+public final class FailoverSource implements ArchiveSource {
+  private static final int POLLS_PER_DISCOVERY = 30;
+
+  private final BackupClient client;
+  private final List<URI> servers;
+  private volatile URI current;
+  private volatile List<URI> members = List.of();
+  private volatile @Nullable UUID cluster;
+  private long polls;
+  private int failedDownloads;
+
+  public FailoverSource(BackupClient client, List<URI> servers) {
+    this.client = client;
+    this.servers = List.copyOf(servers);
+    current = servers.getFirst();
+  }
+
+  private List<URI> nodes() {
+    return Stream.of(List.of(current), servers, members).flatMap(List::stream).distinct().toList();
+  }
+
+  @Override
+  public LogChunk entries(@Nullable LogChunk last, boolean restorable) {
+    List<RuntimeException> failures = new ArrayList<>();
+    for (URI node : nodes()) {
+      try {
+        requireMember(node);
+        LogChunk chunk = client.entries(node, last, restorable);
+        current = node;
+        if (polls++ % POLLS_PER_DISCOVERY == 0 || last == null) {
+          discover(node, chunk.cluster());
+        }
+        return chunk;
+      } catch (ProblemException | PeerLinkException e) {
+        failures.add(e);
+      }
+    }
+    throw Collections.min(failures, Comparator.comparingInt(FailoverSource::rank));
+  }
+
+  /// Orders failures by how much they say about the cluster, most first.
+  private static int rank(RuntimeException failure) {
+    if (failure instanceof ProblemException refusal) {
+      return refusal.problem().kind() == Problem.Kind.CONFLICT ? 0 : 1;
+    }
+    return 2;
+  }
+
+  /// From here, a member's address may lead to another server, which must not get the token.
+  private void requireMember(URI node) {
+    if (!servers.contains(node) && !Objects.equals(cluster, client.status(node).cluster())) {
+      throw new PeerLinkException(node + " isn't a member of cluster " + cluster, false);
+    }
+  }
+
+  private void discover(URI node, UUID id) {
+    cluster = id;
+    try {
+      members =
+          client.status(node).memberAddresses().stream()
+              .sorted()
+              .map(address -> URI.create(node.getScheme() + "://" + address))
+              .filter(address -> address.getHost() != null)
+              .toList();
+    } catch (ProblemException | PeerLinkException | IllegalArgumentException e) {
+      // A proxy may not forward this route. It then provides the failover itself.
+    }
+  }
+
+  /// Uses the next node after each failure, because a node can serve the log but no backup.
+  @Override
+  public void download(WritableByteChannel out) {
+    List<URI> nodes = nodes();
+    URI node = nodes.get(failedDownloads++ % nodes.size());
+    requireMember(node);
+    client.download(node, out);
+    failedDownloads = 0;
+  }
+}

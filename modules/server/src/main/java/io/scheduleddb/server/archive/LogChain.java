@@ -1,0 +1,121 @@
+package io.scheduleddb.server.archive;
+
+import java.util.List;
+import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.LogChunk;
+import org.jspecify.annotations.Nullable;
+import java.time.Duration;
+import io.scheduleddb.storage.BackupFormat;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+/// A verified base, and the log files that continue it without a gap. This is the only definition
+/// of what can be restored, for the archiver as well as for a restore.
+final class LogChain {
+  /// How much older than a base's label its first log file can be, allowing for skewed clocks.
+  private static final Duration LOOK_BACK = Duration.ofHours(1);
+
+  private final ArchiveFile base;
+  private final BackupFormat.Contents contents;
+  private final List<ArchiveFile> files = new ArrayList<>();
+  private LogPosition position;
+  private LogChunk.@Nullable Entry lastEntry;
+  private Instant reached;
+  private @Nullable String defect;
+
+  /// Verifies the files up to `until`, or up to the first defect.
+  ///
+  /// @throws UnusableFileException if the base itself is unusable
+  LogChain(ClusterArchive archive, ArchiveFile base, Instant until) throws UnusableFileException {
+    this.base = base;
+    contents = base.readBase(archive.cluster());
+    position = contents.position();
+    reached = contents.label().createdAt();
+    Instant since = reached.minus(LOOK_BACK);
+    // After a rollback of the cluster's volumes, older files have other entries at these indexes.
+    Instant start =
+        archive
+            .logs(since)
+            .takeWhile(file -> !file.time().isAfter(base.time()))
+            .filter(file -> file.after() <= base.last())
+            .map(ArchiveFile::time)
+            .reduce(since, (_, later) -> later);
+    Iterator<ArchiveFile> logs =
+        archive
+            .logs(start)
+            .filter(file -> !file.time().isBefore(start))
+            .filter(file -> file.last() > base.last() || file.time().isAfter(base.time()))
+            .iterator();
+    try {
+      while (reached.isBefore(until) && logs.hasNext()) {
+        add(logs.next());
+      }
+    } catch (UnusableFileException e) {
+      defect = e.getMessage();
+    }
+  }
+
+  private void add(ArchiveFile file) throws UnusableFileException {
+    LogChunk chunk = file.readLog(contents.label().cluster());
+    if (file.after() > position.index()) {
+      throw new UnusableFileException(
+          "the archive has a gap: the entries %d to %d are missing before %s"
+              .formatted(position.index() + 1, file.after(), file.path()));
+    }
+    if (file.last() < position.index()) {
+      return;
+    }
+    if (!continues(chunk)) {
+      throw new UnusableFileException(
+          "%s has another entry at index %d than the files before it; the cluster's data may have been rolled back"
+              .formatted(file.path(), position.index()));
+    }
+    if (file.last() > position.index()) {
+      files.add(file);
+      position = chunk.last();
+      lastEntry = chunk.entries().getLast();
+    }
+    reached = file.time().isAfter(reached) ? file.time() : reached;
+  }
+
+  private boolean continues(LogChunk chunk) {
+    int overlap = (int) (position.index() - chunk.after().index());
+    if (overlap == 0) {
+      return chunk.after().equals(position);
+    }
+    LogChunk.Entry same = chunk.entries().get(overlap - 1);
+    return lastEntry == null ? same.term() == position.term() : same.matches(lastEntry);
+  }
+
+  ArchiveFile base() {
+    return base;
+  }
+
+  BackupFormat.Contents contents() {
+    return contents;
+  }
+
+  /// Returns the log files that have entries after the base. They can overlap.
+  List<ArchiveFile> files() {
+    return files;
+  }
+
+  long lastIndex() {
+    return position.index();
+  }
+
+  /// Returns the time up to which the chain has every acknowledged write.
+  Instant reached() {
+    return reached;
+  }
+
+  /// Returns the latest value of `--until` that this chain satisfies.
+  Instant latestUsable() {
+    return reached.isAfter(base.time()) ? reached : base.time();
+  }
+
+  /// Returns why the chain ends early, or null if it doesn't.
+  @Nullable String defect() {
+    return defect;
+  }
+}

@@ -1,0 +1,113 @@
+package io.scheduleddb.server.archive;
+
+import io.scheduleddb.server.config.Configuration;
+import io.scheduleddb.api.codec.ProtoWriter;
+import java.time.InstantSource;
+import java.nio.file.Files;
+import io.scheduleddb.storage.BackupFormat;
+import io.scheduleddb.api.store.BackupLabel;
+import io.scheduleddb.storage.StorageOptions;
+import io.scheduleddb.api.log.LogPosition;
+import java.io.IOException;
+import java.util.TreeMap;
+import java.nio.channels.Channels;
+import io.scheduleddb.api.ProblemException;
+import java.nio.channels.WritableByteChannel;
+import java.util.Map;
+import io.scheduleddb.api.Problem;
+import java.nio.file.Path;
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.log.CommandCodec;
+import io.scheduleddb.server.config.ModuleOptionsFactory;
+import org.jspecify.annotations.Nullable;
+import io.scheduleddb.api.log.CalendarCommand;
+import java.util.List;
+import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.consensus.ArchivedEntries;
+import io.scheduleddb.server.config.SettingSource;
+import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
+import io.scheduleddb.api.log.LogFormat;
+import java.io.UncheckedIOException;
+import java.util.UUID;
+import java.util.NavigableMap;
+import io.scheduleddb.storage.SqliteJobStore;
+/// A real store and state machine behind a log that a test can compact. Each write sets the version
+/// of the time zone data, so a state shows which write was its last.
+final class ScriptedCluster implements ArchiveSource, AutoCloseable {
+  static final SchedulerOptions OPTIONS =
+      new ModuleOptionsFactory(Configuration.of(new SettingSource(List.of("--node-id=n1"), Map.of())), "1").scheduler();
+
+  final UUID id;
+  int downloads;
+  boolean restorable;
+  Runnable duringCopy = () -> {};
+
+  private final NavigableMap<Long, LogChunk.Entry> log = new TreeMap<>();
+  private final Path folder;
+  private final InstantSource clock;
+  private final SqliteJobStore store;
+  private long index;
+
+  ScriptedCluster(Path folder, UUID id, long index, InstantSource clock) {
+    this.folder = folder;
+    this.id = id;
+    this.index = index;
+    this.clock = clock;
+    store = open(folder.resolve("store.db"));
+    write("initial");
+  }
+
+  static SqliteJobStore open(Path file) {
+    return SqliteJobStore.open(
+        StorageOptions.of(file), (what, cause) -> { throw new IllegalStateException(what, cause); }, Telemetry.Store.NONE);
+  }
+
+  void write(String value) {
+    write(value, 1);
+  }
+
+  /// The log's term is 1, so an entry that was proposed in another is void.
+  void write(String value, long proposedIn) {
+    ProtoWriter out = new ProtoWriter();
+    out.number(1, LogFormat.NEWEST);
+    out.time(2, clock.instant());
+    out.message(3, new CalendarCommand.NoteZoneData(value), CommandCodec::write);
+    out.number(4, proposedIn);
+    LogChunk.Entry entry = new LogChunk.Entry(1, out.toBytes());
+    log.put(++index, entry);
+    SchedulerStateMachine.alone(OPTIONS, store).apply(List.of(ArchivedEntries.decode(index, entry)));
+  }
+
+  void compact() {
+    log.clear();
+  }
+
+  @Override
+  public LogChunk entries(@Nullable LogChunk last, boolean restorable) {
+    long after = last == null ? index : last.last().index();
+    if ((last != null && !last.cluster().equals(id)) || (after != index && !log.containsKey(after + 1))) {
+      throw new ProblemException(Problem.Kind.CONFLICT, "compacted");
+    }
+    this.restorable = restorable;
+    return new LogChunk(id, new LogPosition(1, after), clock.instant(), List.copyOf(log.tailMap(after, false).values()));
+  }
+
+  @Override
+  public void download(WritableByteChannel out) {
+    Path file = folder.resolve("backup-" + ++downloads);
+    BackupLabel label = new BackupLabel(id, "test", OPTIONS.slotGap(), "n1", clock.instant());
+    duringCopy.run();
+    try {
+      BackupFormat.write(store, file, label);
+      Files.copy(file, Channels.newOutputStream(out));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}
