@@ -15,14 +15,18 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.scheduler.restore.BackupRestorer;
+import io.scheduleddb.storage.SqliteJobStore;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +100,32 @@ class DeclarationMarkerTest {
     assertEquals(0, simulation.store().reader().counts().get(JobStatus.COMPLETED));
     passRetention();
     assertTrue(put(declared).isMarker());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRestoreKeepsAMarker(boolean hasRanUntil, @TempDir Path restored) {
+    JobDraft declared = once("declared", 5).asDeclaration();
+    put(declared);
+    passRetention();
+    Job marker = simulation.job("declared");
+    Instant now = simulation.now().plusSeconds(60);
+    simulation.store().copyTo(restored.resolve("scheduled.db"));
+    simulation.close();
+    LogPosition held;
+    try (SqliteJobStore store = TestStores.open(restored.resolve("scheduled.db"))) {
+      var options =
+          Simulation.options("node-1", new Simulation.Limits(Duration.ofSeconds(10), 8, 8));
+      new BackupRestorer(options, store, new LogPosition(9, 1_000_000), now)
+          .run(hasRanUntil ? now : null);
+      held = store.applied();
+    }
+    simulation = Simulation.resumed(restored, held, now);
+
+    assertEquals(marker, job("declared"));
+    assertTrue(put(declared).isMarker());
+    simulation.advance(TWO_MINUTES);
+    assertEquals(List.of(), simulation.outcomes("declared"));
   }
 
   @Test

@@ -79,7 +79,7 @@ class RestorationTest {
               store,
               FIRST,
               now)
-          .run();
+          .run(null);
       assertTrue(store.applied().index() >= FIRST.index());
       assertEquals(FIRST.term(), store.applied().term());
       return Simulation.resumed(directory.resolve("new"), store.applied(), now.plusSeconds(1));

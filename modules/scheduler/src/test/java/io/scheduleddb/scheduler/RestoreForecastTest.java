@@ -68,7 +68,7 @@ class RestoreForecastTest {
               old.store(),
               new LogPosition(9, 1_000_000),
               NOW);
-      restorer.run();
+      restorer.run(null);
       restorer.pauseDeliveries();
       restored = old.store().applied();
     }

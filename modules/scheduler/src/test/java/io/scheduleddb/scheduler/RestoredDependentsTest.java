@@ -54,7 +54,7 @@ class RestoredDependentsTest {
       content.accept(old);
       var options =
           Simulation.options("node-1", new Simulation.Limits(Duration.ofSeconds(10), 8, 8));
-      new BackupRestorer(options, old.store(), new LogPosition(9, 1_000), NOW).run();
+      new BackupRestorer(options, old.store(), new LogPosition(9, 1_000), NOW).run(null);
       held = old.store().applied();
     }
     Simulation restored = Simulation.resumed(directory, held, NOW);

@@ -329,7 +329,9 @@ class WorkerPolicyTest {
     SchedulerOptions options =
         Simulation.options("node-1", new Simulation.Limits(Duration.ofSeconds(10), 1, 1));
     assertEquals(
-        2, new BackupRestorer(options, simulation.store(), new LogPosition(9, 1_000), in(5)).run());
+        2,
+        new BackupRestorer(options, simulation.store(), new LogPosition(9, 1_000), in(5))
+            .run(null));
     assertEquals(List.of(Outcome.UNKNOWN), simulation.outcomes("leased"));
     assertEquals(1, simulation.store().reader().leases().count("work"));
   }

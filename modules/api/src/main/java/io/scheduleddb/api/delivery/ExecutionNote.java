@@ -71,6 +71,14 @@ public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) 
   public static final ExecutionNote<Boolean> REPEATS_RUN =
       declare("!repeats", NoteType.FLAG, Lifetime.EXECUTION);
 
+  /// The running restore is going to end it.
+  public static final ExecutionNote<Boolean> SELECTED_BY_RESTORE =
+      declare("!restoring", NoteType.FLAG, Lifetime.EXECUTION);
+
+  /// A restore has skipped this execution of a dependent job before its predecessors decided it.
+  public static final ExecutionNote<Boolean> SKIPPED_BY_RESTORE =
+      declare("!restored", NoteType.FLAG, Lifetime.DELIVERY);
+
   /// Its running attempt has an outdated payload, so that attempt's checkpoint must not be kept.
   public static final ExecutionNote<Boolean> OUTDATED_PAYLOAD =
       declare("!outdated", NoteType.FLAG, Lifetime.DELIVERY);

@@ -71,7 +71,7 @@ public record MisfireRules(DueTimes dueTimes) {
   /// Decides, after a pause has ended, on the first execution that was due during the pause.
   ///
   /// @param misfire the policy that the user chose for the executions of this pause
-  DispatchDecision afterPause(SlotEntry entry, Job job, Misfire misfire) {
+  public DispatchDecision afterPause(SlotEntry entry, Job job, Misfire misfire) {
     return misfire == Misfire.FIRE_ALL || !entry.due().equals(job.nextDue())
         ? new DispatchDecision.CatchUp()
         : missed(entry, job, misfire, Objects.requireNonNull(job.pause()).until(), Pause.REASON);

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.restore;
 
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Job;
@@ -28,6 +29,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
@@ -51,11 +55,12 @@ import org.jspecify.annotations.Nullable;
 /// - All other jobs follow their misfire policies. They may be delivered a second time, with the
 ///   same `webhook-id`.
 ///
+/// If the operator says until when the old cluster ran, [UnknownExecutions] first ends everything
+/// that it could have run. The rules above then apply to the rest.
+///
 /// The restorer makes these changes by applying commands, as if they had been logged right after
 /// the backup. All later log entries have a later term and a higher index.
 public final class BackupRestorer {
-  private static final String REASON =
-      "restored from a backup: the previous cluster may have delivered it";
 
   private static final int PAGE = 256;
   private static final long PAGE_BYTES = 4 << 20;
@@ -66,6 +71,7 @@ public final class BackupRestorer {
   private final Instant now;
   private LogPosition next;
   private long unknown;
+  private @Nullable RestoreForecast forecast;
 
   /// Creates a restorer.
   ///
@@ -81,10 +87,20 @@ public final class BackupRestorer {
     this.now = now;
   }
 
-  /// Applies the changes and returns the number of executions recorded as unknown. Afterward, the
-  /// store holds the last log position that was used.
-  public long run() {
-    markDependents();
+  /// Applies the changes and returns the number of at-most-once executions recorded as unknown.
+  /// Afterward, the store holds the last log position that was used.
+  ///
+  /// @param ranUntil until when the old cluster ran, which must not be after now; null to deliver
+  ///   again whatever it may have delivered
+  public long run(@Nullable Instant ranUntil) {
+    if (ranUntil == null) {
+      forecast = RestoreForecast.of(store, options.slotGap(), now);
+      markDependents();
+    } else {
+      catchUp(ranUntil);
+      markDependents();
+      forecast = recordUnknown(ranUntil);
+    }
     makeUncertain();
     boolean more = true;
     while (more) {
@@ -96,9 +112,44 @@ public final class BackupRestorer {
     return unknown;
   }
 
+  /// Returns what the restored cluster will deliver, and what it won't. Call this after [#run].
+  public RestoreForecast forecast() {
+    return Objects.requireNonNull(forecast, "the restorer hasn't run");
+  }
+
   /// Makes the restored cluster start with all deliveries paused. Call this after [#run].
   public void pauseDeliveries() {
     apply(List.of(new PauseCommand.PauseDeliveries("restored from a backup", null)));
+  }
+
+  /// Passes on the pending outcomes and ends the timed pauses, at the times when the old cluster
+  /// did, so that the executions which this releases get their original start times.
+  private void catchUp(Instant ranUntil) {
+    var all = new HistoryEntry.Filter(Set.of(Outcome.values()), null, Map.of(), null, null);
+    List<HistoryEntry> latest = store.reader().settled(all, null, 1, PAGE_BYTES).page().items();
+    passSignals(latest.isEmpty() ? now : latest.getFirst().place().recordedAt());
+    List<JobStore.PauseEnd> first = store.reader().pauseEnds(1);
+    while (!first.isEmpty() && !first.getFirst().until().isAfter(ranUntil)) {
+      JobStore.PauseEnd end = first.getFirst();
+      apply(List.of(new PauseCommand.EndPause(end.job(), end.until(), null, null)), end.until());
+      passSignals(end.until());
+      first = store.reader().pauseEnds(1);
+    }
+  }
+
+  private void passSignals(Instant at) {
+    while (store.reader().dependencies().firstSignal() != null) {
+      apply(List.of(new DependencyCommand.UnblockDependents()), at);
+    }
+  }
+
+  private RestoreForecast recordUnknown(Instant ranUntil) {
+    RestoreForecast result = new RestoreForecast(store, now, ranUntil);
+    new UnknownExecutions(store, options.slots(), nextEntry(List.of(), now), ranUntil, result)
+        .record();
+    unknown += result.group(RestoreForecast.Kind.AT_MOST_ONCE).count();
+    result.scan(options.slots());
+    return result;
   }
 
   private LongStream untimedSlots() {
@@ -120,9 +171,7 @@ public final class BackupRestorer {
     store.write(BackupRestorer::signals).stream()
         .filter(signal -> StepOperation.of(signal) == null)
         .forEach(signal -> mark(dependents.of(signal.job())));
-    while (store.reader().dependencies().firstSignal() != null) {
-      apply(List.of(new DependencyCommand.UnblockDependents()));
-    }
+    passSignals(now);
     LongConsumer markSlot =
         slot -> {
           List<DueJob> page = store.reader().due(slot, null, PAGE, PAGE_BYTES);
@@ -212,16 +261,25 @@ public final class BackupRestorer {
         entry.due().equals(job.nextDue()) ? dueTimes.passed(job, now) : List.<Instant>of();
     Instant last = passed.isEmpty() ? entry.due() : passed.getLast();
     return new ExecutionCommand.SkipExecutions(
-        entry, 0, passed, Outcome.UNKNOWN, REASON, dueTimes.after(job, last, passed.size()));
+        entry,
+        0,
+        passed,
+        Outcome.UNKNOWN,
+        UnknownExecutions.AT_MOST_ONCE_REASON,
+        dueTimes.after(job, last, passed.size()));
   }
 
   private void apply(List<? extends Command> commands) {
+    apply(commands, now);
+  }
+
+  private void apply(List<? extends Command> commands, Instant at) {
     if (commands.isEmpty()) {
       return;
     }
     List<Reply> replies =
         SchedulerStateMachine.alone(options, store)
-            .apply(List.of(new LogEntry(next, now, List.copyOf(commands))))
+            .apply(List.of(nextEntry(List.copyOf(commands), at)))
             .getFirst();
     for (int i = 0; i < replies.size(); i++) {
       if (commands.get(i) instanceof ExecutionCommand.SkipExecutions skip
@@ -229,6 +287,11 @@ public final class BackupRestorer {
         unknown += 1 + skip.others().size();
       }
     }
+  }
+
+  private LogEntry nextEntry(List<Command> commands, Instant at) {
+    LogEntry entry = new LogEntry(next, at, commands);
     next = new LogPosition(next.term(), next.index() + 1);
+    return entry;
   }
 }

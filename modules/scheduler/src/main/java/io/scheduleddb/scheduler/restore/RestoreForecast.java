@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.scheduler.config.Slots;
@@ -25,13 +26,13 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Predicts which executions a cluster restored from a backup will deliver, even though the old
 /// cluster may already have delivered them. Reads the backup's pending entries once, and changes
 /// nothing.
 public final class RestoreForecast {
-  private static final int PAGE = 256;
-  private static final long PAGE_BYTES = 4 << 20;
+
   private static final int MAX_EXAMPLES = 5;
 
   /// What a restored cluster does with an overdue entry.
@@ -50,7 +51,11 @@ public final class RestoreForecast {
     AT_MOST_ONCE,
     /// An at-most-once job that follows an overdue entry is recorded as unknown when it is
     /// unblocked.
-    DEPENDENT
+    DEPENDENT,
+    /// The old cluster ran long enough to start the execution, so it is recorded as unknown.
+    UNKNOWN,
+    /// The execution of a dependent job follows such an execution, and is skipped.
+    SKIPPED
   }
 
   /// The overdue entries of one [Kind].
@@ -66,23 +71,25 @@ public final class RestoreForecast {
       examples = List.copyOf(examples);
     }
 
-    private Group plus(JobId job, long more) {
+    private Group plus(JobId job, long more, boolean isCapped) {
       List<JobId> listed = new ArrayList<>(examples);
       if (listed.size() < MAX_EXAMPLES && !listed.contains(job)) {
         listed.add(job);
       }
-      return new Group(count + more, capped || more >= DueTimes.MAX_AT_ONCE, listed);
+      return new Group(count + more, capped || isCapped, listed);
     }
   }
 
   private final JobStore.Reader reader;
   private final DueTimes dueTimes;
   private final Instant now;
+  private final @Nullable Instant ranUntil;
   private final Map<Kind, Group> groups = new EnumMap<>(Kind.class);
   private final boolean paused;
   private final RestoredDependents dependents;
 
-  private RestoreForecast(JobStore store, Instant now) {
+  RestoreForecast(JobStore store, Instant now, @Nullable Instant ranUntil) {
+    this.ranUntil = ranUntil;
     this.reader = store.reader();
     this.dueTimes = new DueTimes(CalendarCache.of(store));
     this.now = now;
@@ -92,11 +99,14 @@ public final class RestoreForecast {
 
   /// Returns the forecast for a cluster that starts delivering at `now`.
   public static RestoreForecast of(JobStore store, Duration slotGap, Instant now) {
-    RestoreForecast forecast = new RestoreForecast(store, now);
-    Slots slots = new Slots(slotGap.toMillis());
-    forecast.scan(Long.MIN_VALUE, now);
-    forecast.scan(slots.of(QUEUED.encoded()), HELD.encoded());
+    RestoreForecast forecast = new RestoreForecast(store, now, null);
+    forecast.scan(new Slots(slotGap.toMillis()));
     return forecast;
+  }
+
+  /// Returns until when the old cluster ran, or null if the operator didn't say.
+  public @Nullable Instant ranUntil() {
+    return ranUntil;
   }
 
   public Group group(Kind kind) {
@@ -109,21 +119,24 @@ public final class RestoreForecast {
     return paused;
   }
 
-  private void scan(long firstSlot, Instant until) {
-    SlotEntry after = new SlotEntry(firstSlot, Instant.EPOCH, 0, Instant.EPOCH, 1);
-    List<DueJob> page = reader.upcomingEntries(after, PAGE, PAGE_BYTES);
-    while (!page.isEmpty()) {
-      for (DueJob due : page) {
-        if (due.entry().at().isAfter(until)) {
-          return;
-        }
-        classify(due.entry(), due.job());
-        dependents.of(due.job().number()).stream()
-            .filter(job -> !job.status().isFinal())
-            .forEach(job -> add(Kind.DEPENDENT, job, 1));
-      }
-      page = reader.upcomingEntries(page.getLast().entry(), PAGE, PAGE_BYTES);
-    }
+  /// Adds the entries that the store has now.
+  void scan(Slots slots) {
+    new OverdueEntries(reader, slots, now).forEachPage(page -> page.forEach(this::visit));
+  }
+
+  private void visit(DueJob due) {
+    classify(due.entry(), due.job());
+    dependents.of(due.job().number()).stream()
+        .filter(job -> !job.status().isFinal())
+        .forEach(job -> add(Kind.DEPENDENT, job, 1));
+  }
+
+  /// Returns whether an execution is held by a pause, or has a wait that ends later.
+  private boolean keepsWaiting(SlotEntry entry) {
+    StoredLease lease =
+        entry.state() == LEASED ? reader.leases().lease(entry.job(), entry.due()) : null;
+    return entry.state() == HELD
+        || (lease != null && lease.isSuspended() && lease.timing().expiresAt().isAfter(now));
   }
 
   private void classify(SlotEntry entry, Job job) {
@@ -137,6 +150,8 @@ public final class RestoreForecast {
             && entry.due().equals(job.nextDue());
     if (job.spec().policies().delivery() == Policies.Guarantee.AT_MOST_ONCE) {
       add(Kind.AT_MOST_ONCE, job, 1);
+    } else if (keepsWaiting(entry)) {
+      return;
     } else if (!misfires) {
       add(Kind.OPEN, job, 1);
     } else if (job.spec().schedule().recurring()) {
@@ -191,6 +206,11 @@ public final class RestoreForecast {
   }
 
   private void add(Kind kind, Job job, long count) {
-    groups.put(kind, group(kind).plus(job.id(), count));
+    add(kind, job.id(), count);
+  }
+
+  void add(Kind kind, JobId job, long count) {
+    boolean isCapped = kind == Kind.FIRE_ALL && count >= DueTimes.MAX_AT_ONCE;
+    groups.put(kind, group(kind).plus(job, count, isCapped));
   }
 }

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
@@ -38,6 +39,9 @@ final class DependentRunTransitions {
 
   private static final String RESTORED =
       "restored from a backup: the previous cluster may have delivered it";
+
+  private static final String SKIPPED_BY_RESTORE =
+      "restored from a backup: the outcome of a predecessor is unknown";
 
   private final ApplyContext context;
   private final DependencyStore.Writer store;
@@ -98,6 +102,35 @@ final class DependentRunTransitions {
     carryOut(UnblockRules.decideWithoutOthers(after, tally(run)), run, Origin.SCHEDULED, null);
   }
 
+  /// Returns the run in which the job waits for a signal, with the outcomes so far counted. Returns
+  /// null if there is none, or if a pause keeps it undecided.
+  @Nullable DependentRun waitingRun(OutcomeSignal signal, Origin origin) {
+    boolean isReached =
+        after.recurring() != signal.due().equals(DependentRun.ONCE)
+            && job.status() != JobStatus.CANCELLED
+            && (after.recurring() || job.status() != JobStatus.PAUSED);
+    DependentRun run = isReached ? undecidedRun(signal, origin) : null;
+    if (run == null || run.state() != State.WAITING) {
+      return null;
+    }
+    return run.version() == node.version() ? run : counted(run);
+  }
+
+  /// Skips a [#waitingRun] without a signal. It is decided again once later signals allow that.
+  void skipForRestore(DependentRun run) {
+    Instant due = recordSkip(run, SKIPPED_BY_RESTORE);
+    context.putNote(job.number(), due, ExecutionNote.SKIPPED_BY_RESTORE, true);
+    if (!after.recurring() && !context.hasOpen(job.number())) {
+      update(job.moved(JobStatus.FAILED, null, context.now()).because(SKIPPED_BY_RESTORE));
+    }
+  }
+
+  private boolean wasSkippedForRestore(DependentRun run) {
+    Instant due = run.skippedAt();
+    return due != null
+        && context.notes().note(job.number(), due, ExecutionNote.SKIPPED_BY_RESTORE) != null;
+  }
+
   /// Applies the outcome of the predecessor `name`.
   void receive(String name, OutcomeSignal signal, OutcomeSignal.Ending ending) {
     Instant due = signal.due();
@@ -117,6 +150,8 @@ final class DependentRunTransitions {
     PredecessorResult before = store.result(job.number(), due, name);
     Outcome was = before == null ? null : before.outcome();
     boolean hadFailure = run.state() == State.SKIPPED && results(due).hasUpstreamFailure();
+    boolean wasUndecided =
+        wasSkippedForRestore(run) && UnblockRules.decide(after, tally(run)) == Decision.WAIT;
     results(due).put(signal.job(), result);
     run =
         run.version() == node.version()
@@ -124,7 +159,8 @@ final class DependentRunTransitions {
             : counted(run);
     Decision decision = UnblockRules.decide(after, tally(run));
     if (run.state() == State.SKIPPED) {
-      if (!reopens(decision, run.tally(), was, ending.outcome())) {
+      if (!(wasUndecided && decision == Decision.SKIP)
+          && !reopens(decision, run.tally(), was, ending.outcome())) {
         store.put(run);
         if (!hadFailure && results(due).hasUpstreamFailure()) {
           // The job was skipped before the failure, of which its dependents must still learn.
@@ -242,7 +278,9 @@ final class DependentRunTransitions {
         (run.due().isAfter(context.now()) ? run.due() : context.now()).plus(after.delay());
     Instant due = execution(run, start);
     EarlyEvents.waitEnds(job, due, context);
-    boolean uncertain = !origin.isRedeliveryOrBackfill() && mayHaveRunBeforeRestore(due);
+    boolean uncertain =
+        (!origin.isRedeliveryOrBackfill() || wasSkippedForRestore(run))
+            && mayHaveRunBeforeRestore(due);
     if (after.recurring()) {
       store.put(run.unblocked());
     } else {
@@ -280,11 +318,16 @@ final class DependentRunTransitions {
     return restored != null && !(after.recurring() && due.isAfter(restored));
   }
 
-  private void skip(DependentRun run, String reason, boolean abandoned) {
+  private Instant recordSkip(DependentRun run, String reason) {
     Instant due = execution(run, context.now());
     EarlyEvents.waitEnds(job, due, context);
     store.put(run.skipped(due));
     context.executions().pass(job.number(), due, Outcome.SKIPPED, reason);
+    return due;
+  }
+
+  private void skip(DependentRun run, String reason, boolean abandoned) {
+    var _ = recordSkip(run, reason);
     if (!after.recurring()) {
       if (context.hasOpen(job.number())) {
         return; // The job ends with the execution of its earlier schedule.

@@ -58,7 +58,7 @@ final class StepTransitions {
     }
   }
 
-  private static void endSteps(Job job, Instant due, Outcome outcome, ApplyContext context) {
+  static void endSteps(Job job, Instant due, Outcome outcome, ApplyContext context) {
     StepRecords records =
         job.spec().target() instanceof Target.Worker ? context.steps(job.number(), due) : null;
     if (records == null) {

@@ -109,7 +109,7 @@ record DataSalvage(
   private String replaceLog(SqliteJobStore store, Peer self) {
     LogPosition applied = store.applied();
     Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-    new BackupRestorer(options.scheduler(), store, RestorePlan.first(applied, now), now).run();
+    new BackupRestorer(options.scheduler(), store, RestorePlan.first(applied, now), now).run(null);
     UUID cluster = UUID.randomUUID();
     SeededLog.make(directory.raft(), cluster, self, store.checkpoint());
     directory.standing().store(MembershipState.alone(cluster));

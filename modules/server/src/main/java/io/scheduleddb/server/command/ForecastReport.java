@@ -81,14 +81,26 @@ final class ForecastReport {
     long total = DELIVERED.stream().mapToLong(kind -> forecast.group(kind).count()).sum();
     String count = (forecast.group(Kind.FIRE_ALL).capped() ? "at least " : "") + total;
     StringBuilder text = new StringBuilder();
-    text.append("executions to be delivered again, under their old webhook-id: " + count + "\n");
+    Instant ranUntil = forecast.ranUntil();
+    text.append(
+        ranUntil == null
+            ? "executions to be delivered again, under their old webhook-id: " + count + "\n"
+            : "overdue executions to be delivered, as the old cluster stopped at %s: %s\n"
+                .formatted(ranUntil, count));
     DELIVERED.forEach(kind -> text.append(line(kind, forecast.group(kind))));
     String withheld =
-        line(Kind.MISSED, forecast.group(Kind.MISSED))
-            + line(Kind.AT_MOST_ONCE, forecast.group(Kind.AT_MOST_ONCE))
-            + line(Kind.DEPENDENT, forecast.group(Kind.DEPENDENT));
+        Stream.of(Kind.UNKNOWN, Kind.SKIPPED, Kind.MISSED, Kind.AT_MOST_ONCE, Kind.DEPENDENT)
+            .map(kind -> line(kind, forecast.group(kind)))
+            .collect(Collectors.joining());
     if (!withheld.isEmpty()) {
       text.append("overdue, but not to be delivered:\n").append(withheld);
+    }
+    if (ranUntil == null && total > 0) {
+      text.append(
+          "To record what the old cluster may have run as unknown instead, add --ran-until TIME.\n");
+    } else if (forecast.group(Kind.UNKNOWN).count() > 0) {
+      text.append(
+          "List them with: scheduled-db failures list --status unknown --error ran-until\n");
     }
     return text
         + "Jobs that were cancelled, deleted or changed after the backup run as backed up.\n";
@@ -104,6 +116,8 @@ final class ForecastReport {
           case FIRE_ALL -> "executions of recurring jobs with fire_all";
           case FIRE_LAST -> "executions of recurring jobs with fire_last";
           case OPEN -> "in flight, retrying or queued";
+          case UNKNOWN -> "executions that may have run, recorded as unknown";
+          case SKIPPED -> "executions of their dependents, skipped until a redelivery";
           case MISSED -> "jobs whose misfire policy records them as missed";
           case AT_MOST_ONCE -> "at_most_once, recorded as unknown";
           case DEPENDENT -> "at_most_once dependent jobs, recorded as unknown if they may have run";
