@@ -1105,7 +1105,7 @@ paths:
       description: |
         Ends the execution as `cancelled`, and aborts its call if one is in flight. A recurring job keeps its schedule;
         a one-time job is cancelled with its last execution. Responds with 409 if the execution has finished or isn't
-        due yet.
+        due yet. If a recurring job is several scheduled times behind, cancel them oldest first.
       requestBody: {$ref: '#/components/requestBodies/Reason'}
       responses:
         '200':

@@ -395,6 +395,10 @@ public final class LogSamples {
         "cancel-waiting-execution",
         new ManualRunCommand.CancelExecution(
             new JobId("report"), TIME, "obsolete", List.of(), "mail"));
+    all.put(
+        "cancel-overdue-execution",
+        new ManualRunCommand.CancelExecution(new JobId("report"), TIME, "obsolete", List.of())
+            .with(new ManualRunCommand.CancelExecution.Advance(7, 3, TIME.plusSeconds(60))));
     all.put("pause-deliveries", new PauseCommand.PauseDeliveries("maintenance", TIME));
     LeaseSamples.addTo(all, ENTRY, TIME);
     all.put("resume-deliveries", new PauseCommand.ResumeDeliveries());

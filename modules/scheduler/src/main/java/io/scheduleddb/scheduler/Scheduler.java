@@ -261,6 +261,7 @@ public final class Scheduler {
         stateMachine.waiters(),
         testCalls,
         fence.log(),
+        new DueTimes(calendars),
         traces,
         clock);
   }

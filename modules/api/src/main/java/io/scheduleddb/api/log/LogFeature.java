@@ -161,6 +161,9 @@ public enum LogFeature {
   /// A create makes its own room at `max_jobs`, so the leader needn't keep any in advance.
   ROOM_ON_DEMAND(VERSION_1_4),
 
+  /// An execution that an earlier leader may have called can be cancelled during a delivery pause.
+  CANCELS_DURING_PAUSE(VERSION_1_4),
+
   /// Purging leaves a marker for a declaration.
   DECLARATION_MARKERS(VERSION_1_4),
 

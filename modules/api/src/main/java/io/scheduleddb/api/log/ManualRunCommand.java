@@ -80,9 +80,26 @@ public sealed interface ManualRunCommand extends Command {
   ///
   /// @param inFlight as in [JobCommand.CancelJob]
   /// @param waitingIn if set, the command is refused unless the execution waits in this queue
+  /// @param advance needed if a recurring job hasn't advanced past the execution
   record CancelExecution(
-      JobId id, Instant due, String reason, List<Instant> inFlight, @Nullable String waitingIn)
+      JobId id,
+      Instant due,
+      String reason,
+      List<Instant> inFlight,
+      @Nullable String waitingIn,
+      @Nullable Advance advance)
       implements ManualRunCommand, ClientCommand<Reply.Done> {
+    /// The scheduled time after the execution, as computed from one revision of its job.
+    ///
+    /// @param nextDue null if there is none
+    public record Advance(long job, long revision, @Nullable Instant nextDue) {}
+
+    /// Creates a command that doesn't advance the job.
+    public CancelExecution(
+        JobId id, Instant due, String reason, List<Instant> inFlight, @Nullable String waitingIn) {
+      this(id, due, reason, inFlight, waitingIn, null);
+    }
+
     /// Creates a command that cancels the execution in any phase.
     public CancelExecution(JobId id, Instant due, String reason, List<Instant> inFlight) {
       this(id, due, reason, inFlight, null);
@@ -90,6 +107,10 @@ public sealed interface ManualRunCommand extends Command {
 
     public CancelExecution {
       inFlight = List.copyOf(inFlight);
+    }
+
+    public CancelExecution with(@Nullable Advance other) {
+      return new CancelExecution(id, due, reason, inFlight, waitingIn, other);
     }
   }
 
@@ -207,6 +228,7 @@ public sealed interface ManualRunCommand extends Command {
                   out.text(3, it.reason());
                   out.times(4, it.inFlight());
                   out.maybeText(5, it.waitingIn());
+                  out.maybeMessage(6, it.advance(), Types::writeAdvance);
                 })
                 .read(in ->
                     new CancelExecution(
@@ -214,16 +236,25 @@ public sealed interface ManualRunCommand extends Command {
                         in.time(2),
                         in.text(3),
                         in.times(4),
-                        in.maybeText(5)))
-                .since(it -> it.waitingIn() == null ? VERSION_1_1 : VERSION_1_2)
+                        in.maybeText(5),
+                        in.maybeMessage(6, Types::readAdvance)))
+                .since(it ->
+                    it.advance() != null
+                        ? LogFormat.VERSION_1_4
+                        : it.waitingIn() == null ? VERSION_1_1 : VERSION_1_2)
                 .auditSubject(it -> it.id().value())
                 .locks(
                     it -> new CommandLock.OfJob(it.id()),
                     (it, calls) ->
                         new CancelExecution(
-                            it.id(), it.due(), it.reason(), calls.of(it.id()), it.waitingIn()))
+                            it.id(),
+                            it.due(),
+                            it.reason(),
+                            calls.of(it.id()),
+                            it.waitingIn(),
+                            it.advance()))
                 .exemptFromStorageLimits()
-                .advancesNoJob(),
+                .advancesJob(it -> it.advance() == null ? null : it.advance().job()),
             CommandType.define(170, SendEvent.class)
                 .write((out, it) -> {
                   out.text(1, it.id().value());
@@ -311,6 +342,17 @@ public sealed interface ManualRunCommand extends Command {
                 .advancesNoJob());
 
     private Types() {}
+
+    private static void writeAdvance(ProtoWriter out, CancelExecution.Advance advance) {
+      out.number(1, advance.job());
+      out.number(2, advance.revision());
+      out.maybeTime(3, advance.nextDue());
+    }
+
+    private static CancelExecution.Advance readAdvance(ProtoReader reader) {
+      ProtoFields in = reader.fields();
+      return new CancelExecution.Advance(in.number(1), in.number(2), in.maybeTime(3));
+    }
 
     static void writeRecorded(ProtoWriter out, HistoryCommand.Recorded recorded) {
       out.number(1, recorded.job());

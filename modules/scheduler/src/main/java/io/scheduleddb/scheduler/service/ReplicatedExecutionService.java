@@ -19,6 +19,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
@@ -39,8 +40,10 @@ import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import io.scheduleddb.scheduler.policy.ShutdownReturns;
+import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.statemachine.ConflictForecast;
 import io.scheduleddb.scheduler.statemachine.RetryForecast;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -65,6 +68,7 @@ public record ReplicatedExecutionService(
     ExecutionWaiters waiters,
     TestCallSender testCalls,
     AppliedLog log,
+    DueTimes dueTimes,
     AttemptTraces traces,
     InstantSource clock)
     implements ExecutionService {
@@ -204,12 +208,35 @@ public record ReplicatedExecutionService(
   @Override
   public boolean cancel(JobId id, Instant due, @Nullable String reason, Precondition expected) {
     String why = reason == null ? "cancelled on request" : reason;
-    var _ =
-        commandClient.submit(
-            id, expected, new ManualRunCommand.CancelExecution(id, due, why, List.of()));
+    var cancel = new ManualRunCommand.CancelExecution(id, due, why, List.of());
+    Job known = reader().job(id);
+    if (known == null
+        || (known.spec().schedule().recurring()
+            && known.nextDue() != null
+            && !known.nextDue().isAfter(due))) {
+      // The command may need the job's current revision.
+      commandClient.catchUp(Consistency.LEADER);
+    }
+    var _ = commandClient.submitAs(cancel, advancing(cancel, expected));
     Job job = reader().job(id);
     StoredLease lease = job == null ? null : reader().leases().lease(job.number(), due);
     return lease != null && lease.phase() == StoredLease.Phase.CANCELLING;
+  }
+
+  /// Adds the next scheduled time if a recurring job hasn't advanced past the execution.
+  private Command advancing(ManualRunCommand.CancelExecution cancel, Precondition expected) {
+    long index = dueTimes.index();
+    Job job = reader().job(cancel.id());
+    if (job == null || !job.spec().schedule().recurring() || !cancel.due().equals(job.nextDue())) {
+      return CommandClient.given(cancel.id(), expected, cancel);
+    }
+    Instant next = dueTimes.after(job, cancel.due(), 0);
+    var advance =
+        UnknownZones.stays(cancel.due(), next)
+            ? null
+            : new ManualRunCommand.CancelExecution.Advance(job.number(), job.revision(), next);
+    return dueTimes.withCalendarCheck(
+        index, job.spec(), CommandClient.given(cancel.id(), expected, cancel.with(advance)));
   }
 
   @Override

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// skip` on a dependent job implies a field that 1.1 can't store, so such a job is then stored as
 /// 1.1 would store it. A reported rate limit only delays its own retry, so that it doesn't block
 /// the other reports of its batch. The output of an attempt is dropped for the same reason. A
-/// trigger loses its trace context, which release 1.2 can't store.
+/// trigger loses its trace context, which release 1.2 can't store. A cancellation doesn't advance
+/// its job, as in release 1.3.
 final class UpgradeFallback {
   private UpgradeFallback() {}
 
@@ -74,6 +75,8 @@ final class UpgradeFallback {
           new LeaseCommand.ReportLeases(reports.stream().map(UpgradeFallback::older).toList());
       case ManualRunCommand.TriggerJob trigger when trigger.trace() != null ->
           trigger.withoutTrace();
+      case ManualRunCommand.CancelExecution cancel when cancel.advance() != null ->
+          cancel.with(null);
       default -> null;
     };
   }

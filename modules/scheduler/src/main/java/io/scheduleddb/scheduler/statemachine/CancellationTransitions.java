@@ -1,11 +1,14 @@
 package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState;
+import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
@@ -65,7 +68,8 @@ final class CancellationTransitions {
         context.effects().add(new Inbox.Message.AbortCall(entry, cancel.reason()));
         yield new Reply.Done();
       }
-      case PossiblyCalling _ when !isUpcoming(job, entry, context) ->
+      case PossiblyCalling _
+          when !isUpcoming(job, entry, cancel, context) && !isHeldByPause(job, entry, context) ->
           refused(
               Problem.Kind.UNAVAILABLE,
               cancel,
@@ -127,23 +131,47 @@ final class CancellationTransitions {
 
   private static Reply end(
       Job job, SlotEntry entry, ManualRunCommand.CancelExecution cancel, ApplyContext context) {
-    if (isUpcoming(job, entry, context)) {
+    if (isUpcoming(job, entry, cancel, context)) {
       return refused(
           Problem.Kind.CONFLICT, cancel, "hasn't started; pause, change or cancel the job instead");
     }
 
+    var advance = entry.due().equals(job.nextDue()) ? cancel.advance() : null;
+    if (advance != null
+        && (advance.job() != job.number() || advance.revision() != job.revision())) {
+      return refused(
+          Problem.Kind.UNAVAILABLE, cancel, "wasn't cancelled, because the job has just changed");
+    }
     context.executions().remove(entry);
-    ExecutionTransitions.end(job, entry, Outcome.CANCELLED, cancel.reason(), context);
+    Job moved =
+        advance == null
+            ? job
+            : ExecutionTransitions.advance(job, entry.due(), 0, advance.nextDue(), context);
+    ExecutionTransitions.end(moved, entry, Outcome.CANCELLED, cancel.reason(), context);
     return new Reply.Done();
   }
 
-  /// Returns whether the execution isn't due, or its recurring job hasn't advanced past it. Ending
-  /// the latter would leave the job without a next execution.
-  private static boolean isUpcoming(Job job, SlotEntry entry, ApplyContext context) {
+  /// Returns whether a delivery pause keeps the leader from repeating an uncertain call, and no
+  /// earlier leader can still start it. An at-most-once execution must end as unknown instead.
+  private static boolean isHeldByPause(Job job, SlotEntry entry, ApplyContext context) {
+    Grant grant = context.writer().grant(entry.slot());
+    return context.writer().deliveryState() instanceof DeliveryState.Paused
+        && job.spec().policies().delivery() != Policies.Guarantee.AT_MOST_ONCE
+        && grant != null
+        && (grant.owners().isEmpty() || grant.epoch() == context.position().term())
+        && context.has(LogFeature.CANCELS_DURING_PAUSE);
+  }
+
+  /// Returns whether the execution isn't due, or ending it would leave its recurring job without a
+  /// next execution.
+  private static boolean isUpcoming(
+      Job job, SlotEntry entry, ManualRunCommand.CancelExecution cancel, ApplyContext context) {
     return (entry.isFirst()
             && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
             && entry.due().isAfter(context.now()))
-        || (job.spec().schedule().recurring() && entry.due().equals(job.nextDue()));
+        || (job.spec().schedule().recurring()
+            && entry.due().equals(job.nextDue())
+            && cancel.advance() == null);
   }
 
   private static Reply refused(

@@ -62,6 +62,7 @@ public final class GateDetector implements Predicate<String> {
           "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",
           "RetryForecastTest#anEndedSleepIsRecordedOnlyAfterARollingUpgrade",
           "JobLimitsTest#createsKeepATenthFreeDuringARollingUpgrade",
+          "OverdueCancellationTest#nothingChangesDuringARollingUpgrade",
           "DeclarationMarkerTest#markersAreLeftOnlyAfterARollingUpgrade",
           "EventRulesTest#anEarlyEventIsKeptOnlyAfterARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",

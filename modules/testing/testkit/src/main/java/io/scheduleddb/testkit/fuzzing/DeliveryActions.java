@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.Predicate;
 
 /// Simulates users who request "retry now" or cancel single executions, and operators who pause all
 /// deliveries.
@@ -38,8 +39,14 @@ final class DeliveryActions {
     switch (cluster.random().nextInt(16)) {
       case 0, 1, 2 -> retry(users.all().stream().filter(this::isRetrying).toList());
       case 3 -> retry(users.all());
-      case 4 -> pause();
-      case 5 -> cancelExecution();
+      case 4 -> {
+        if (pauses) {
+          pause();
+        }
+      }
+      case 5 ->
+          cancelExecution(
+              due -> !due.entry().due().equals(due.job().nextDue()) || !due.entry().isFirst());
       default -> {}
     }
   }
@@ -87,7 +94,13 @@ final class DeliveryActions {
     return only;
   }
 
-  private void cancelExecution() {
+  /// Cancels an execution that is due, although its job hasn't advanced past it.
+  void cancelOverdue() {
+    cancelExecution(due ->
+        due.entry().due().equals(due.job().nextDue()) && due.entry().due().isBefore(cluster.now()));
+  }
+
+  private void cancelExecution(Predicate<JobStore.DueJob> isCandidate) {
     SimulatedNode leader = cluster.leader();
     if (leader == null || !leader.isRunning()) {
       return;
@@ -98,8 +111,8 @@ final class DeliveryActions {
             .filter(Objects::nonNull)
             .flatMap(job ->
                 leader.reader().entries(job.number()).stream()
-                    .filter(entry -> !entry.due().equals(job.nextDue()) || !entry.isFirst())
                     .map(entry -> new JobStore.DueJob(entry, job)))
+            .filter(isCandidate)
             .toList();
     if (!open.isEmpty()) {
       JobStore.DueJob chosen = open.get(cluster.random().nextInt(open.size()));
@@ -112,10 +125,7 @@ final class DeliveryActions {
     }
   }
 
-  private void pause() {
-    if (!pauses) {
-      return;
-    }
+  void pause() {
     users.request(services -> services.deliveries().pause("maintenance"));
     int longest = cluster.random().nextInt(4) == 0 ? 300 : LONGEST_PAUSE_MS;
     Duration length = Duration.ofMillis(cluster.random().nextInt(longest));

@@ -18,6 +18,7 @@ public enum HistoryKind {
   FAILOVERS(20, 11, null),
   LOST_CALLS(40, 31, null),
   CLOCK_CHANGES(40, 39, null),
+  CANCELLED_BACKLOG(80, 54, null),
   DISK_PRESSURE(20, 0, setup -> new DiskPressureHistory(setup).play()),
   QUOTAS(4, 0, setup -> new QuotaHistory(setup).play()),
   DEPENDENCIES(20, 3, setup -> new DependenciesHistory(setup).play()),

@@ -120,6 +120,7 @@ public final class RandomHistory implements AutoCloseable {
       case FAILOVERS -> playFailovers();
       case LOST_CALLS -> playLostCalls();
       case CLOCK_CHANGES -> playClockChange();
+      case CANCELLED_BACKLOG -> playCancelledBacklog();
       default -> playSteps();
     }
     Instant faultsEnd = cluster.now();
@@ -158,6 +159,20 @@ public final class RandomHistory implements AutoCloseable {
         userActions.interrupt();
       }
       cluster.advance(millis(random.nextInt(7_000)));
+    }
+  }
+
+  /// Cancels the executions that delivery pauses and failovers have made overdue.
+  private void playCancelledBacklog() {
+    for (int i = 0; i < FAILOVERS; i++) {
+      users.createJob();
+      nodeFaults.step();
+      deliveryActions.pause();
+      for (int request = 0; request < 4; request++) {
+        cluster.advance(millis(random.nextInt(4_000)));
+        deliveryActions.cancelOverdue();
+      }
+      userActions.step();
     }
   }
 

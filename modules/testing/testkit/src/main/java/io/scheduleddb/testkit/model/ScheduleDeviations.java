@@ -62,6 +62,11 @@ public final class ScheduleDeviations {
     switch (logged.command()) {
       case ExecutionCommand.AdvanceJob advance when advance.nextDue() == null ->
           end(advance.due(), time);
+      case ManualRunCommand.CancelExecution cancel
+          when logged.reply() instanceof Reply.Done
+              && cancel.advance() != null
+              && cancel.advance().nextDue() == null ->
+          end(cancel.due(), time);
       case QueueCommand.Enqueue enqueue when enqueue.nextDue() == null ->
           end(enqueue.entry(), time);
       case ExecutionCommand.SkipExecutions skip when skip.nextDue() == null ->
