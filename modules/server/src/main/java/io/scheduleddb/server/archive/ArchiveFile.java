@@ -1,5 +1,6 @@
 package io.scheduleddb.server.archive;
 
+import java.time.format.DateTimeParseException;
 import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.store.StorageException;
 import io.scheduleddb.storage.BackupFormat;

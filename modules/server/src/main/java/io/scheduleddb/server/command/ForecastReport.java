@@ -25,57 +25,7 @@ final class ForecastReport {
   private static final List<Kind> DELIVERED =
       List.of(Kind.ONE_TIME, Kind.FIRE_ALL, Kind.FIRE_LAST, Kind.OPEN);
 
-  /// A failure of the temporary copy must not end the process: the backup itself is sound.
-  private static final FailStop THROW =
-      (what, cause) -> {
-        throw new IllegalStateException(what, cause);
-      };
-
   private ForecastReport() {}
-
-  /// Returns the report for a verified backup file. Opening a backup migrates it, so this method
-  /// works on a temporary copy in `folder`. Only the current user can read the copy.
-  static String ofFile(Path backup, BackupFormat.Contents contents, Path folder) {
-    if (folder.toFile().getUsableSpace() / 2 < backup.toFile().length()) {
-      return unavailable(folder + " has too little free space for a temporary copy");
-    }
-    try {
-      Path directory = Files.createTempDirectory(folder, ".scheduled-db-check-");
-      try {
-        return ofCopy(Files.copy(backup, directory.resolve("backup.db")), contents);
-      } finally {
-        delete(directory);
-      }
-    } catch (IOException | StorageException | IllegalStateException e) {
-      return unavailable("a temporary copy in " + folder + " failed: " + e);
-    }
-  }
-
-  private static String ofCopy(Path copy, BackupFormat.Contents contents) {
-    var _ = copy.toFile().setWritable(true);
-    BackupFormat.unlabel(copy);
-    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-    try (SqliteJobStore store =
-        SqliteJobStore.open(StorageOptions.of(copy), THROW, Telemetry.Store.NONE)) {
-      RestoreForecast forecast = RestoreForecast.of(store, contents.label().slotGap(), now);
-      return of(forecast)
-          + (forecast.isPaused()
-              ? "The backup was made during a delivery pause, which a restore keeps.\n"
-              : "Use restore --paused to review the jobs before any call is made.\n");
-    }
-  }
-
-  private static void delete(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
-  }
-
-  private static String unavailable(String why) {
-    return "Can't determine what will be delivered again: " + why + "\n";
-  }
 
   static String of(RestoreForecast forecast) {
     long total = DELIVERED.stream().mapToLong(kind -> forecast.group(kind).count()).sum();

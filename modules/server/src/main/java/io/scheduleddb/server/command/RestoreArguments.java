@@ -1,5 +1,6 @@
 package io.scheduleddb.server.command;
 
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import java.time.temporal.ChronoUnit;

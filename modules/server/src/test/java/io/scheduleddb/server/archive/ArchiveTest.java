@@ -1,5 +1,6 @@
 package io.scheduleddb.server.archive;
 
+import io.scheduleddb.api.delivery.DeliveryState;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
@@ -280,7 +281,7 @@ class ArchiveTest {
     BackupFormat.unlabel(copy);
     try (SqliteJobStore store = ScriptedCluster.open(copy)) {
       replay.applyTo(store, ScriptedCluster.OPTIONS, _ -> {});
-      return store.reader().zoneData();
+      return ((DeliveryState.Paused) store.reader().deliveryState()).reason();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.server.archive;
 
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.api.codec.ProtoWriter;
 import java.time.InstantSource;
@@ -32,8 +33,8 @@ import java.io.UncheckedIOException;
 import java.util.UUID;
 import java.util.NavigableMap;
 import io.scheduleddb.storage.SqliteJobStore;
-/// A real store and state machine behind a log that a test can compact. Each write sets the version
-/// of the time zone data, so a state shows which write was its last.
+/// A real store and state machine behind a log that a test can compact. Each write sets the reason
+/// of the delivery pause, so a state shows which write was its last.
 final class ScriptedCluster implements ArchiveSource, AutoCloseable {
   static final SchedulerOptions OPTIONS =
       new ModuleOptionsFactory(Configuration.of(new SettingSource(List.of("--node-id=n1"), Map.of())), "1").scheduler();
@@ -72,7 +73,8 @@ final class ScriptedCluster implements ArchiveSource, AutoCloseable {
     ProtoWriter out = new ProtoWriter();
     out.number(1, LogFormat.NEWEST);
     out.time(2, clock.instant());
-    out.message(3, new CalendarCommand.NoteZoneData(value), CommandCodec::write);
+    out.message(3, new PauseCommand.ResumeDeliveries(), CommandCodec::write);
+ out.message(3, new PauseCommand.PauseDeliveries(value, null), CommandCodec::write);
     out.number(4, proposedIn);
     LogChunk.Entry entry = new LogChunk.Entry(1, out.toBytes());
     log.put(++index, entry);
