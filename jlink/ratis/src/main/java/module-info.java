@@ -69,6 +69,10 @@ module org.apache.ratis {
   exports org.apache.ratis.thirdparty.io.grpc.netty;
   exports org.apache.ratis.thirdparty.io.netty.handler.ssl;
 
+  // For ListenerRole.
+  opens org.apache.ratis.server.impl to
+      io.scheduleddb.consensus;
+
   uses MetricRegistries;
   uses LoadBalancerProvider;
   uses ManagedChannelProvider;

@@ -2886,7 +2886,7 @@ paths:
       summary: Add a node to the cluster (internal)
       description: |
         Nodes send this request automatically, and any member forwards it to the leader. The response is sent once the
-        node participates, as a voter or, if there are already five voters, as a listener.
+        node participates, as a voter or, if the cluster needs no further voter, as a listener.
       security: [{apiKey: []}]
       requestBody:
         required: true

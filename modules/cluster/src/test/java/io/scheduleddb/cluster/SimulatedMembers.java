@@ -1,5 +1,6 @@
 package io.scheduleddb.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.scheduleddb.api.Problem.Kind;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.ClusterView;
@@ -59,6 +60,15 @@ public final class SimulatedMembers {
     remembered.put(id, seen());
   }
 
+  public synchronized void reconnect(String id) {
+    silent.remove(id);
+  }
+
+  /// Returns the peer IDs of the voters, sorted.
+  public synchronized List<String> voters() {
+    return members.values().stream().filter(Member::votes).map(Member::id).sorted().toList();
+  }
+
   public synchronized Set<String> ids() {
     return new TreeSet<>(members.keySet());
   }
@@ -110,18 +120,17 @@ public final class SimulatedMembers {
     }
 
     @Override
-    public void add(Peer peer, @Nullable String instead, Duration timeout) {
+    public void add(Peer peer, boolean votes, @Nullable String instead, Duration timeout) {
       synchronized (SimulatedMembers.this) {
         Member known = members.get(peer.id());
         change(
             (known == null ? "add " : "renew ")
                 + peer.id()
                 + (instead == null ? "" : " for " + instead));
-        long voters = members.values().stream().filter(m -> m.role() != Role.LISTENER).count();
         if (instead != null) {
           members.remove(instead);
         }
-        put(peer, voters < MAX_VOTERS || instead != null ? Role.FOLLOWER : Role.LISTENER);
+        put(peer, known != null ? known.role() : votes ? Role.FOLLOWER : Role.LISTENER);
       }
     }
 
@@ -141,6 +150,15 @@ public final class SimulatedMembers {
       synchronized (SimulatedMembers.this) {
         change("promote " + who);
         put(FoundingNodes.identity(who).peer(), Role.FOLLOWER);
+      }
+    }
+
+    @Override
+    public void demote(String who, Duration timeout) {
+      synchronized (SimulatedMembers.this) {
+        assertNotEquals(leader, who);
+        change("demote " + who);
+        put(FoundingNodes.identity(who).peer(), Role.LISTENER);
       }
     }
 

@@ -78,7 +78,7 @@ class ClocksTest {
       TestCluster.Node wrong = otherThanTheLeader(cluster);
       wrong.stop();
       wrong.ahead = HOUR;
-      wrong.start(false, false);
+      wrong.start(false);
       Await.SHORT.untilValue(
           "the restarted node has caught up",
           () -> wrong.replicator().view().appliedIndex(),
@@ -125,7 +125,7 @@ class ClocksTest {
       cluster.stop();
       wrong.forEach(node -> node.ahead = HOUR);
       wrong.getFirst().machine.terms.clear();
-      cluster.nodes.values().forEach(node -> node.start(false, false));
+      cluster.nodes.values().forEach(node -> node.start(false));
       Await.SHORT.until("the skewed node has led", () -> hasLed(cluster, wrong.getFirst()));
       cluster.write(1, 2);
       assertFalse(wrong.contains(cluster.leader()));

@@ -143,9 +143,9 @@ class LeadershipTransferTest {
 
     // Ratis keeps trying to add the stopped node after the caller's timeout.
     TestCluster.Node stopped = cluster.node("n4~a");
-    stopped.start(false, false);
+    stopped.start(false);
     stopped.stop();
-    assertUnavailable("Timeout", () -> membership.add(stopped.self, null, Duration.ofMillis(1)));
+    assertUnavailable("Timeout", () -> membership.add(stopped.self, true, null, Duration.ofMillis(1)));
     assertUnavailable("a membership change is in progress", () -> transferTo(successor));
     assertEquals(0, electionRequests.get());
   }

@@ -47,9 +47,9 @@ class QuorumLossRecoveryTest {
           Files.isDirectory(
               survivor.raft().resolveSibling("raft-abandoned").resolve(lost.toString())));
 
-      cluster.node("n1~a").start(false, false);
+      cluster.node("n1~a").start(false);
       cluster.clusterId = NEXT;
-      survivor.start(false, false);
+      survivor.start(false);
       Await.SHORT.until("the survivor leads", survivor::leads);
       assertEquals(1, survivor.replicator().view().members().size());
       cluster.write(30, 40);
@@ -58,11 +58,11 @@ class QuorumLossRecoveryTest {
       assertTrue(skipped > LogPosition.RECOVERY_TERM_GAP, skipped + " terms");
       assertFalse(cluster.node("n1~a").leads());
 
-      cluster.node("n3~b").start(false, false);
+      cluster.node("n3~b").start(false);
       cluster.add("n3~b", null);
       cluster.awaitWritten("n3~b", 40);
       survivor.stop();
-      survivor.start(false, false);
+      survivor.start(false);
       cluster.write(40, 45);
       cluster.awaitWritten("n2~a", 45);
     }
@@ -114,7 +114,7 @@ class QuorumLossRecoveryTest {
       TestCluster.Node node = cluster.node("n1~a");
       String why =
           String.valueOf(
-              assertThrows(IllegalStateException.class, () -> node.start(false, false))
+              assertThrows(IllegalStateException.class, () -> node.start(false))
                   .getMessage());
       assertTrue(why.contains("contains the log of cluster"), why);
     }

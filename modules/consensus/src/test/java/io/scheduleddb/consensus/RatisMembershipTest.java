@@ -41,7 +41,7 @@ class RatisMembershipTest {
       TestCluster.Node first = cluster.leader();
       first.crash();
       cluster.write(20, 40);
-      first.start(false, false);
+      first.start(false);
       for (String id : cluster.nodes.keySet()) {
         cluster.awaitWritten(id, 40);
       }
@@ -54,7 +54,7 @@ class RatisMembershipTest {
       cluster.form("n1~a", "n2~a", "n3~a");
       cluster.write(0, 10);
       cluster.stop();
-      cluster.nodes.values().forEach(each -> each.start(true, false));
+      cluster.nodes.values().forEach(each -> each.start(true));
       cluster.write(10, 20);
       assertEquals(List.of("n1~a", "n2~a", "n3~a"), cluster.members());
       for (String id : cluster.nodes.keySet()) {
@@ -69,7 +69,7 @@ class RatisMembershipTest {
       cluster.form("n1~a", "n2~a", "n3~a");
       cluster.write(0, 10);
       cluster.node("n3~a").crash();
-      cluster.node("n3~b").start(false, false);
+      cluster.node("n3~b").start(false);
       cluster.add("n3~b", "n3~a");
       assertEquals(List.of("n1~a", "n2~a", "n3~b"), cluster.members());
       cluster.write(10, 20);
@@ -87,7 +87,7 @@ class RatisMembershipTest {
           cluster.nodes.values().stream().filter(each -> !each.leads()).findFirst().orElseThrow();
       old.crash();
       TestCluster.Node reborn = cluster.nodeAtAddressOf(old, "n9~b");
-      reborn.start(false, false);
+      reborn.start(false);
       Await.SHORT.until(
           "the old peer has been silent for 4 s",
           () -> silence(cluster, old).compareTo(Duration.ofSeconds(4)) > 0);
@@ -174,14 +174,16 @@ class RatisMembershipTest {
   void aSixthNodeJoinsAsAListenerAndIsPromotedWhenAVoterLeaves() throws Exception {
     try (TestCluster cluster = cluster()) {
       cluster.form("n1~a", "n2~a", "n3~a", "n4~a", "n5~a");
-      cluster.node("n6~a").start(false, true);
-      cluster.add("n6~a", null);
+      cluster.node("n6~a").start(false);
+      Peer sixth = cluster.node("n6~a").self;
+      cluster.leader().replicator().membership().add(sixth, false, null, TestCluster.WAIT_TIMEOUT);
+      awaitRole(cluster.node("n6~a"), Role.LISTENER);
       cluster.write(0, 10);
       cluster.awaitWritten("n6~a", 10);
       assertEquals(Role.LISTENER, role(cluster, "n6~a"));
 
       cluster.node("n6~a").stop();
-      cluster.node("n6~a").start(false, false);
+      cluster.node("n6~a").start(false);
       cluster.write(10, 20);
       cluster.awaitWritten("n6~a", 20);
       assertEquals(Role.LISTENER, cluster.node("n6~a").replicator().view().role());
@@ -200,18 +202,43 @@ class RatisMembershipTest {
   }
 
   @Test
+  void aDemotedVoterSurvivesAFailoverAndCanLeadAfterItsPromotion() throws Exception {
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a", "n3~a", "n4~a");
+      TestCluster.Node fourth = cluster.node("n4~a");
+      cluster.leader().replicator().membership().demote("n4~a", TestCluster.WAIT_TIMEOUT);
+      awaitRole(fourth, Role.LISTENER);
+      cluster.leader().crash();
+      cluster.write(0, 5);
+      cluster.awaitWritten("n4~a", 5);
+      assertEquals(3, cluster.leader().replicator().view().voters());
+
+      cluster.leader().replicator().membership().promote("n4~a", TestCluster.WAIT_TIMEOUT);
+      awaitRole(fourth, Role.FOLLOWER);
+      cluster.leader().replicator().membership().transfer("n4~a", TestCluster.WAIT_TIMEOUT);
+      Await.SHORT.until("n4 leads", fourth::leads);
+      assertFalse(fourth.failed.isDone() || fourth.removed.isDone());
+    }
+  }
+
+  private static void awaitRole(TestCluster.Node node, Role role) {
+    Await.SHORT.untilValue(
+        node.self.id() + " is a " + role, () -> node.replicator().view().role(), it -> it == role);
+  }
+
+  @Test
   void aNewHttpAddressReachesAllMembers() throws Exception {
     try (TestCluster cluster = cluster()) {
       cluster.form("n1~a", "n2~a");
       Peer known = cluster.node("n2~a").self;
       Peer moved = new Peer(known.id(), known.raftAddress(), "elsewhere:80");
-      cluster.leader().replicator().membership().add(moved, null, TestCluster.WAIT_TIMEOUT);
+      cluster.leader().replicator().membership().add(moved, true, null, TestCluster.WAIT_TIMEOUT);
       Await.SHORT.until(
           "all nodes know the new address of n2",
           () ->
               cluster.nodes.values().stream()
                   .allMatch(each -> "elsewhere:80".equals(http(each.replicator(), "n2~a"))));
-      cluster.leader().replicator().membership().add(known, null, TestCluster.WAIT_TIMEOUT);
+      cluster.leader().replicator().membership().add(known, true, null, TestCluster.WAIT_TIMEOUT);
       cluster.write(0, 5);
     }
   }

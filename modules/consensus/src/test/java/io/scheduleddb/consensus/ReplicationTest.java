@@ -136,7 +136,7 @@ class ReplicationTest {
     try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
       cluster.form("n1~x", "n2~x");
       cluster.stop();
-      RatisReplicator replicator = cluster.node("n1~x").start(false, false);
+      RatisReplicator replicator = cluster.node("n1~x").start(false);
       Exception write =
           assertThrows(CompletionException.class, () -> replicator.submit(delete(1)).join());
       Exception read =
@@ -162,7 +162,7 @@ class ReplicationTest {
       RatisReplicator replicator;
       // The state machine can't apply anything while this lock is held.
       synchronized (node.machine.commands) {
-        replicator = node.start(false, false);
+        replicator = node.start(false);
         Await.within(TestCluster.WAIT_TIMEOUT)
             .untilValue(
                 "the node rejects writes while it catches up",

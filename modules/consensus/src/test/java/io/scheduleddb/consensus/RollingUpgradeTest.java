@@ -89,7 +89,7 @@ class RollingUpgradeTest {
       cluster.form("n1~x");
       assertEquals(new Reply.Done(), cluster.leader().replicator().submit(NEW).join());
       cluster.link.age("http-n2~x");
-      cluster.node("n2~x").start(false, false);
+      cluster.node("n2~x").start(false);
       ProblemException refusal =
           assertThrows(ProblemException.class, () -> cluster.add("n2~x", null));
       assertEquals(Problem.Kind.CONFLICT, refusal.problem().kind());

@@ -40,17 +40,17 @@ class SeededLogTest {
     try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
       TestCluster.Node first = cluster.node("n1~a");
       seed(first, cluster, 20);
-      first.start(false, false);
+      first.start(false);
       Await.SHORT.until("the first node leads", first::leads);
       cluster.write(20, 30);
       assertEquals(SEED.term() + 1, first.replicator().view().term());
       assertTrue(first.machine.applied().index() > SEED.index() + 10);
-      cluster.node("n2~a").start(false, false);
+      cluster.node("n2~a").start(false);
       cluster.add("n2~a", null);
       cluster.awaitWritten("n2~a", 30);
       assertEquals(List.of("n1~a", "n2~a"), cluster.members());
       cluster.stop();
-      cluster.nodes.values().forEach(node -> node.start(false, false));
+      cluster.nodes.values().forEach(node -> node.start(false));
       cluster.write(30, 35);
       cluster.awaitWritten("n1~a", 35);
       cluster.awaitWritten("n2~a", 35);
@@ -62,9 +62,9 @@ class SeededLogTest {
     try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
       TestCluster.Node first = cluster.node("n1~a");
       seed(first, cluster, 5);
-      first.start(false, false);
+      first.start(false);
       first.crash();
-      first.start(false, false);
+      first.start(false);
       cluster.write(5, 8);
       cluster.awaitWritten("n1~a", 8);
     }

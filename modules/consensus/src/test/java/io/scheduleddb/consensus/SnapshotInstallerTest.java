@@ -27,11 +27,11 @@ class SnapshotInstallerTest {
       cluster.form("n1~a");
       cluster.write(0, 200);
       cluster.node("n1~a").stop();
-      cluster.node("n1~a").start(true, false);
+      cluster.node("n1~a").start(true);
       cluster.write(200, 300);
       // As failures, each with its retry delay, these refusals would take longer than the test.
       cluster.link.preparing.set(100);
-      cluster.node("n2~a").start(false, false);
+      cluster.node("n2~a").start(false);
       cluster.add("n2~a", null);
       cluster.awaitWritten("n2~a", 300);
       cluster.write(300, 320);
@@ -54,7 +54,7 @@ class SnapshotInstallerTest {
               throw new IllegalStateException("damaged");
             }
           };
-      joining.start(false, false);
+      joining.start(false);
       cluster.add("n2~a", null);
       cluster.awaitWritten("n2~a", 100);
       assertEquals(2, cluster.link.downloads.get());
@@ -80,7 +80,7 @@ class SnapshotInstallerTest {
           it -> it > 2);
       cluster.write(60, 100);
       int before = cluster.link.downloads.get();
-      cluster.node("n3~a").start(false, false);
+      cluster.node("n3~a").start(false);
       cluster.awaitWritten("n3~a", 100);
       assertEquals(before + 1, cluster.link.downloads.get());
       restart(cluster, "n3~a");
@@ -96,7 +96,7 @@ class SnapshotInstallerTest {
       cluster.form("n1~a");
       cluster.write(0, 50);
       restart(cluster, "n1~a");
-      cluster.node("n2~a").start(false, false);
+      cluster.node("n2~a").start(false);
       cluster.add("n2~a", null);
       cluster.awaitWritten("n2~a", 50);
       restart(cluster, "n2~a");
@@ -132,7 +132,7 @@ class SnapshotInstallerTest {
         long term = killed.machine.applied().term();
         // On a busy machine there may have been another election, so that the log begins later.
         killed.machine.forgetBack(new LogPosition(term, Math.min(begins - 1, last)));
-        killed.start(false, false);
+        killed.start(false);
         written += 65;
         cluster.awaitWritten(killed.self.id(), written);
       }
@@ -154,7 +154,7 @@ class SnapshotInstallerTest {
             copied.countDown();
             await(written);
           };
-      cluster.node("n3~a").start(false, false);
+      cluster.node("n3~a").start(false);
       Thread adding = Thread.ofPlatform().start(() -> cluster.add("n3~a", null));
       copied.await();
       cluster.write(100, 200);
@@ -193,7 +193,7 @@ class SnapshotInstallerTest {
                 "the node is installing a snapshot",
                 () -> away.replicator != null && isInstalling(away.replicator()));
           };
-      RatisReplicator replicator = away.start(false, false);
+      RatisReplicator replicator = away.start(false);
       cluster.awaitWritten("n3~a", 60);
       cluster.write(60, 80);
       cluster.awaitWritten("n3~a", 80);
@@ -224,7 +224,7 @@ class SnapshotInstallerTest {
       restart(cluster, "n1~a");
       cluster.write(50, 60);
       cluster.link.cut("http-n1~a");
-      cluster.node("n2~a").start(false, false);
+      cluster.node("n2~a").start(false);
       Thread adding = Thread.ofPlatform().start(() -> cluster.add("n2~a", null));
       Await.SHORT.untilValue(
           "a download is attempted", () -> cluster.link.attempts.get(), it -> it > 0);
@@ -243,7 +243,7 @@ class SnapshotInstallerTest {
 
   private static void restart(TestCluster cluster, String id) {
     cluster.node(id).stop();
-    cluster.node(id).start(true, false);
+    cluster.node(id).start(true);
     Await.SHORT.until(
         id + " knows the leader", () -> cluster.node(id).replicator().view().leader() != null);
   }

@@ -82,11 +82,10 @@ public final class TestCluster implements AutoCloseable {
       return new ClusterClock(() -> Instant.now().plus(ahead), System::nanoTime);
     }
 
-    ConsensusOptions options(boolean founder, boolean listens) {
+    ConsensusOptions options(boolean founder) {
       clock = newClock();
-      TestNodes.Role role = new TestNodes.Role(founder, listens);
       return TestNodes.withClock(
-          TestNodes.options(self, clusterId, role, port, raft(), limits), clock);
+          TestNodes.options(self, clusterId, founder, port, raft(), limits), clock);
     }
 
     private Telemetry.Log countingLeaders() {
@@ -116,10 +115,10 @@ public final class TestCluster implements AutoCloseable {
       return directory.resolve(self.id()).resolve("raft");
     }
 
-    RatisReplicator start(boolean founder, boolean listens) {
+    RatisReplicator start(boolean founder) {
       FailStop failStop = (what, cause) -> failed.complete(what + ": " + cause);
       RatisReplicator started =
-          new RatisReplicatorBuilder(options(founder, listens), machine, link, failStop)
+          new RatisReplicatorBuilder(options(founder), machine, link, failStop)
               .telemetry(countingLeaders())
               .capacity(disk())
               .prepareCopiesWith(copyPreparation)
@@ -167,15 +166,15 @@ public final class TestCluster implements AutoCloseable {
 
   /// Forms a cluster by adding these nodes one by one.
   public void form(String... ids) {
-    node(ids[0]).start(true, false);
+    node(ids[0]).start(true);
     for (int i = 1; i < ids.length; i++) {
-      node(ids[i]).start(false, false);
+      node(ids[i]).start(false);
       add(ids[i], null);
     }
   }
 
   void add(String id, @Nullable String instead) {
-    leader().replicator().membership().add(node(id).self, instead, WAIT_TIMEOUT);
+    leader().replicator().membership().add(node(id).self, true, instead, WAIT_TIMEOUT);
   }
 
   public Node leader() {

@@ -25,19 +25,15 @@ public final class TestNodes {
     int port = freePort();
     Peer self = new Peer("n1", "127.0.0.1:" + port, "127.0.0.1:8080");
     UUID cluster = ConsensusOptions.clusterNamed("test");
-    return options(self, cluster, new Role(true, false), port, directory.resolve("raft"), limits);
+    return options(self, cluster, true, port, directory.resolve("raft"), limits);
   }
 
-  /// The role in which a node starts.
-  record Role(boolean founder, boolean listens) {}
-
   static ConsensusOptions options(
-      Peer self, UUID cluster, Role role, int port, Path raft, ConsensusOptions.Limits limits) {
+      Peer self, UUID cluster, boolean founder, int port, Path raft, ConsensusOptions.Limits limits) {
     return new ConsensusOptions(
         self,
         cluster,
-        role.founder,
-        role.listens,
+        founder,
         "127.0.0.1",
         port,
         raft,
@@ -53,7 +49,6 @@ public final class TestNodes {
         options.self(),
         options.cluster(),
         options.founder(),
-        options.listens(),
         options.bindHost(),
         options.port(),
         options.raftDirectory(),

@@ -317,7 +317,7 @@ final class Node implements AutoCloseable {
                 new TemporarySqliteStores(directory.scratch()),
                 store.reader(),
                 clock));
-    RatisReplicator replicator = startLog(whole.stateMachine(), state, isFull(hint));
+    RatisReplicator replicator = startLog(whole.stateMachine(), state);
     if (knownNodes != null) {
       knownNodes.trackMembers(() -> replicator.view().members(), link::self);
     }
@@ -359,9 +359,9 @@ final class Node implements AutoCloseable {
             options.calls()));
   }
 
-  private RatisReplicator startLog(StateMachine stateMachine, MembershipState state, boolean full) {
+  private RatisReplicator startLog(StateMachine stateMachine, MembershipState state) {
     return new RatisReplicatorBuilder(
-            options.consensus(self, state, full, directory.raft(), clock),
+            options.consensus(self, state, directory.raft(), clock),
             stateMachine,
             link,
             failStop)
@@ -379,15 +379,6 @@ final class Node implements AutoCloseable {
     if (directory.standing().standing().member()) {
       new ObsoleteData(directory.path())
           .restartIfItMakesRoom(shortage, store.reader().size().total(), failStop);
-    }
-  }
-
-  /// Returns whether the cluster at `hint` already has the maximum number of voters.
-  private boolean isFull(@Nullable String hint) {
-    try {
-      return hint != null && link.self(hint).members().size() >= Membership.MAX_VOTERS;
-    } catch (PeerLinkException | ProblemException e) {
-      return false;
     }
   }
 

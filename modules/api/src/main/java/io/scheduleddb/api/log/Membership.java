@@ -9,13 +9,10 @@ import org.jspecify.annotations.Nullable;
 /// to find out whether the change took effect.
 public interface Membership {
 
-  /// The maximum number of voters. Additional members are listeners.
-  int MAX_VOTERS = 5;
-
-  /// Adds `peer` as a voter if there are fewer than [#MAX_VOTERS], and otherwise as a listener. If
-  /// `instead` is set, the peer replaces that member in a single step. For an existing member, only
-  /// updates the HTTP address. Returns when the peer has caught up and is participating.
-  void add(Peer peer, @Nullable String instead, Duration timeout);
+  /// Adds `peer` as a voter if `votes`, and otherwise as a listener. If `instead` is set, the peer
+  /// replaces that member in a single step. For an existing member, only updates the HTTP address.
+  /// Returns when the peer has caught up and is participating.
+  void add(Peer peer, boolean votes, @Nullable String instead, Duration timeout);
 
   /// Removes a member. A leader that removes itself transfers leadership first. Fails with
   /// `CONFLICT` for the last voter, and with `NOT_FOUND` for an unknown member.
@@ -23,6 +20,9 @@ public interface Membership {
 
   /// Promotes a listener to a voter.
   void promote(String id, Duration timeout);
+
+  /// Demotes a voter other than the leader to a listener.
+  void demote(String id, Duration timeout);
 
   /// Transfers leadership to the voter `id`, or to the most up-to-date voter if `id` is null.
   void transfer(@Nullable String id, Duration timeout);

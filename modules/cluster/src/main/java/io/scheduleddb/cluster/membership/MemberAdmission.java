@@ -1,5 +1,6 @@
 package io.scheduleddb.cluster.membership;
 
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.Problem.Kind;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLink;
@@ -74,6 +75,16 @@ final class MemberAdmission {
           Kind.UNAVAILABLE,
           "member %s was in contact recently; %s can replace it once it is unreachable"
               .formatted(old.id(), peer.id()));
+    }
+  }
+
+  /// Returns whether the node at `address` confirms a release that can become a listener while it
+  /// runs. Nodes before 1.4 exit instead. May block on the network.
+  boolean canListen(String address) {
+    try {
+      return link.self(address).logFormat() >= LogFormat.VERSION_1_4;
+    } catch (PeerLinkException | ProblemException e) {
+      return false;
     }
   }
 

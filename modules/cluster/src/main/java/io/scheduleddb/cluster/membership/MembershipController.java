@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Manages the members while this node is the leader. The controller executes requests one at a
-/// time, promotes listeners when there are too few voters, and removes nodes that the platform
+/// time, assigns the votes according to [VoterRules], and removes nodes that the platform
 /// reports as gone. A node is never removed merely because it is unreachable or missing from
 /// discovery.
 ///
@@ -124,7 +124,9 @@ public final class MembershipController {
               .formatted(id));
     }
     String old = admission.replacedMember(view, request.peer());
-    membership.add(request.peer(), old, options.change());
+    boolean votes =
+        !known && voterRules(view, gone.keySet()).joinsAsVoter(request.peer().httpAddress(), old);
+    membership.add(request.peer(), votes, old, options.change());
     if (!known) {
       Event.of("member-added")
           .with("member", id)
@@ -163,13 +165,14 @@ public final class MembershipController {
   private void reconcile(ClusterView view, Instant now) {
     Set<String> names = view.members().stream().map(Member::node).collect(Collectors.toSet());
     Set<String> nowGone = names.size() < 2 ? Set.of() : discovery.gone(names);
-    ScaleDownRules.Move move =
+    MembershipMove scaleDown =
         areSteady(nowGone, now) ? new ScaleDownRules(view, nowGone, quorum(view)).next() : null;
-    switch (move) {
-      case ScaleDownRules.Move.Remove remove -> removeMember(remove.id());
-      case ScaleDownRules.Move.HandOver handOver ->
-          membership.transfer(handOver.to(), options.change());
-      case null -> promote(view, nowGone);
+    switch (scaleDown != null ? scaleDown : voterRules(view, nowGone).next()) {
+      case MembershipMove.Remove remove -> removeMember(remove.id());
+      case MembershipMove.Promote promote -> promote(promote.id());
+      case MembershipMove.Demote demote -> demote(demote.id());
+      case MembershipMove.HandOver handOver -> membership.transfer(handOver.to(), options.change());
+      case null -> {}
     }
   }
 
@@ -185,22 +188,18 @@ public final class MembershipController {
     return all;
   }
 
-  /// Promotes a listener if there are too few voters. The number of voters drops only when one is
-  /// removed, because unreachable voters remain voters.
-  private void promote(ClusterView view, Set<String> nowGone) {
-    if (view.voters() >= Membership.MAX_VOTERS) {
-      return;
-    }
-    view.members().stream()
-        .filter(each -> each.role() == Role.LISTENER && !nowGone.contains(each.node()))
-        .filter(quorum(view)::reaches)
-        .max(Comparator.comparingLong(Member::matchIndex))
-        .ifPresent(each -> {
-          membership.promote(each.id(), options.change());
-          Event.of("member-promoted")
-              .with("member", each.id())
-              .info("a listener was promoted to voter");
-        });
+  private void promote(String id) {
+    membership.promote(id, options.change());
+    Event.of("member-promoted").with("member", id).info("a listener was promoted to voter");
+  }
+
+  private void demote(String id) {
+    membership.demote(id, options.change());
+    Event.of("member-demoted").with("member", id).info("a voter was demoted to listener");
+  }
+
+  private VoterRules voterRules(ClusterView view, Set<String> nowGone) {
+    return new VoterRules(view, nowGone, quorum(view), admission::canListen);
   }
 
   private QuorumView quorum(ClusterView view) {

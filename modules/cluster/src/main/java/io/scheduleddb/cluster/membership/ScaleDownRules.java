@@ -17,21 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// needed. If the platform runs no nodes at all, the cluster is only paused, and no member is
 /// removed.
 final class ScaleDownRules {
-  private static final Pattern ORDINAL = Pattern.compile("-(\\d{1,9})$");
-  private static final Comparator<Member> HIGHEST_FIRST =
-      Comparator.<Member>comparingInt(member -> ordinal(member.node()))
-          .thenComparing(Member::id)
-          .reversed();
-
-  /// The next step of a scale-down.
-  sealed interface Move {
-    /// Removes a member.
-    record Remove(String id) implements Move {}
-
-    /// Transfers the leadership to a remaining member, which will then remove this node.
-    record HandOver(String to) implements Move {}
-  }
-
   private final ClusterView view;
   private final QuorumView quorum;
   private final List<Member> leaving;
@@ -44,13 +29,13 @@ final class ScaleDownRules {
     leaving =
         view.members().stream()
             .filter(member -> gone.contains(member.node()))
-            .sorted(HIGHEST_FIRST)
+            .sorted(Ordinals.LOWEST_FIRST.reversed())
             .toList();
     staying = quorum.voters().stream().filter(each -> !gone.contains(each.node())).toList();
   }
 
   /// Returns the next move, or null if none is needed or currently safe.
-  @Nullable Move next() {
+  @Nullable MembershipMove next() {
     if (staying.isEmpty() || leaving.isEmpty()) {
       return null;
     }
@@ -61,7 +46,7 @@ final class ScaleDownRules {
         .filter(each -> !each.id().equals(view.peer()))
         .filter(this::canLeave)
         .findFirst()
-        .map(each -> new Move.Remove(each.id()))
+        .map(each -> new MembershipMove.Remove(each.id()))
         .orElse(null);
   }
 
@@ -70,16 +55,11 @@ final class ScaleDownRules {
     return !member.votes() || safe && quorum.hasMajorityWithout(member.id());
   }
 
-  private @Nullable Move handOver() {
+  private @Nullable MembershipMove handOver() {
     return staying.stream()
         .filter(quorum::reaches)
         .max(Comparator.comparingLong(Member::matchIndex))
-        .map(each -> new Move.HandOver(each.id()))
+        .map(each -> new MembershipMove.HandOver(each.id()))
         .orElse(null);
-  }
-
-  private static int ordinal(String node) {
-    Matcher matcher = ORDINAL.matcher(node);
-    return matcher.find() ? Integer.parseInt(matcher.group(1)) : -1;
   }
 }

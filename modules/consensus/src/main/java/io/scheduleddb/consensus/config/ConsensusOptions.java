@@ -20,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 /// @param cluster the cluster ID; nodes of different clusters reject each other
 /// @param founder whether a node without a log starts a single-node cluster. Otherwise it stays
 ///   passive until it is added
-/// @param listens whether a node without a log joins as a listener, because the cluster has enough
-///   voters. A listener can be promoted to a voter, but a voter can't be demoted, so a node must
-///   start as a listener to be one
 /// @param bindHost the address to which the Raft port is bound
 /// @param raftDirectory `<DATA_DIR>/raft`, which holds this node's log, term and vote
 /// @param clock the source of entry timestamps
@@ -31,7 +28,6 @@ public record ConsensusOptions(
     Peer self,
     UUID cluster,
     boolean founder,
-    boolean listens,
     String bindHost,
     int port,
     Path raftDirectory,

@@ -129,9 +129,7 @@ public final class RaftNode implements AutoCloseable {
   /// Returns the members that Ratis assumes if the disk has no configuration.
   ///
   /// - A founder starts with itself.
-  /// - A joining voter starts with no members, so it stays passive until it is added.
-  /// - A joining listener starts with itself as a listener, because Ratis can promote a listener
-  ///   but can't demote a voter.
+  /// - A joining node starts with no members, so it stays passive until it is added.
   /// - A node that has a log starts with no members. If the log is unreadable, staying passive is
   ///   safe.
   private static RaftGroup firstMembers(ConsensusOptions options) {
@@ -139,12 +137,8 @@ public final class RaftNode implements AutoCloseable {
     if (!GroupDirectory.of(options).isBlank()) {
       return RaftGroup.valueOf(id);
     }
-    RaftPeer self = SingleVoterConfiguration.peer(options.self(), 0);
-    if (options.founder()) {
-      return RaftGroup.valueOf(id, self);
-    }
-    return options.listens()
-        ? RaftGroup.valueOf(id, RatisMembership.listening(self))
+    return options.founder()
+        ? RaftGroup.valueOf(id, SingleVoterConfiguration.peer(options.self(), 0))
         : RaftGroup.valueOf(id);
   }
 

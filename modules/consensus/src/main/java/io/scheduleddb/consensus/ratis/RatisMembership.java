@@ -96,9 +96,9 @@ public final class RatisMembership implements Membership {
       return listeners.removeIf(each -> isNamed(each, id)) || voted;
     }
 
-    void with(Peer peer) {
+    void with(Peer peer, boolean votes) {
       RaftPeer added = SingleVoterConfiguration.peer(peer, priority());
-      if (voters.size() < MAX_VOTERS) {
+      if (votes) {
         voters.add(added);
       } else {
         listeners.add(listening(added));
@@ -129,6 +129,12 @@ public final class RatisMembership implements Membership {
       return listener != null && listeners.remove(listener) && voters.add(voting(listener));
     }
 
+    /// Makes a voter a listener. Returns false if `id` isn't a voter.
+    boolean demote(String id) {
+      RaftPeer voter = voters.stream().filter(each -> isNamed(each, id)).findFirst().orElse(null);
+      return voter != null && voters.remove(voter) && listeners.add(listening(voter));
+    }
+
     Arguments arguments() {
       return Arguments.newBuilder()
           .setServersInNewConf(voters)
@@ -141,7 +147,7 @@ public final class RatisMembership implements Membership {
   }
 
   /// Returns a copy of `peer` with the listener role.
-  static RaftPeer listening(RaftPeer peer) {
+  private static RaftPeer listening(RaftPeer peer) {
     return RaftPeer.newBuilder(peer).setStartupRole(RaftPeerRole.LISTENER).build();
   }
 
@@ -154,7 +160,7 @@ public final class RatisMembership implements Membership {
   }
 
   @Override
-  public void add(Peer peer, @Nullable String replaced, Duration timeout) {
+  public void add(Peer peer, boolean votes, @Nullable String replaced, Duration timeout) {
     Draft draft = new Draft();
     RaftPeer known = find(peer.id());
     if (known != null) {
@@ -164,7 +170,7 @@ public final class RatisMembership implements Membership {
     if (replaced != null) {
       draft.without(replaced);
     }
-    draft.with(peer);
+    draft.with(peer, votes);
     admission.admit(peer, () -> change(draft, timeout));
   }
 
@@ -212,10 +218,14 @@ public final class RatisMembership implements Membership {
     if (!draft.promote(id)) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, "there is no listener " + id);
     }
-    if (draft.voters.size() > MAX_VOTERS) {
-      throw new ProblemException(
-          Problem.Kind.CONFLICT,
-          "the cluster already has the maximum of " + MAX_VOTERS + " voters");
+    change(draft, timeout);
+  }
+
+  @Override
+  public void demote(String id, Duration timeout) {
+    Draft draft = new Draft();
+    if (id.equals(self.id()) || !draft.demote(id)) {
+      throw new ProblemException(Problem.Kind.NOT_FOUND, "there is no follower " + id);
     }
     change(draft, timeout);
   }

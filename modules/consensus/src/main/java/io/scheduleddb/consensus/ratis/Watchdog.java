@@ -79,11 +79,7 @@ public final class Watchdog implements AutoCloseable {
       failure.fail(
           "Ratis is deadlocked", new IllegalStateException("its lock was held for a minute"));
     }
-    if (!votes() && listens() && division.getInfo().isFollower()) {
-      failure.fail(
-          "this node is a listener and must be started as one",
-          new IllegalStateException("it was added as a listener, but joined as a voter"));
-    }
+    ListenerRole.reconcile(division, failure);
     otherChecks.run();
   }
 

@@ -198,15 +198,13 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
   }
 
   /// @param state the membership state, which must name a cluster
-  /// @param listens whether that cluster already has the maximum number of voters
   public ConsensusOptions consensus(
-      Peer self, MembershipState state, boolean listens, Path raft, ClusterClock clock) {
+      Peer self, MembershipState state, Path raft, ClusterClock clock) {
     Duration election = configuration.cluster().electionTimeout();
     return new ConsensusOptions(
         self,
         Objects.requireNonNull(state.cluster()),
         state.founder(),
-        listens,
         configuration.raft().host(),
         port(self),
         raft,
