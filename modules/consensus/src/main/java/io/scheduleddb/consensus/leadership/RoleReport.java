@@ -1,5 +1,8 @@
 package io.scheduleddb.consensus.leadership;
 
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import java.util.stream.Collectors;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.log.Peer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -7,13 +10,14 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/// Logs one line for each change of this node's role or leader. It reads the current state on every
-/// call, so the last logged line is correct regardless of the order in which threads call it. The
-/// watchdog also calls it periodically, because Ratis doesn't report that a leader has stopped
-/// responding. Thread-safe.
+/// Logs one line for each change of this node's role, its leader or the members. It reads the
+/// current state on every call, so the last logged line is correct regardless of the order in which
+/// threads call it. The watchdog also calls it periodically, because Ratis doesn't report that a
+/// leader has stopped responding. Thread-safe.
 public final class RoleReport {
   private final Leadership leadership;
   private @Nullable State reported;
+  private @Nullable Event reportedMembers;
 
   private sealed interface State {
     /// This node is the leader and has applied all entries of earlier terms.
@@ -32,6 +36,7 @@ public final class RoleReport {
   }
 
   public synchronized void look(RaftServer.Division division) {
+    reportMembers(division.getRaftConf());
     DivisionInfo info = division.getInfo();
     RaftPeerId leader = info.getLeaderId();
     boolean own = division.getId().equals(leader);
@@ -43,6 +48,27 @@ public final class RoleReport {
       String role = info.isListener() ? "listener" : "follower";
       report(new State.Follows(Peer.nodeOf(leader.toString()), info.getCurrentTerm(), role), info);
     }
+  }
+
+  private void reportMembers(RaftConfiguration now) {
+    if (now.getCurrentPeers().isEmpty() || !now.getPreviousPeers().isEmpty()) {
+      return;
+    }
+    Event members =
+        Event.of("members")
+            .with("voters", ids(now, RaftPeerRole.FOLLOWER))
+            .with("listeners", ids(now, RaftPeerRole.LISTENER));
+    if (!members.equals(reportedMembers)) {
+      reportedMembers = members;
+      members.info("the cluster has these members");
+    }
+  }
+
+  private static String ids(RaftConfiguration configuration, RaftPeerRole role) {
+    return configuration.getCurrentPeers(role).stream()
+        .map(peer -> peer.getId().toString())
+        .sorted()
+        .collect(Collectors.joining(","));
   }
 
   private void report(State now, DivisionInfo info) {

@@ -1,5 +1,7 @@
 package io.scheduleddb.server.process;
 
+import io.scheduleddb.api.Event;
+import java.util.Set;
 import io.scheduleddb.server.config.Configuration;
 import java.io.PrintStream;
 import java.util.List;
@@ -23,6 +25,13 @@ public final class LoggingSetup {
 
   private static final Logger LISTENER = Logger.getLogger("io.helidon.webserver.LoomServer");
 
+  private static final Logger EVENTS = Logger.getLogger("scheduled-db");
+
+  /// The events that are logged at every level, because no incident can be diagnosed without them.
+  private static final Set<String> ALWAYS_LOGGED =
+      Set.of("started", "stopping", "cluster-founded", "joining", "joined", "removed", "leaving", "left-as-member", "leads", "follows", "no-leader",
+      "leader-giving-way", "leadership-handed-over", "members", "member-added", "member-removed", "member-promoted", "member-demoted");
+
   private static final LibraryLogFilter LIBRARIES = new LibraryLogFilter();
 
   private static final long CLOSING_MILLIS = 1_000;
@@ -43,21 +52,23 @@ public final class LoggingSetup {
     handler = null;
     LogManager.getLogManager().reset();
     Logger root = Logger.getLogger("");
-    root.setLevel(level(logging.level()));
+    Level threshold = level(logging.level());
+    root.setLevel(threshold);
     boolean quiet = logging.level().compareTo(Configuration.Level.DEBUG) < 0;
     boolean json = logging.format() == Configuration.Format.JSON;
     PersistentHandler persistent =
         new PersistentHandler(
             out, json ? new JsonLogFormatter(quiet, node) : new TextLogFormatter(quiet));
-    // Set the level on the handler too, because the JVM resets the loggers' levels during shutdown.
-    persistent.setLevel(level(logging.level()));
+    EVENTS.setLevel(quiet ? Level.INFO : threshold);
+    // The filter applies the level too, because the JVM resets the loggers' levels during shutdown.
+    persistent.setLevel(Level.ALL);
     persistent.setFilter(
-        record -> !quiet || !(isLibraryNoise(record) || LIBRARIES.isRoutine(record)));
+        record -> isWanted(record, threshold) && (!quiet || !(isLibraryNoise(record) || LIBRARIES.isRoutine(record))));
     handler = persistent;
     root.addHandler(persistent);
     // Helidon logs a port conflict with a stack trace; startup reports it in one line.
     LISTENER.setLevel(Level.OFF);
-    KEPT.forEach(logger -> logger.setLevel(quiet ? Level.WARNING : level(logging.level())));
+    KEPT.forEach(logger -> logger.setLevel(quiet ? Level.WARNING : threshold));
     if (quiet) {
       KEPT.getFirst().setLevel(Level.SEVERE);
     }
@@ -67,6 +78,12 @@ public final class LoggingSetup {
   /// gracefully; lost connections to such a member are logged at level `debug` only.
   public static void stoppedMembers(Predicate<String> mentioned) {
     LIBRARIES.stoppedMembers(mentioned);
+  }
+
+  private static boolean isWanted(LogRecord record, Level threshold) {
+    Event event = LogFormatter.event(record);
+    return record.getLevel().intValue() >= threshold.intValue()
+        || event != null && ALWAYS_LOGGED.contains(event.name());
   }
 
   /// Returns whether the record is a library message below `warn`.

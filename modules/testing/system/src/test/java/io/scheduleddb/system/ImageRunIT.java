@@ -100,6 +100,18 @@ class ImageRunIT {
 
   @Test
   @Timeout(180)
+  void logsItsVersionLeaderAndMembersAtEveryLevel() throws Exception {
+    try (ServerProcess node = ServerProcess.started(IMAGE, folder, Map.of("LOG_LEVEL", "error", "LOG_FORMAT", "text"))) {
+      for (String event : List.of("started version=", "leads term=", "members voters=")) {
+        Await.within(WAIT_TIMEOUT).until(event, () -> node.output().contains("event=" + event), node::output);
+      }
+      assertFalse(node.output().contains("event=time-zone-data"), node.output());
+      assertFalse(node.output().contains("no API keys"), node.output());
+    }
+  }
+
+  @Test
+  @Timeout(180)
   void writesACrashReportToItsDataDirectoryButNoMemoryDump() throws Exception {
     try (ServerProcess node = ServerProcess.started(IMAGE, folder, Map.of())) {
       node.awaitHealthy(WAIT_TIMEOUT);
