@@ -96,7 +96,7 @@ groups:
           severity: warning
         annotations:
           summary: Node {{ or $labels.pod $labels.node $labels.instance }} has quarantined damaged data
-          description: Its data failed a check and was replaced. Check its disk, then delete DATA_DIR/quarantine.
+          description: Its data failed a check. Check its disk, and move its DATA_DIR/quarantine to another volume.
           runbook: docs/alerts.md#scheduleddbdataquarantined
 
       - alert: ScheduledDbReplicasDiffer

@@ -179,8 +179,8 @@ class ClusterFormationTest {
     formation.decide(List.of(FoundingNodes.respond("n1~new", MembershipState.NEW)));
     assertEquals(
         "this node has endorsed n1 and is waiting for it to found the cluster; peer n1~a is not"
-            + " responding. If its data is permanently lost, stop the waiting nodes and delete"
-            + " their data directories, which contain no jobs yet",
+            + " responding. If its data is permanently lost and no other node has joined it,"
+ + " stop n1, n2 and empty only their data directories, which contain no jobs",
         formation.waitingFor());
   }
 

@@ -37,14 +37,16 @@ final class FormationMessages {
   static String notFounded(NodeIdentity self, FormationView view, String endorsed) {
     return "this node has endorsed %s and is waiting for it to found the cluster"
             .formatted(Peer.nodeOf(endorsed))
-        + (view.candidate(endorsed) == null ? missing(endorsed) : "")
+        + (view.candidate(endorsed) == null ? missing(view, endorsed) : "")
         + anomalies(self, view);
   }
 
-  private static String missing(String endorsed) {
-    return ("; peer %s is not responding. If its data is permanently lost, stop the waiting nodes"
-            + " and delete their data directories, which contain no jobs yet")
-        .formatted(endorsed);
+  /// Names only nodes that have reported belonging to no cluster. Any other may have joined the
+  /// founder, and may have the last copy of its data.
+  private static String missing(FormationView view, String endorsed) {
+    return ("; peer %s is not responding. If its data is permanently lost and no other node has"
+            + " joined it, stop %s and empty only their data directories, which contain no jobs")
+        .formatted(endorsed, names(view.seen()));
   }
 
   static String twoClusters(NodeIdentity self, FormationView view) {

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// [#waitingFor] is thread-safe; all other methods must be called from one thread.
 public final class ClusterJoiner {
   public static final String REMOVED =
-      "this node was removed from the cluster and will not rejoin; to join as a new node, start it"
-          + " with an empty data directory";
+      "this node was removed from the cluster and will not rejoin; to join as a new node, stop it"
+          + " and move its data aside. Keep that data until this node is ready again";
 
   private final MembershipStateStore store;
   private final Replicator replicator;

@@ -120,7 +120,7 @@ public final class MembershipController {
     if (!known && removed.contains(id)) {
       throw new ProblemException(
           Kind.CONFLICT,
-          "%s was removed; to join as a new node, start it with an empty data directory"
+          "%s was removed; to join as a new node, stop it and move its data aside"
               .formatted(id));
     }
     String old = admission.replacedMember(view, request.peer());

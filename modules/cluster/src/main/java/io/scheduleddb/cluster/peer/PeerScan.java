@@ -49,12 +49,33 @@ public final class PeerScan {
     if (members.isEmpty()) {
       return "no member of cluster %s has responded yet%s".formatted(cluster, this);
     }
-    return ("nodes (%s) belong to cluster %s but know no leader%s. If its members' data is"
-            + " permanently lost, stop the waiting nodes and delete their data directories")
+    return "nodes (%s) belong to cluster %s but know no leader%s. %s"
         .formatted(
             members.stream().map(PeerObservation.Response::address).collect(joining(", ")),
             cluster,
-            this);
+            this,
+            recoveryAdvice());
+  }
+
+  /// Never advises deleting data. A node that lists members has a log, but one that lists none may
+  /// merely not have opened its log yet.
+  private String recoveryAdvice() {
+    String survivors =
+        members.stream()
+            .map(PeerObservation.Response::status)
+            .filter(each -> !each.members().isEmpty())
+            .map(each -> each.peer().node())
+            .distinct()
+            .sorted()
+            .collect(joining(", "));
+    if (survivors.isEmpty()) {
+      return "Keep every data directory: a node that is down or starting may have the last copy."
+          + " Start the missing members, or restore a backup if all their data is permanently lost";
+    }
+    return ("Keep the data of %s, which may be the last copy, and start the missing members. If a"
+            + " majority has permanently lost its data, stop the most up-to-date survivor and run"
+            + " `scheduled-db recover` on it")
+        .formatted(survivors);
   }
 
   /// Returns the peer ID of the leader if the leader doesn't list this node as a member. Returns

@@ -151,9 +151,21 @@ class ClusterJoinerTest {
         joining,
         "nodes (n2:8080) belong to cluster "
             + ID
-            + " but know no leader; not responding: n3:8080 (connection refused). If its members'"
-            + " data is permanently lost, stop the waiting nodes and delete their data"
-            + " directories");
+            + " but know no leader; not responding: n3:8080 (connection refused). Keep every"
+  + " data directory: a node that is down or starting may have the last copy. Start the"
+  + " missing members, or restore a backup if all their data is permanently lost");
+  }
+
+  @Test
+  void advisesKeepingAndRecoveringTheSurvivorOfTwoLostDisks() throws InterruptedException {
+    network.add(FoundingNodes.status("n2~new", JOINING));
+    network.add(FoundingNodes.status(FoundingNodes.identity("n3~c"), JOINING.asMember(), null, Set.of("n1~a", "n2~b", "n3~c")));
+    ClusterJoiner joining = joining("n1~new", new MemoryStore(JOINING));
+    joining.step(now);
+    String advice = String.valueOf(joining.waitingFor());
+    assertTrue(advice.contains("Keep the data of n3, which may be the last copy"), advice);
+    assertTrue(advice.contains("`scheduled-db recover`"), advice);
+    assertFalse(advice.contains("delete"), advice);
   }
 
   @Test

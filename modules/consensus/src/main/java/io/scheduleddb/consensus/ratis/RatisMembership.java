@@ -178,7 +178,7 @@ public final class RatisMembership implements Membership {
     if (!peer.id().equals(self.id()) && !known.getAddress().equals(peer.raftAddress())) {
       throw new ProblemException(
           Problem.Kind.CONFLICT,
-          "%s has the Raft address %s, which cannot be changed to %s; remove the node, empty its data directory, and let it rejoin"
+          "%s has the Raft address %s, which cannot be changed to %s; restore the address, or remove that member and, once the removal has succeeded, restart it with its data moved aside"
               .formatted(peer.id(), known.getAddress(), peer.raftAddress()));
     }
     if (!peer.httpAddress().equals(known.getClientAddress())) {

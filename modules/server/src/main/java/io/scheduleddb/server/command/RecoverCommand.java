@@ -1,5 +1,6 @@
 package io.scheduleddb.server.command;
 
+import java.util.List;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -132,9 +133,17 @@ public final class RecoverCommand {
     report.append(
         "%s, whose log ends at term %d, index %d, is the only node of the new cluster %s.\n"
             .formatted(self.id(), found.last().term(), found.last().index(), next));
-    report.append("Start it as usual. The other nodes need empty data directories to rejoin.\n");
-    report.append("Don't start them with their old data.\n");
-    report.append("Nodes that stopped because of damaged data only need to be started.\n");
+    report.append("Keep the data of %s, and start it as usual.\n".formatted(self.node()));
+    List<String> others =
+        found.members().stream().map(Peer::node).filter(each -> !each.equals(self.node())).distinct().sorted().toList();
+    if (!others.isEmpty()) {
+      report.append(
+          """
+          Once it is ready and has your jobs, move the data of %s aside, and start them without it.
+          Don't start them with their old data.
+          Nodes that stopped because of damaged data only need to be started.
+          """.formatted(String.join(", ", others)));
+    }
     return report.toString();
   }
 }

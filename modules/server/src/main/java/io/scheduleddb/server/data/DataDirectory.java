@@ -210,7 +210,7 @@ public final class DataDirectory implements AutoCloseable {
   private static void requireNew(Path path, Path file) {
     if (Files.exists(raft(path)) || Files.exists(database(path))) {
       throw new InvalidSettingException(
-          "DATA_DIR %s holds data, but %s is missing: put it back, or use an empty directory"
+          "DATA_DIR %s holds data, but %s is missing: put it back. If the other nodes have a leader, you can instead move this node's data aside to rejoin them. Don't delete it: it may be the last copy"
               .formatted(path, file));
     }
   }
@@ -252,9 +252,10 @@ public final class DataDirectory implements AutoCloseable {
     Path log = cluster == null ? null : raft().resolve(cluster.toString());
     if (standing.hasStartedLog() && log != null && !Files.isDirectory(log)) {
       throw new InvalidSettingException(
-          "DATA_DIR %s belongs to a member of cluster %s, but its log %s is missing: put it back, or"
+          "DATA_DIR %s belongs to a member of cluster %s, but its log %s is missing: put it back."
                   .formatted(path, cluster, log)
-              + " use an empty directory to rejoin the cluster");
+              + " If the other nodes have a leader, you can instead move this node's data aside to"
+ + " rejoin them. Don't delete it: it may be the last copy");
     }
   }
 

@@ -108,7 +108,7 @@ public record RestoreMark(Path directory) {
     }
     if (!held.isEmpty()) {
       throw new InvalidSettingException(
-          "DATA_DIR %s isn't empty (it contains %s): a restore needs an empty directory"
+          "DATA_DIR %s isn't empty (it contains %s): a restore needs an empty directory. Move the contents to another volume, because they may be the last copy of newer data"
               .formatted(directory, String.join(", ", held.stream().sorted().toList())));
     }
   }

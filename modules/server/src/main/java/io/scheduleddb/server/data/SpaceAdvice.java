@@ -47,7 +47,7 @@ final class SpaceAdvice {
                 new Part(
                     "copies of the store",
                     own.temporaryBytes(),
-                    "let downloads end, and delete DATA_DIR/quarantine if it exists"),
+                    "let downloads end, and move any DATA_DIR/quarantine to another volume"),
                 new Part(
                     "files of other programs",
                     usedBytes - own.storeBytes() - own.logBytes() - own.temporaryBytes(),
