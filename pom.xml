@@ -103,7 +103,6 @@
          them. -->
     <test.modules>--add-modules=java.net.http,jdk.httpserver</test.modules>
     <test.reads>--add-reads=${module.name}=java.net.http,jdk.httpserver</test.reads>
-    <!-- The packages of other modules that tests access by reflection. -->
     <!-- Most tests finish too soon to benefit from the C2 compiler. Modules with CPU-heavy tests override this. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
     <!-- scripts/coverage sets this to the option that loads JaCoCo. -->

@@ -5506,6 +5506,7 @@ components:
         version: {type: string}
         auth: {type: string, x-extensible-enum: ['off', optional, required], description: '`off`, `optional` or `required`'}
         identity_provider: {$ref: '#/components/schemas/IdentityProvider'}
+        open_to_network: {type: boolean, description: True if the node listens beyond loopback and requires neither an API key nor a client certificate. Omitted otherwise}
         signed_in: {type: boolean}
         name: {type: string, description: The name of the key or the user}
         scopes: {type: array, items: {$ref: '#/components/schemas/Scope'}, description: The caller's scopes. Omitted if the caller must sign in first}

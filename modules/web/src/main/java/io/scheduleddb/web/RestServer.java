@@ -104,7 +104,7 @@ public final class RestServer implements AutoCloseable {
             metrics.after(gauges::read),
             new SigningKeyEndpoints(options.signingKeys(), options.publicUrl()),
             new SessionEndpoints(
-                control, options.access().identityProvider(), options.node(), options.version()),
+                control, options.access().identityProvider(), options.node(), options.version(), options.restrictsConnections()),
             new LeaseEndpoints(waitingWorkers, recentWorkers, telemetry.deliveries()),
             workers,
             backlogs);

@@ -1,5 +1,7 @@
 package io.scheduleddb.web;
 
+import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import io.scheduleddb.api.access.AccessMode;
 import io.scheduleddb.api.access.IdentityProvider;
 import io.scheduleddb.api.cluster.PeerVerifier;
@@ -41,6 +43,13 @@ public record WebOptions(
     @Nullable Tls tls,
     Supplier<List<Map<String, String>>> signingKeys,
     Browsers browsers) {
+
+  /// Returns whether only local clients, or those with a certificate, can use the API.
+  boolean restrictsConnections() {
+    InetAddress address = new InetSocketAddress(host, port).getAddress();
+    return address != null && address.isLoopbackAddress()
+        || tls != null && tls.clients() == AccessMode.REQUIRED;
+  }
 
   /// Returns a copy with the given TLS settings; null selects plain HTTP.
   public WebOptions over(@Nullable Tls other) {

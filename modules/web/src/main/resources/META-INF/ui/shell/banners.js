@@ -1,4 +1,4 @@
-// The banners above every page: connection loss, the cluster-wide delivery pause and a storage hold.
+// The banners above every page: connection loss, open access, the cluster-wide delivery pause and a storage hold.
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { confirmAction, toast } from '../components/dialogs.js';
@@ -21,6 +21,16 @@ export function ConnectionBanner({ heartbeatError }) {
   return heartbeatError instanceof ApiError && heartbeatError.status >= 500 ? html`
     <div class="notice bad banner" role="alert">
       <b>The server can't handle requests, so this page may be out of date.</b> Cause: ${heartbeatError.message}
+    </div>` : null;
+}
+
+/** @param {{user: User}} props */
+export function OpenAccessBanner({ user }) {
+  const setting = user.auth === 'optional' ? 'AUTH=required' : 'ADMIN_KEY_FILE';
+  return user.open_to_network ? html`
+    <div class="notice warn" role="note">
+      <b>This node is open to the network.</b> Anyone who can reach its port can read, create and delete jobs.
+      Set <code>${setting}</code> to require API keys.
     </div>` : null;
 }
 

@@ -6,7 +6,7 @@ import { get } from '../lib/api.js';
 import { HEARTBEAT_SECONDS, HEARTBEAT_TIMEOUT_MS } from '../lib/connection.js';
 import { isAll } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
-import { ConnectionBanner, DeliveryPauseBanner, StorageHoldBanner } from './banners.js';
+import { ConnectionBanner, DeliveryPauseBanner, OpenAccessBanner, StorageHoldBanner } from './banners.js';
 import { LazyPage } from './lazy-page.js';
 import { NamespaceMenu } from './namespace-menu.js';
 import { loaderOf, SECTIONS, useRoute } from './routes.js';
@@ -87,6 +87,7 @@ export function Shell({ user, onSignOut, onNamespacesChange }) {
       <${Sidebar} user=${user} can=${can} route=${route} onSignOut=${onSignOut} />
       <main>
         <${ConnectionBanner} heartbeatError=${deliveries.error} />
+        <${OpenAccessBanner} user=${user} />
         <${DeliveryPauseBanner} deliveries=${deliveries} can=${can} />
         <${StorageHoldBanner} deliveries=${deliveries} />
         <${LazyPage} key=${pageKey} load=${loaderOf(route)} route=${route} user=${user} can=${can}

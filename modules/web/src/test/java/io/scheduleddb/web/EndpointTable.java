@@ -50,7 +50,7 @@ final class EndpointTable {
         new HealthEndpoints("n", "v", new NodeChecks(node, 0), Map.of()),
         exposition,
         new SigningKeyEndpoints(List::of, null),
-        new SessionEndpoints(control, null, "n", "v"),
+        new SessionEndpoints(control, null, "n", "v", true),
         new LeaseEndpoints(new WaitingWorkers(), new RecentWorkers(), Telemetry.Deliveries.NONE),
         new WorkerDirectory(new RecentWorkers()),
         new BacklogHistory());

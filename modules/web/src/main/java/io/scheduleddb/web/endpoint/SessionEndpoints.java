@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.access.AccessMode;
 import static io.scheduleddb.web.json.Scalars.field;
 
 import io.helidon.http.HeaderNames;
@@ -31,11 +32,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param identityProvider null if no identity provider is configured
 /// @param version the program version
+/// @param restricted whether only local clients, or those with a certificate, can connect
 public record SessionEndpoints(
     AccessControl control,
     @Nullable IdentityProvider identityProvider,
     String node,
-    String version) {
+    String version,
+    boolean restricted) {
   private static final int MAX_KEY_LENGTH = 512;
   private static final int MAX_FIELD_LENGTH = 4_096;
 
@@ -72,6 +75,9 @@ public record SessionEndpoints(
   private ApiResponse respond(@Nullable AccessRights rights) {
     JsonBuffer out = new JsonBuffer().open('{').name("node_id").text(node);
     out.name("version").text(version).name("auth").text(Scalars.word(control.mode()));
+    if (!restricted && control.mode() != AccessMode.REQUIRED) {
+      out.name("open_to_network").bool(true);
+    }
     SignInClient client = identityProvider == null ? null : identityProvider.signInClient();
     if (client != null) {
       write(client, out.name("identity_provider"));
