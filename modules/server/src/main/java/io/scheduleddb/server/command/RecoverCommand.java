@@ -1,5 +1,6 @@
 package io.scheduleddb.server.command;
 
+import io.scheduleddb.server.data.PartialFile;
 import java.util.List;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Peer;
@@ -68,8 +69,10 @@ public final class RecoverCommand {
       DataSalvage.Result salvaged = new DataSalvage.Result("", false);
       // A resumed recovery has already done this step.
       if (!intent.exists() && discardDamaged) {
+        RecoverySpace.require(directory.path(), directory.raft(), PartialFile.folder(directory.database()));
         salvaged = salvage.discardDamaged(self);
       } else if (!intent.exists()) {
+        RecoverySpace.require(directory.path(), directory.raft());
         salvage.requireIntact();
       }
       // Cancel any pending request to discard this data, because it is about to be the only copy.

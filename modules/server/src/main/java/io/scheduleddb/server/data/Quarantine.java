@@ -177,7 +177,8 @@ public record Quarantine(Path directory) {
     return bytes(directory.resolve(FOLDER).toFile());
   }
 
-  private static long bytes(File file) {
+  /// Returns the size of a file or directory.
+  public static long bytes(File file) {
     File[] children = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
     return children == null
         ? file.length()
