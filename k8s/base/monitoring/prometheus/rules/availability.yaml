@@ -20,8 +20,13 @@ groups:
           description: No node could be scraped for two minutes. The cluster may not be accepting or delivering jobs.
           runbook: docs/alerts.md#scheduleddbdown
 
+      # A dead node raises one alert: its lesser symptoms are suppressed while a more important alert is pending or
+      # firing. The rules do this themselves, so that Alertmanager needs no inhibition rules.
       - alert: ScheduledDbTargetDown
-        expr: instance:scheduled_db:up == 0
+        expr: |
+          instance:scheduled_db:up == 0
+          unless on (namespace, job, environment)
+          ALERTS{alertname=~"ScheduledDb(Down|NoLeader|QuorumAtRisk)"}
         for: 5m
         labels:
           severity: warning
@@ -34,6 +39,8 @@ groups:
         expr: |
           max by (namespace, job, environment) (scheduled_db_members)
           > count by (namespace, job, environment) (instance:scheduled_db:up)
+          unless on (namespace, job, environment)
+          ALERTS{alertname=~"ScheduledDb(NoLeader|QuorumAtRisk)"}
         for: 10m
         labels:
           severity: warning
@@ -42,11 +49,11 @@ groups:
           description: The cluster has {{ $value }} members, but Prometheus has discovered fewer pods.
           runbook: docs/alerts.md#scheduleddbmembermissing
 
-      # Fires when one more unready node would cost the majority: 3 voters tolerate 1 failure, and 5 tolerate 2.
+      # Fires when one more unready voter would cost the majority: 3 voters tolerate 1 failure, and 5 tolerate 2.
       - alert: ScheduledDbQuorumAtRisk
         expr: |
-          max by (namespace, job, environment) (scheduled_db_members)
-          - sum by (namespace, job, environment) (scheduled_db_ready)
+          max by (namespace, job, environment) (scheduled_db_voters)
+          - sum by (namespace, job, environment) (scheduled_db_ready unless scheduled_db_raft_is_listener == 1)
           >= floor((max by (namespace, job, environment) (scheduled_db_voters) - 1) / 2)
           and on (namespace, job, environment) max by (namespace, job, environment) (scheduled_db_voters) > 2
         for: 10m
@@ -54,7 +61,10 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }} can't tolerate another node failure"
-          description: "{{ $value }} of its members aren't ready. One more failure would cost the majority."
+          description: >-
+            {{ $value }} of its voters aren't ready. One more failure would cost the majority.
+            {{- range printf "scheduled_db_raft_member_silence_seconds{namespace=%q,job=%q,environment=%q} > 60"
+            $labels.namespace $labels.job $labels.environment | query }} {{ .Labels.member }} is unreachable.{{ end }}
           runbook: docs/alerts.md#scheduleddbquorumatrisk
 
       - alert: ScheduledDbNodeUnhealthy

@@ -47,7 +47,10 @@ groups:
           runbook: docs/alerts.md#scheduleddbleaderchanges
 
       - alert: ScheduledDbFollowerLag
-        expr: scheduled_db_follower_lag_entries > 1000 and deriv(scheduled_db_follower_lag_entries[5m]) > 0
+        expr: |
+          scheduled_db_follower_lag_entries > 1000 and deriv(scheduled_db_follower_lag_entries[5m]) > 0
+          unless on (namespace, job, environment)
+          ALERTS{alertname=~"ScheduledDb(QuorumAtRisk|TargetDown|MemberMissing|MemberSilent)"}
         for: 10m
         labels:
           severity: warning
@@ -70,7 +73,10 @@ groups:
           runbook: docs/alerts.md#scheduleddbapplylag
 
       - alert: ScheduledDbMemberSilent
-        expr: max by (namespace, job, environment, member) (scheduled_db_raft_member_silence_seconds) > 180
+        expr: |
+          max by (namespace, job, environment, member) (scheduled_db_raft_member_silence_seconds) > 180
+          unless on (namespace, job, environment)
+          ALERTS{alertname=~"ScheduledDb(QuorumAtRisk|TargetDown|MemberMissing)"}
         for: 1m
         labels:
           severity: warning
@@ -85,6 +91,8 @@ groups:
           / sum without (result) (rate(scheduled_db_link_requests_total[10m]))
           > 0.2
           and sum without (result) (increase(scheduled_db_link_requests_total{result="failed"}[10m])) > 10
+          unless on (namespace, job, environment)
+          ALERTS{alertname=~"ScheduledDb(NoLeader|QuorumAtRisk|TargetDown|MemberMissing|MemberSilent)"}
         for: 10m
         labels:
           severity: warning

@@ -19,7 +19,6 @@ tests:
         eval_time: 7m
         exp_samples:
           - {labels: '{alertname="ScheduledDbDown"}', value: 1}
-          - {labels: '{alertname="ScheduledDbTargetDown"}', value: 2}
   - name: no node is known
     interval: 15s
     input_series:

@@ -46,7 +46,6 @@ tests:
         eval_time: 15m
         exp_samples:
           - {labels: '{alertname="ScheduledDbDown"}', value: 1}
-          - {labels: '{alertname="ScheduledDbTargetDown",instance="a"}', value: 1}
   - name: a labeled pod has never responded
     interval: 15s
     input_series:

@@ -133,6 +133,7 @@ final class MetricsTest {
             Map.entry("scheduled_db_raft_is_leader", 1.0),
             Map.entry("scheduled_db_raft_has_leader", 1.0),
             Map.entry("scheduled_db_members", 2.0),
+            Map.entry("scheduled_db_raft_is_listener", 0.0),
             Map.entry("scheduled_db_voters", 2.0),
             Map.entry("scheduled_db_follower_lag_entries", 1.0),
             Map.entry("scheduled_db_storage_bytes", 4096.0),

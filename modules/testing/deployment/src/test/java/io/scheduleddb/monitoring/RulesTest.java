@@ -88,7 +88,7 @@ class RulesTest {
 
   @Test
   void theHealthyClusterHasEverySeriesThatARuleAsksFor() {
-    Set<String> recorded = new HashSet<>();
+    Set<String> recorded = new HashSet<>(Set.of("ALERTS"));
     SHIPPED.rules().stream().filter(rule -> !rule.alerts()).forEach(r -> recorded.add(r.name()));
     String healthy = MonitoringFiles.text(Path.of("src/test/rules/healthy.yaml"));
     for (PrometheusRule rule : SHIPPED.rules()) {

@@ -115,7 +115,8 @@ class MonitoringIT {
       for (String selector : new PromqlExpression(rule.expression()).selectors()) {
         // The backup pod exports these series. ScheduledBackupsIT compares them with the alert.
         // Only other scrape configurations add the label app, which PromtoolTest covers.
-        if (!selector.startsWith("scheduled_db_backup_") && !selector.startsWith("up{app=")) {
+        // ALERTS has series only during the incidents that PromtoolTest covers.
+        if (!selector.startsWith("ALERTS") && !selector.startsWith("scheduled_db_backup_") && !selector.startsWith("up{app=")) {
           awaitSeries(prometheus, selector);
         }
       }
@@ -156,7 +157,7 @@ class MonitoringIT {
     ServerProcess leader = monitored.leader();
     List<ServerProcess> followers = monitored.cluster.others(leader);
     followers.getFirst().kill();
-    monitored.awaitFiring(() -> {}, "ScheduledDbTargetDown", "ScheduledDbQuorumAtRisk");
+    monitored.awaitFiring(() -> {}, "ScheduledDbQuorumAtRisk");
     followers.getLast().kill();
     monitored.awaitFiring(() -> {}, "ScheduledDbNoLeader");
     assertAnnotationsAreExpanded(monitored.prometheus);

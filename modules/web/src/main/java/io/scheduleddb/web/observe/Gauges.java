@@ -151,6 +151,10 @@ public final class Gauges {
         "scheduled_db_raft_has_leader",
         "1 if this node knows the leader",
         view -> view.leader() == null ? 0 : 1);
+    addFromView(
+        "scheduled_db_raft_is_listener",
+        "1 if this node is a member that doesn't vote",
+        view -> view.role() == ClusterView.Role.LISTENER ? 1 : 0);
     addFromView("scheduled_db_members", "Members of the cluster", view -> view.members().size());
     addFromView("scheduled_db_voters", "Voting members", ClusterView::voters);
     addFromView(
