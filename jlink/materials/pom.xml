@@ -116,8 +116,32 @@
               <includeTestScope>false</includeTestScope>
               <skipNotDeployed>false</skipNotDeployed>
               <outputFormat>json</outputFormat>
-              <outputDirectory>${maven.multiModuleProjectDirectory}/target</outputDirectory>
-              <outputName>scheduled-db.cdx</outputName>
+              <outputName>declared.cdx</outputName>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>complete</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${cyclonedx.skip}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>${project.basedir}/src/complete/CompleteBill.java</argument>
+                <argument>${project.build.directory}/declared.cdx.json</argument>
+                <argument>${maven.multiModuleProjectDirectory}/target/scheduled-db.cdx.json</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -39,7 +39,7 @@ class ImageIT {
       Set.of("org.apache.ratis", "io.netty", "org.jgroups", "io.opentelemetry");
 
   private static final Pattern COMPONENT =
-      Pattern.compile("\"purl\" : \"pkg:maven/([^/]+)/([^@]+)@([^?\"]+)\\?type=jar\"");
+      Pattern.compile("\"purl\": \"pkg:maven/([^/]+)/([^@]+)@([^?\"]+)\\?type=jar\"");
 
   @Test
   void isSmall() throws IOException {
@@ -113,6 +113,16 @@ class ImageIT {
     linked.removeAll(listed);
     assertEquals(Set.of(), linked, "missing");
     assertFalse(bill.contains("/junit"), "what only tests need");
+  }
+
+  @Test
+  void theBillOfMaterialsHasTheShadedLibrariesAndTheRuntime() throws IOException {
+    String bill = Files.readString(IMAGE.resolveSibling("scheduled-db.cdx.json"));
+    for (String name : List.of("grpc-netty", "protobuf-java", "guava", "gson", "jctools-core", "sqlite")) {
+      assertTrue(bill.contains("/" + name + "@"), name);
+    }
+    String version = run("bin/java", "--version").getFirst().replaceAll("^\\S+ (\\S+).*", "$1");
+    assertTrue(bill.contains("\"pkg:generic/openjdk@" + version + "\""), version);
   }
 
   @Test
