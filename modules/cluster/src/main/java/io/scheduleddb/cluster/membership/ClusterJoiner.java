@@ -82,7 +82,7 @@ public final class ClusterJoiner {
     if (takesPart && !tokenRejected) {
       waitingFor = null;
     }
-    if (takesPart && view.leader() != null) {
+    if (takesPart && followsLeader(view)) {
       excluded.clear();
       announceOnce(view, state);
     } else {
@@ -92,6 +92,20 @@ public final class ClusterJoiner {
 
   private boolean takesPart(ClusterView view) {
     return view.role() != Role.NONE && view.member(request.peer().id()) != null;
+  }
+
+  /// A voter forgets a leader that has fallen silent, but a listener has no election timeout. It
+  /// asks the leader instead, or it would never learn of a removal that it missed.
+  private boolean followsLeader(ClusterView view) {
+    String address = view.leaderAddress();
+    if (view.role() != Role.LISTENER || address == null) {
+      return view.leader() != null;
+    }
+    try {
+      return link.self(address).members().contains(request.peer().id());
+    } catch (PeerLinkException | ProblemException e) {
+      return false;
+    }
   }
 
   /// Handles the normal case, in which the leader is known. At most, this node still has to

@@ -169,6 +169,17 @@ class ClusterJoinerTest {
   }
 
   @Test
+  void aListenerLearnsOfARemovalThatItMissed() throws InterruptedException {
+    log.with(Role.FOLLOWER, "n1~a").with(Role.LISTENER, "n2~b");
+    network.add(leader("n1~a", Set.of("n1~a")));
+    ClusterJoiner joining = joining("n2~b", new MemoryStore(JOINING.asMember()));
+    for (int second = 0; second < 12; second++) {
+      joining.step(now.plusSeconds(second));
+    }
+    waits(joining, ClusterJoiner.REMOVED);
+  }
+
+  @Test
   void announcesItsAddressesOncePerStart() throws InterruptedException {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     network.add(leader("n1~a", Set.of("n1~a", "n2~b")));

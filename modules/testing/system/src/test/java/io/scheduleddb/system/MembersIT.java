@@ -36,6 +36,7 @@ class MembersIT {
           cluster.add(Map.of()).start();
         }
         cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
+        awaitVoters(cluster, 5);
         trial.open(cluster.node(4));
         trial.open(cluster.node(5));
         ServerProcess leader = trial.harmLeader(Fault.Kind.KILL, node -> node::kill);
@@ -45,10 +46,20 @@ class MembersIT {
         for (int number = 5; number > 3; number--) {
           trial.shut(cluster.node(number));
           remove(cluster, number);
+          awaitVoters(cluster, 3);
         }
         Clusters.assertGuaranteesHeld(trial);
       }
     }
+  }
+
+  private static void awaitVoters(ServerCluster cluster, int count) throws Exception {
+    Await.within(WAIT_TIMEOUT)
+        .until(
+            "there are " + count + " voters",
+            () -> NodeStatus.of(cluster.node(1).api()) instanceof NodeStatus status
+                && status.members().stream().filter(it -> !it.role().equals("listener")).count() == count,
+            cluster::describe);
   }
 
   /// Removes the last node through the first.
