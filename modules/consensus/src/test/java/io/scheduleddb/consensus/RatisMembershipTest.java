@@ -221,6 +221,21 @@ class RatisMembershipTest {
     }
   }
 
+  @Test
+  void aNewListenerBecomesHealthyAndBlocksNoAdditionWhileItIsDown() {
+    try (TestCluster cluster = cluster()) {
+      cluster.form("n1~a", "n2~a");
+      TestCluster.Node listener = cluster.node("n3~a");
+      listener.start(false);
+      cluster.leader().replicator().membership().add(listener.self, false, null, TestCluster.WAIT_TIMEOUT);
+      Await.SHORT.until("n3 is healthy", () -> listener.replicator().view().trouble() == null);
+      listener.stop();
+      cluster.node("n4~a").start(false);
+      cluster.add("n4~a", null);
+      assertEquals(List.of("n1~a", "n2~a", "n3~a", "n4~a"), cluster.members());
+    }
+  }
+
   private static void awaitRole(TestCluster.Node node, Role role) {
     Await.SHORT.untilValue(
         node.self.id() + " is a " + role, () -> node.replicator().view().role(), it -> it == role);
@@ -271,7 +286,7 @@ class RatisMembershipTest {
                           .orElseThrow()
                           .replicator()
                           .membership()
-                          .add(cluster.node("n3~a").self, null, TestCluster.WAIT_TIMEOUT))
+                          .add(cluster.node("n3~a").self, true, null, TestCluster.WAIT_TIMEOUT))
               .problem()
               .kind());
     }

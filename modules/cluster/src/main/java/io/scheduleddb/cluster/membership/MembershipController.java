@@ -133,6 +133,10 @@ public final class MembershipController {
           .with("instead", old)
           .info("a node became a member");
     }
+    // Don't remain at four voters while further nodes in the queue catch up.
+    if (votes && voterRules(replicator.view(), gone.keySet()).next() instanceof MembershipMove.Promote promotion) {
+      promote(promotion.id());
+    }
   }
 
   private void remove(String idOrNode) {

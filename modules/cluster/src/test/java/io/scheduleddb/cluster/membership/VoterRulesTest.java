@@ -85,7 +85,7 @@ class VoterRulesTest {
     cluster.join("east2");
     assertEquals(List.of("east", "north", "west"), cluster.settle());
     cluster.join("north2");
-    assertEquals(5, cluster.settle().size());
+    assertEquals(5, cluster.log.voters().size());
     assertEquals(List.of("add east2", "add north2", "promote east2"), cluster.log.changes);
   }
 

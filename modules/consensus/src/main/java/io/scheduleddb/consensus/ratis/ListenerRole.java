@@ -1,17 +1,19 @@
 package io.scheduleddb.consensus.ratis;
 
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.util.LifeCycle;
 import io.scheduleddb.consensus.replication.FatalErrors;
 import java.lang.reflect.Method;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
-/// Turns a running follower into a listener once the configuration lists it as one.
+/// Completes Ratis' support for listeners, through methods that aren't public.
 ///
-/// Ratis takes that role only at startup, and has no API for it. Left as a follower, the node would
-/// start an election when the leader fails, find that it isn't a voter, and close. The two roles
-/// have the same state and threads, so setting the role suffices. Majorities are computed from the
-/// configuration, so safety doesn't depend on when this happens.
+/// Ratis takes the listener role only at startup. Left as a follower, a joined or demoted listener
+/// would start an election when the leader fails, find that it isn't a voter, and close. The two
+/// roles have the same state and threads, so setting the role suffices. Majorities are computed from
+/// the configuration, so safety doesn't depend on when this happens.
 final class ListenerRole {
   private ListenerRole() {}
 
@@ -32,16 +34,39 @@ final class ListenerRole {
 
   private static void change(RaftServer.Division division, FatalErrors failure) {
     try {
-      Method setRole =
-          division.getClass().getDeclaredMethod("setRole", RaftPeerRole.class, Object.class);
-      setRole.setAccessible(true);
       synchronized (division) {
-        if (isDue(division)) {
-          setRole.invoke(division, RaftPeerRole.LISTENER, "the configuration");
+        if (!isDue(division)) {
+          return;
+        }
+        if (division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
+          // A leader before 1.4 never tells a listener that it has caught up.
+          method(division, "startAsPeer", RaftPeerRole.class).invoke(division, RaftPeerRole.LISTENER);
+        } else {
+          method(division, "setRole", RaftPeerRole.class, Object.class).invoke(division, RaftPeerRole.LISTENER, "the configuration");
         }
       }
     } catch (ReflectiveOperationException | RuntimeException e) {
       failure.fail("this node must be restarted to become a listener", e);
     }
+  }
+
+  /// Marks `follower` as caught up once the leader has added it as a listener. Ratis does that only
+  /// for voters. An unmarked listener would make every addition fail while it is down, and a failed
+  /// addition would end its replication.
+  static void finishJoining(RaftServer.Division leader, FollowerInfo follower) {
+    if (leader.getRaftConf().getPeer(follower.getId(), RaftPeerRole.LISTENER) == null) {
+      return;
+    }
+    try {
+      method(follower, "catchUp").invoke(follower);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot mark " + follower.getId() + " as caught up", e);
+    }
+  }
+
+  private static Method method(Object target, String name, Class<?>... parameters) throws NoSuchMethodException {
+    Method method = target.getClass().getDeclaredMethod(name, parameters);
+    method.setAccessible(true);
+    return method;
   }
 }

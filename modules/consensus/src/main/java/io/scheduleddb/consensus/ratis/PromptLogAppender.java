@@ -115,6 +115,9 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
     if (request == null && owesCommit()) {
       request = super.newAppendEntriesRequest(call, true);
     }
+    if (request != null && request.getInitializing()) {
+      ListenerRole.finishJoining(getServer(), getFollower());
+    }
     if (request == null || !request.hasPreviousLog()) {
       return request;
     }
