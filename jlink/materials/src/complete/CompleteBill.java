@@ -32,7 +32,8 @@ final class CompleteBill {
   /// This jar's Maven descriptors omit gRPC and Protobuf, but its dependency report has them.
   private static final String RATIS = "ratis-thirdparty-misc";
 
-  private static final Pattern REPORTED = Pattern.compile("([\\w.-]+):([\\w.-]+):(?:jar|bundle):([\\w.-]+)");
+  private static final Pattern REPORTED =
+      Pattern.compile("([\\w.-]+):([\\w.-]+):(?:jar|bundle):([\\w.-]+)");
 
   /// The entries of that report that the image lacks, because Ratis doesn't shade them or
   /// `jlink/ratis` drops or replaces them. A new entry is listed until it is added here.
@@ -52,10 +53,12 @@ final class CompleteBill {
     List<JsonObject> declared = bill.getJsonArray("components").getValuesAs(JsonObject.class);
     declared.forEach(each -> components.put(each.getString("bom-ref"), each));
     for (JsonObject each : bill.getJsonArray("dependencies").getValuesAs(JsonObject.class)) {
-      dependenciesOf(each.getString("ref")).addAll(each.getJsonArray("dependsOn").getValuesAs(JsonString::getString));
+      dependenciesOf(each.getString("ref"))
+          .addAll(each.getJsonArray("dependsOn").getValuesAs(JsonString::getString));
     }
     for (JsonObject each : declared) {
-      if (!each.getString("group").equals("io.scheduleddb") && each.getString("purl").endsWith("type=jar")) {
+      if (!each.getString("group").equals("io.scheduleddb")
+          && each.getString("purl").endsWith("type=jar")) {
         addContents(each);
       }
     }
@@ -112,7 +115,9 @@ final class CompleteBill {
   }
 
   private void addRuntime(JsonObject application) {
-    add(application, generic("platform", "oracle", "openjdk", System.getProperty("java.version"))
+    add(
+        application,
+        generic("platform", "oracle", "openjdk", System.getProperty("java.version"))
             .add("publisher", System.getProperty("java.vendor"))
             .add("description", "Java runtime " + Runtime.version() + "; not in the portable jar"));
   }
@@ -123,13 +128,20 @@ final class CompleteBill {
   }
 
   /// Describes software without Maven coordinates, which scanners look up by its CPE name.
-  private static JsonObjectBuilder generic(String type, String vendor, String name, String version) {
+  private static JsonObjectBuilder generic(
+      String type, String vendor, String name, String version) {
     return component(type, name, version, "pkg:generic/%s@%s".formatted(name, version))
         .add("cpe", "cpe:2.3:a:%s:%s:%s:*:*:*:*:*:*:*".formatted(vendor, name, version));
   }
 
-  private static JsonObjectBuilder component(String type, String name, String version, String purl) {
-    return Json.createObjectBuilder().add("type", type).add("bom-ref", purl).add("name", name).add("version", version).add("purl", purl);
+  private static JsonObjectBuilder component(
+      String type, String name, String version, String purl) {
+    return Json.createObjectBuilder()
+        .add("type", type)
+        .add("bom-ref", purl)
+        .add("name", name)
+        .add("version", version)
+        .add("purl", purl);
   }
 
   private void add(JsonObject container, JsonObjectBuilder contained) {
@@ -145,10 +157,19 @@ final class CompleteBill {
   private void write(JsonObject bill, Path file) throws IOException {
     JsonArrayBuilder graph = Json.createArrayBuilder();
     dependencies.forEach((reference, targets) ->
-        graph.add(Json.createObjectBuilder().add("ref", reference).add("dependsOn", Json.createArrayBuilder(targets))));
+        graph.add(
+            Json.createObjectBuilder()
+                .add("ref", reference)
+                .add("dependsOn", Json.createArrayBuilder(targets))));
     Files.createDirectories(file.getParent());
-    try (JsonWriter out = Json.createWriterFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true)).createWriter(Files.newBufferedWriter(file))) {
-      out.write(Json.createObjectBuilder(bill).add("components", Json.createArrayBuilder(components.values())).add("dependencies", graph).build());
+    try (JsonWriter out =
+        Json.createWriterFactory(Map.of(JsonGenerator.PRETTY_PRINTING, true))
+            .createWriter(Files.newBufferedWriter(file))) {
+      out.write(
+          Json.createObjectBuilder(bill)
+              .add("components", Json.createArrayBuilder(components.values()))
+              .add("dependencies", graph)
+              .build());
     }
   }
 }

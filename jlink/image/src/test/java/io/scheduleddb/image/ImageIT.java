@@ -118,7 +118,8 @@ class ImageIT {
   @Test
   void theBillOfMaterialsHasTheShadedLibrariesAndTheRuntime() throws IOException {
     String bill = Files.readString(IMAGE.resolveSibling("scheduled-db.cdx.json"));
-    for (String name : List.of("grpc-netty", "protobuf-java", "guava", "gson", "jctools-core", "sqlite")) {
+    for (String name :
+        List.of("grpc-netty", "protobuf-java", "guava", "gson", "jctools-core", "sqlite")) {
       assertTrue(bill.contains("/" + name + "@"), name);
     }
     String version = run("bin/java", "--version").getFirst().replaceAll("^\\S+ (\\S+).*", "$1");

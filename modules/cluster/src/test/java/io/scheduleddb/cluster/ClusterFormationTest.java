@@ -180,7 +180,7 @@ class ClusterFormationTest {
     assertEquals(
         "this node has endorsed n1 and is waiting for it to found the cluster; peer n1~a is not"
             + " responding. If its data is permanently lost and no other node has joined it,"
- + " stop n1, n2 and empty only their data directories, which contain no jobs",
+            + " stop n1, n2 and empty only their data directories, which contain no jobs",
         formation.waitingFor());
   }
 

@@ -1,6 +1,7 @@
 package io.scheduleddb.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
 import io.scheduleddb.api.Problem.Kind;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.ClusterView;

@@ -83,7 +83,9 @@ public final class QuorumLossRecovery {
       throw new IllegalStateException(from.root() + " has no readable cluster configuration");
     }
     List<Peer> members =
-        Stream.concat(known.getConfigurationEntry().getPeersList().stream(), known.getConfigurationEntry().getListenersList().stream())
+        Stream.concat(
+                known.getConfigurationEntry().getPeersList().stream(),
+                known.getConfigurationEntry().getListenersList().stream())
             .map(each ->
                 new Peer(each.getId().toStringUtf8(), each.getAddress(), each.getClientAddress()))
             .toList();

@@ -145,7 +145,8 @@ class LeadershipTransferTest {
     TestCluster.Node stopped = cluster.node("n4~a");
     stopped.start(false);
     stopped.stop();
-    assertUnavailable("Timeout", () -> membership.add(stopped.self, true, null, Duration.ofMillis(1)));
+    assertUnavailable(
+        "Timeout", () -> membership.add(stopped.self, true, null, Duration.ofMillis(1)));
     assertUnavailable("a membership change is in progress", () -> transferTo(successor));
     assertEquals(0, electionRequests.get());
   }

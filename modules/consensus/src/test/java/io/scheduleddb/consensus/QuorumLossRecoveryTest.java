@@ -114,8 +114,7 @@ class QuorumLossRecoveryTest {
       TestCluster.Node node = cluster.node("n1~a");
       String why =
           String.valueOf(
-              assertThrows(IllegalStateException.class, () -> node.start(false))
-                  .getMessage());
+              assertThrows(IllegalStateException.class, () -> node.start(false)).getMessage());
       assertTrue(why.contains("contains the log of cluster"), why);
     }
   }

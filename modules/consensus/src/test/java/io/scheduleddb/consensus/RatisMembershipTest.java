@@ -227,7 +227,11 @@ class RatisMembershipTest {
       cluster.form("n1~a", "n2~a");
       TestCluster.Node listener = cluster.node("n3~a");
       listener.start(false);
-      cluster.leader().replicator().membership().add(listener.self, false, null, TestCluster.WAIT_TIMEOUT);
+      cluster
+          .leader()
+          .replicator()
+          .membership()
+          .add(listener.self, false, null, TestCluster.WAIT_TIMEOUT);
       Await.SHORT.until("n3 is healthy", () -> listener.replicator().view().trouble() == null);
       listener.stop();
       cluster.node("n4~a").start(false);

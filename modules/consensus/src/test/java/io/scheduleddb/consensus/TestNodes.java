@@ -29,7 +29,12 @@ public final class TestNodes {
   }
 
   static ConsensusOptions options(
-      Peer self, UUID cluster, boolean founder, int port, Path raft, ConsensusOptions.Limits limits) {
+      Peer self,
+      UUID cluster,
+      boolean founder,
+      int port,
+      Path raft,
+      ConsensusOptions.Limits limits) {
     return new ConsensusOptions(
         self,
         cluster,

@@ -3,12 +3,9 @@ package io.scheduleddb.server;
 import io.scheduleddb.server.data.TrackedBackups;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.FailStop;
-import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.Discovery;
 import io.scheduleddb.api.cluster.NoRoomForCopyException;
 import io.scheduleddb.api.cluster.PeerLink;
-import io.scheduleddb.api.cluster.PeerLinkException;
-import io.scheduleddb.api.log.Membership;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.service.NodeServices;
@@ -361,10 +358,7 @@ final class Node implements AutoCloseable {
 
   private RatisReplicator startLog(StateMachine stateMachine, MembershipState state) {
     return new RatisReplicatorBuilder(
-            options.consensus(self, state, directory.raft(), clock),
-            stateMachine,
-            link,
-            failStop)
+            options.consensus(self, state, directory.raft(), clock), stateMachine, link, failStop)
         .telemetry(web.telemetry().log())
         .tracing(tracing)
         .capacity(disk)

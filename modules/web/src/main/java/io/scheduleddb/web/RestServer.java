@@ -104,7 +104,11 @@ public final class RestServer implements AutoCloseable {
             metrics.after(gauges::read),
             new SigningKeyEndpoints(options.signingKeys(), options.publicUrl()),
             new SessionEndpoints(
-                control, options.access().identityProvider(), options.node(), options.version(), options.restrictsConnections()),
+                control,
+                options.access().identityProvider(),
+                options.node(),
+                options.version(),
+                options.restrictsConnections()),
             new LeaseEndpoints(waitingWorkers, recentWorkers, telemetry.deliveries()),
             workers,
             backlogs);

@@ -1,10 +1,10 @@
 package io.scheduleddb.web;
 
-import java.net.InetSocketAddress;
-import java.net.InetAddress;
 import io.scheduleddb.api.access.AccessMode;
 import io.scheduleddb.api.access.IdentityProvider;
 import io.scheduleddb.api.cluster.PeerVerifier;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

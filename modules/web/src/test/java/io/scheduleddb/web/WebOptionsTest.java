@@ -11,10 +11,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class WebOptionsTest {
   @ParameterizedTest
-  @CsvSource({"127.0.0.1,OFF,true", "localhost,OFF,true", "::1,OFF,true", "0.0.0.0,OFF,false", "::,OFF,false", "192.0.2.1,OPTIONAL,false", "0.0.0.0,REQUIRED,true"})
-  void onlyLoopbackAndRequiredCertificatesRestrictConnections(String host, AccessMode certificates, boolean restricted) throws Exception {
+  @CsvSource({
+    "127.0.0.1,OFF,true",
+    "localhost,OFF,true",
+    "::1,OFF,true",
+    "0.0.0.0,OFF,false",
+    "::,OFF,false",
+    "192.0.2.1,OPTIONAL,false",
+    "0.0.0.0,REQUIRED,true"
+  })
+  void onlyLoopbackAndRequiredCertificatesRestrictConnections(
+      String host, AccessMode certificates, boolean restricted) throws Exception {
     var tls = new WebOptions.Tls(SSLContext.getDefault(), certificates, null, _ -> null);
-    var options = new WebOptions(host, 0, "n1", "1.2.3", WebOptions.Access.open(null), Path.of("target"), null, WebOptions.Limits.DEFAULT, tls, List::of, WebOptions.Browsers.DEFAULT);
+    var options =
+        new WebOptions(
+            host,
+            0,
+            "n1",
+            "1.2.3",
+            WebOptions.Access.open(null),
+            Path.of("target"),
+            null,
+            WebOptions.Limits.DEFAULT,
+            tls,
+            List::of,
+            WebOptions.Browsers.DEFAULT);
     assertEquals(restricted, options.restrictsConnections());
   }
 }

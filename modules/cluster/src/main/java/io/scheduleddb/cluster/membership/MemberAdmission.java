@@ -1,12 +1,12 @@
 package io.scheduleddb.cluster.membership;
 
-import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.Problem.Kind;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Member;
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.cluster.node.ClusterOptions;
 import java.util.Objects;

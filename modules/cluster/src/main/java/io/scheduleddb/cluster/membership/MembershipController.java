@@ -7,13 +7,11 @@ import io.scheduleddb.api.cluster.Discovery;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Member;
-import io.scheduleddb.api.log.ClusterView.Role;
 import io.scheduleddb.api.log.Membership;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.cluster.node.ClusterOptions;
 import io.scheduleddb.cluster.peer.Debouncer;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -23,9 +21,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Manages the members while this node is the leader. The controller executes requests one at a
-/// time, assigns the votes according to [VoterRules], and removes nodes that the platform
-/// reports as gone. A node is never removed merely because it is unreachable or missing from
-/// discovery.
+/// time, assigns the votes according to [VoterRules], and removes nodes that the platform reports
+/// as gone. A node is never removed merely because it is unreachable or missing from discovery.
 ///
 /// [#submit] is thread-safe; all other methods must be called from one thread.
 public final class MembershipController {
@@ -120,8 +117,7 @@ public final class MembershipController {
     if (!known && removed.contains(id)) {
       throw new ProblemException(
           Kind.CONFLICT,
-          "%s was removed; to join as a new node, stop it and move its data aside"
-              .formatted(id));
+          "%s was removed; to join as a new node, stop it and move its data aside".formatted(id));
     }
     String old = admission.replacedMember(view, request.peer());
     boolean votes =
@@ -134,7 +130,9 @@ public final class MembershipController {
           .info("a node became a member");
     }
     // Don't remain at four voters while further nodes in the queue catch up.
-    if (votes && voterRules(replicator.view(), gone.keySet()).next() instanceof MembershipMove.Promote promotion) {
+    if (votes
+        && voterRules(replicator.view(), gone.keySet()).next()
+            instanceof MembershipMove.Promote promotion) {
       promote(promotion.id());
     }
   }

@@ -5,8 +5,6 @@ import io.scheduleddb.api.log.ClusterView.Member;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which member to remove next when the platform runs fewer nodes than there are members.

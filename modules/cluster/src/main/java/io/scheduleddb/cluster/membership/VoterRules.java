@@ -36,7 +36,8 @@ final class VoterRules {
     // A new leader reports recent contact with every member, but knows no position yet.
     long minIndex = Math.max(0, view.commitIndex() - MAX_LAG_ENTRIES);
     Predicate<Member> available =
-        each -> quorum.reaches(each) && each.matchIndex() >= minIndex && !gone.contains(each.node());
+        each ->
+            quorum.reaches(each) && each.matchIndex() >= minIndex && !gone.contains(each.node());
     settled = voters.stream().allMatch(available);
     candidates =
         view.members().stream()

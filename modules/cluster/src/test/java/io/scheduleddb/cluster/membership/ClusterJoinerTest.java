@@ -152,14 +152,19 @@ class ClusterJoinerTest {
         "nodes (n2:8080) belong to cluster "
             + ID
             + " but know no leader; not responding: n3:8080 (connection refused). Keep every"
-  + " data directory: a node that is down or starting may have the last copy. Start the"
-  + " missing members, or restore a backup if all their data is permanently lost");
+            + " data directory: a node that is down or starting may have the last copy. Start the"
+            + " missing members, or restore a backup if all their data is permanently lost");
   }
 
   @Test
   void advisesKeepingAndRecoveringTheSurvivorOfTwoLostDisks() throws InterruptedException {
     network.add(FoundingNodes.status("n2~new", JOINING));
-    network.add(FoundingNodes.status(FoundingNodes.identity("n3~c"), JOINING.asMember(), null, Set.of("n1~a", "n2~b", "n3~c")));
+    network.add(
+        FoundingNodes.status(
+            FoundingNodes.identity("n3~c"),
+            JOINING.asMember(),
+            null,
+            Set.of("n1~a", "n2~b", "n3~c")));
     ClusterJoiner joining = joining("n1~new", new MemoryStore(JOINING));
     joining.step(now);
     String advice = String.valueOf(joining.waitingFor());

@@ -39,14 +39,29 @@ class VoterRulesTest {
     }
 
     void start(String id, int format) {
-      network.add(new PeerStatus(FoundingNodes.identity(id).peer(), FoundingNodes.CLUSTER, ID, FoundingNodes.GAP,
-          PeerStatus.Stage.MEMBER, null, null, Set.of(), now, format, Set.of()));
+      network.add(
+          new PeerStatus(
+              FoundingNodes.identity(id).peer(),
+              FoundingNodes.CLUSTER,
+              ID,
+              FoundingNodes.GAP,
+              PeerStatus.Stage.MEMBER,
+              null,
+              null,
+              Set.of(),
+              now,
+              format,
+              Set.of()));
     }
 
     MembershipController leader() {
-      String id = log.ids().stream().filter(it -> log.replica(it).view().leads()).findAny().orElseThrow();
+      String id =
+          log.ids().stream().filter(it -> log.replica(it).view().leads()).findAny().orElseThrow();
       SimulatedMembers.Replica replica = log.replica(id);
-      return controllers.computeIfAbsent(id, _ -> new MembershipController(replica, replica, network, network, ClusterOptions.DEFAULT));
+      return controllers.computeIfAbsent(
+          id,
+          _ ->
+              new MembershipController(replica, replica, network, network, ClusterOptions.DEFAULT));
     }
 
     void join(String id) {
@@ -55,7 +70,9 @@ class VoterRulesTest {
 
     void join(String id, int format) {
       start(id, format);
-      var request = new JoinRequest(FoundingNodes.identity(id).peer(), FoundingNodes.CLUSTER, ID, FoundingNodes.GAP);
+      var request =
+          new JoinRequest(
+              FoundingNodes.identity(id).peer(), FoundingNodes.CLUSTER, ID, FoundingNodes.GAP);
       leader().perform(new MembershipRequest.Add(request));
     }
 
@@ -154,9 +171,14 @@ class VoterRulesTest {
       Cluster cluster = new Cluster("s-0~first");
       for (int round = 0; round < 8; round++) {
         int replicas = random.nextInt(1, 8);
-        List<Integer> added = new ArrayList<>(IntStream.range(cluster.log.ids().size(), replicas).boxed().toList());
+        List<Integer> added =
+            new ArrayList<>(IntStream.range(cluster.log.ids().size(), replicas).boxed().toList());
         Collections.shuffle(added, random);
-        cluster.network.gone = Set.copyOf(IntStream.range(replicas, cluster.log.ids().size()).mapToObj(n -> "s-" + n).toList());
+        cluster.network.gone =
+            Set.copyOf(
+                IntStream.range(replicas, cluster.log.ids().size())
+                    .mapToObj(n -> "s-" + n)
+                    .toList());
         for (int pod : added) {
           cluster.join("s-" + pod + "~" + round);
           cluster.pass(random.nextInt(3));

@@ -1,12 +1,12 @@
 package io.scheduleddb.consensus.leadership;
 
-import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import java.util.stream.Collectors;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.log.Peer;
+import java.util.stream.Collectors;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 

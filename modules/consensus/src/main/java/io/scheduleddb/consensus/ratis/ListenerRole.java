@@ -1,19 +1,19 @@
 package io.scheduleddb.consensus.ratis;
 
-import org.apache.ratis.server.leader.FollowerInfo;
-import org.apache.ratis.util.LifeCycle;
 import io.scheduleddb.consensus.replication.FatalErrors;
 import java.lang.reflect.Method;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.util.LifeCycle;
 
 /// Completes Ratis' support for listeners, through methods that aren't public.
 ///
 /// Ratis takes the listener role only at startup. Left as a follower, a joined or demoted listener
 /// would start an election when the leader fails, find that it isn't a voter, and close. The two
-/// roles have the same state and threads, so setting the role suffices. Majorities are computed from
-/// the configuration, so safety doesn't depend on when this happens.
+/// roles have the same state and threads, so setting the role suffices. Majorities are computed
+/// from the configuration, so safety doesn't depend on when this happens.
 final class ListenerRole {
   private ListenerRole() {}
 
@@ -40,9 +40,11 @@ final class ListenerRole {
         }
         if (division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING) {
           // A leader before 1.4 never tells a listener that it has caught up.
-          method(division, "startAsPeer", RaftPeerRole.class).invoke(division, RaftPeerRole.LISTENER);
+          method(division, "startAsPeer", RaftPeerRole.class)
+              .invoke(division, RaftPeerRole.LISTENER);
         } else {
-          method(division, "setRole", RaftPeerRole.class, Object.class).invoke(division, RaftPeerRole.LISTENER, "the configuration");
+          method(division, "setRole", RaftPeerRole.class, Object.class)
+              .invoke(division, RaftPeerRole.LISTENER, "the configuration");
         }
       }
     } catch (ReflectiveOperationException | RuntimeException e) {
@@ -64,7 +66,8 @@ final class ListenerRole {
     }
   }
 
-  private static Method method(Object target, String name, Class<?>... parameters) throws NoSuchMethodException {
+  private static Method method(Object target, String name, Class<?>... parameters)
+      throws NoSuchMethodException {
     Method method = target.getClass().getDeclaredMethod(name, parameters);
     method.setAccessible(true);
     return method;

@@ -1,7 +1,5 @@
 package io.scheduleddb.server.command;
 
-import io.scheduleddb.server.data.PartialFile;
-import java.util.List;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -13,6 +11,7 @@ import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.data.DataDirectory;
 import io.scheduleddb.server.data.DurableProperties;
 import io.scheduleddb.server.data.ObsoleteData;
+import io.scheduleddb.server.data.PartialFile;
 import io.scheduleddb.server.data.RaftPort;
 import io.scheduleddb.server.process.ProcessHalt;
 import io.scheduleddb.storage.SqliteJobStore;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -69,7 +69,8 @@ public final class RecoverCommand {
       DataSalvage.Result salvaged = new DataSalvage.Result("", false);
       // A resumed recovery has already done this step.
       if (!intent.exists() && discardDamaged) {
-        RecoverySpace.require(directory.path(), directory.raft(), PartialFile.folder(directory.database()));
+        RecoverySpace.require(
+            directory.path(), directory.raft(), PartialFile.folder(directory.database()));
         salvaged = salvage.discardDamaged(self);
       } else if (!intent.exists()) {
         RecoverySpace.require(directory.path(), directory.raft());
@@ -138,14 +139,20 @@ public final class RecoverCommand {
             .formatted(self.id(), found.last().term(), found.last().index(), next));
     report.append("Keep the data of %s, and start it as usual.\n".formatted(self.node()));
     List<String> others =
-        found.members().stream().map(Peer::node).filter(each -> !each.equals(self.node())).distinct().sorted().toList();
+        found.members().stream()
+            .map(Peer::node)
+            .filter(each -> !each.equals(self.node()))
+            .distinct()
+            .sorted()
+            .toList();
     if (!others.isEmpty()) {
       report.append(
           """
           Once it is ready and has your jobs, move the data of %s aside, and start them without it.
           Don't start them with their old data.
           Nodes that stopped because of damaged data only need to be started.
-          """.formatted(String.join(", ", others)));
+          """
+              .formatted(String.join(", ", others)));
     }
     return report.toString();
   }

@@ -255,7 +255,7 @@ public final class DataDirectory implements AutoCloseable {
           "DATA_DIR %s belongs to a member of cluster %s, but its log %s is missing: put it back."
                   .formatted(path, cluster, log)
               + " If the other nodes have a leader, you can instead move this node's data aside to"
- + " rejoin them. Don't delete it: it may be the last copy");
+              + " rejoin them. Don't delete it: it may be the last copy");
     }
   }
 

@@ -123,7 +123,8 @@ public record Quarantine(Path directory) {
     Event.of("quarantined")
         .with("directory", destination.toString())
         .with("from", stored.getProperty(SOURCE))
-        .warn("the damaged data was moved aside; keep it until this node is ready and no jobs are missing");
+        .warn(
+            "the damaged data was moved aside; keep it until this node is ready and no jobs are missing");
     return true;
   }
 

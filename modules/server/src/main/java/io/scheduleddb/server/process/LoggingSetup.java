@@ -1,10 +1,10 @@
 package io.scheduleddb.server.process;
 
 import io.scheduleddb.api.Event;
-import java.util.Set;
 import io.scheduleddb.server.config.Configuration;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -29,8 +29,25 @@ public final class LoggingSetup {
 
   /// The events that are logged at every level, because no incident can be diagnosed without them.
   private static final Set<String> ALWAYS_LOGGED =
-      Set.of("started", "stopping", "cluster-founded", "joining", "joined", "removed", "leaving", "left-as-member", "leads", "follows", "no-leader",
-      "leader-giving-way", "leadership-handed-over", "members", "member-added", "member-removed", "member-promoted", "member-demoted");
+      Set.of(
+          "started",
+          "stopping",
+          "cluster-founded",
+          "joining",
+          "joined",
+          "removed",
+          "leaving",
+          "left-as-member",
+          "leads",
+          "follows",
+          "no-leader",
+          "leader-giving-way",
+          "leadership-handed-over",
+          "members",
+          "member-added",
+          "member-removed",
+          "member-promoted",
+          "member-demoted");
 
   private static final LibraryLogFilter LIBRARIES = new LibraryLogFilter();
 
@@ -62,8 +79,9 @@ public final class LoggingSetup {
     EVENTS.setLevel(quiet ? Level.INFO : threshold);
     // The filter applies the level too, because the JVM resets the loggers' levels during shutdown.
     persistent.setLevel(Level.ALL);
-    persistent.setFilter(
-        record -> isWanted(record, threshold) && (!quiet || !(isLibraryNoise(record) || LIBRARIES.isRoutine(record))));
+    persistent.setFilter(record ->
+        isWanted(record, threshold)
+            && (!quiet || !(isLibraryNoise(record) || LIBRARIES.isRoutine(record))));
     handler = persistent;
     root.addHandler(persistent);
     // Helidon logs a port conflict with a stack trace; startup reports it in one line.

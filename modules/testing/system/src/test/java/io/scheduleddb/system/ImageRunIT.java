@@ -101,9 +101,11 @@ class ImageRunIT {
   @Test
   @Timeout(180)
   void logsItsVersionLeaderAndMembersAtEveryLevel() throws Exception {
-    try (ServerProcess node = ServerProcess.started(IMAGE, folder, Map.of("LOG_LEVEL", "error", "LOG_FORMAT", "text"))) {
+    try (ServerProcess node =
+        ServerProcess.started(IMAGE, folder, Map.of("LOG_LEVEL", "error", "LOG_FORMAT", "text"))) {
       for (String event : List.of("started version=", "leads term=", "members voters=")) {
-        Await.within(WAIT_TIMEOUT).until(event, () -> node.output().contains("event=" + event), node::output);
+        Await.within(WAIT_TIMEOUT)
+            .until(event, () -> node.output().contains("event=" + event), node::output);
       }
       assertFalse(node.output().contains("event=time-zone-data"), node.output());
       assertFalse(node.output().contains("no API keys"), node.output());

@@ -116,7 +116,9 @@ class MonitoringIT {
         // The backup pod exports these series. ScheduledBackupsIT compares them with the alert.
         // Only other scrape configurations add the label app, which PromtoolTest covers.
         // ALERTS has series only during the incidents that PromtoolTest covers.
-        if (!selector.startsWith("ALERTS") && !selector.startsWith("scheduled_db_backup_") && !selector.startsWith("up{app=")) {
+        if (!selector.startsWith("ALERTS")
+            && !selector.startsWith("scheduled_db_backup_")
+            && !selector.startsWith("up{app=")) {
           awaitSeries(prometheus, selector);
         }
       }

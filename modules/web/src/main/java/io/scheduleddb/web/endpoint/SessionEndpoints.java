@@ -1,6 +1,5 @@
 package io.scheduleddb.web.endpoint;
 
-import io.scheduleddb.api.access.AccessMode;
 import static io.scheduleddb.web.json.Scalars.field;
 
 import io.helidon.http.HeaderNames;
@@ -8,6 +7,7 @@ import io.helidon.http.HeaderValues;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.access.AccessMode;
 import io.scheduleddb.api.access.IdentityProvider;
 import io.scheduleddb.api.access.Scope;
 import io.scheduleddb.api.access.SignInClient;
