@@ -16,6 +16,7 @@ import org.apache.ratis.thirdparty.io.grpc.util.OutlierDetectionLoadBalancerProv
 /// read; the Unix domain socket services are omitted. Of the shaded libraries, only protobuf (for
 /// the command codec) and the gRPC server with its TLS support (to restrict what it serves and
 /// accepts) are exported. A module that requires this one must provide `MetricRegistries`.
+@SuppressWarnings("module") // The consensus module is compiled later.
 module org.apache.ratis {
   requires java.logging;
   requires java.management;
