@@ -25,8 +25,13 @@ spec:
             description: No node could be scraped for two minutes. The cluster may not be accepting or delivering jobs.
             runbook: docs/alerts.md#scheduleddbdown
 
+        # A dead node raises one alert: its lesser symptoms are suppressed while a more important alert is pending or
+        # firing. The rules do this themselves, so that Alertmanager needs no inhibition rules.
         - alert: ScheduledDbTargetDown
-          expr: instance:scheduled_db:up == 0
+          expr: |
+            instance:scheduled_db:up == 0
+            unless on (namespace, job, environment)
+            ALERTS{alertname=~"ScheduledDb(Down|NoLeader|QuorumAtRisk)"}
           for: 5m
           labels:
             severity: warning
@@ -39,6 +44,8 @@ spec:
           expr: |
             max by (namespace, job, environment) (scheduled_db_members)
             > count by (namespace, job, environment) (instance:scheduled_db:up)
+            unless on (namespace, job, environment)
+            ALERTS{alertname=~"ScheduledDb(NoLeader|QuorumAtRisk)"}
           for: 10m
           labels:
             severity: warning
@@ -47,11 +54,11 @@ spec:
             description: The cluster has {{ $value }} members, but Prometheus has discovered fewer pods.
             runbook: docs/alerts.md#scheduleddbmembermissing
 
-        # Fires when one more unready node would cost the majority: 3 voters tolerate 1 failure, and 5 tolerate 2.
+        # Fires when one more unready voter would cost the majority: 3 voters tolerate 1 failure, and 5 tolerate 2.
         - alert: ScheduledDbQuorumAtRisk
           expr: |
-            max by (namespace, job, environment) (scheduled_db_members)
-            - sum by (namespace, job, environment) (scheduled_db_ready)
+            max by (namespace, job, environment) (scheduled_db_voters)
+            - sum by (namespace, job, environment) (scheduled_db_ready unless scheduled_db_raft_is_listener == 1)
             >= floor((max by (namespace, job, environment) (scheduled_db_voters) - 1) / 2)
             and on (namespace, job, environment) max by (namespace, job, environment) (scheduled_db_voters) > 2
           for: 10m
@@ -59,7 +66,10 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $labels.job }} can't tolerate another node failure"
-            description: "{{ $value }} of its members aren't ready. One more failure would cost the majority."
+            description: >-
+              {{ $value }} of its voters aren't ready. One more failure would cost the majority.
+              {{- range printf "scheduled_db_raft_member_silence_seconds{namespace=%q,job=%q,environment=%q} > 60"
+              $labels.namespace $labels.job $labels.environment | query }} {{ .Labels.member }} is unreachable.{{ end }}
             runbook: docs/alerts.md#scheduleddbquorumatrisk
 
         - alert: ScheduledDbNodeUnhealthy
@@ -561,7 +571,10 @@ spec:
             runbook: docs/alerts.md#scheduleddbleaderchanges
 
         - alert: ScheduledDbFollowerLag
-          expr: scheduled_db_follower_lag_entries > 1000 and deriv(scheduled_db_follower_lag_entries[5m]) > 0
+          expr: |
+            scheduled_db_follower_lag_entries > 1000 and deriv(scheduled_db_follower_lag_entries[5m]) > 0
+            unless on (namespace, job, environment)
+            ALERTS{alertname=~"ScheduledDb(QuorumAtRisk|TargetDown|MemberMissing|MemberSilent)"}
           for: 10m
           labels:
             severity: warning
@@ -584,7 +597,10 @@ spec:
             runbook: docs/alerts.md#scheduleddbapplylag
 
         - alert: ScheduledDbMemberSilent
-          expr: max by (namespace, job, environment, member) (scheduled_db_raft_member_silence_seconds) > 180
+          expr: |
+            max by (namespace, job, environment, member) (scheduled_db_raft_member_silence_seconds) > 180
+            unless on (namespace, job, environment)
+            ALERTS{alertname=~"ScheduledDb(QuorumAtRisk|TargetDown|MemberMissing)"}
           for: 1m
           labels:
             severity: warning
@@ -599,6 +615,8 @@ spec:
             / sum without (result) (rate(scheduled_db_link_requests_total[10m]))
             > 0.2
             and sum without (result) (increase(scheduled_db_link_requests_total{result="failed"}[10m])) > 10
+            unless on (namespace, job, environment)
+            ALERTS{alertname=~"ScheduledDb(NoLeader|QuorumAtRisk|TargetDown|MemberMissing|MemberSilent)"}
           for: 10m
           labels:
             severity: warning
@@ -718,7 +736,7 @@ spec:
             severity: warning
           annotations:
             summary: Node {{ or $labels.pod $labels.node $labels.instance }} has quarantined damaged data
-            description: Its data failed a check and was replaced. Check its disk, then delete DATA_DIR/quarantine.
+            description: Its data failed a check. Check its disk, and move its DATA_DIR/quarantine to another volume.
             runbook: docs/alerts.md#scheduleddbdataquarantined
 
         - alert: ScheduledDbReplicasDiffer
