@@ -1,10 +1,11 @@
 package io.scheduleddb.api;
 
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.Locale;
 import java.math.BigInteger;
+import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /// Parses bytes with an optional decimal (`MB`) or binary (`MiB`, `Mi`) unit.
 public final class SizeParser {
   /// Describes the accepted formats, for error messages.

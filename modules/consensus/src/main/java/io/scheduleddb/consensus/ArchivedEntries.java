@@ -1,12 +1,13 @@
 package io.scheduleddb.consensus;
 
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.consensus.codec.EntryCodec;
+import java.time.Instant;
 import java.util.List;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import io.scheduleddb.api.log.LogPosition;
-import io.scheduleddb.api.log.LogChunk;
-import java.time.Instant;
-import io.scheduleddb.consensus.codec.EntryCodec;
-import io.scheduleddb.api.log.LogEntry;
+
 /// Decodes the entries of an archive, as a node decodes those of its log.
 public final class ArchivedEntries {
   private ArchivedEntries() {}
@@ -17,7 +18,8 @@ public final class ArchivedEntries {
     if (entry.data().length == 0) {
       return new LogEntry(position, Instant.EPOCH, List.of());
     }
-    EntryCodec.Content content = EntryCodec.read(ByteString.copyFrom(entry.data())).in(entry.term());
+    EntryCodec.Content content =
+        EntryCodec.read(ByteString.copyFrom(entry.data())).in(entry.term());
     return new LogEntry(position, content.time(), content.commands(), content.format());
   }
 }

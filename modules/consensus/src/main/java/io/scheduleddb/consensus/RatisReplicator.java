@@ -1,8 +1,5 @@
 package io.scheduleddb.consensus;
 
-import io.scheduleddb.consensus.ratis.CommittedLogReader;
-import io.scheduleddb.api.log.LogChunk;
-import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.CallExchange;
@@ -11,6 +8,8 @@ import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Headroom;
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Membership;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Replicator;
@@ -56,6 +55,7 @@ import io.scheduleddb.consensus.quorum.VoterClocks;
 import io.scheduleddb.consensus.quorum.WaitAnnouncer;
 import io.scheduleddb.consensus.ratis.AddressAnnouncer;
 import io.scheduleddb.consensus.ratis.ClusterViews;
+import io.scheduleddb.consensus.ratis.CommittedLogReader;
 import io.scheduleddb.consensus.ratis.FollowerWatch;
 import io.scheduleddb.consensus.ratis.NodeTrouble;
 import io.scheduleddb.consensus.ratis.PromptGrpc;

@@ -1,20 +1,22 @@
 package io.scheduleddb.consensus;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.scheduleddb.api.Problem;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import io.scheduleddb.api.log.LogPosition;
-import io.scheduleddb.api.log.LogChunk;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
+
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.consensus.config.ConsensusOptions;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 @Timeout(90)
 @Tag("extended")
 class CommittedLogTest {
@@ -53,6 +55,8 @@ class CommittedLogTest {
   }
 
   private static void assertConflict(Replicator log, LogPosition after) {
-    assertEquals(Problem.Kind.CONFLICT, assertThrows(ProblemException.class, () -> log.committedAfter(after)).problem().kind());
+    assertEquals(
+        Problem.Kind.CONFLICT,
+        assertThrows(ProblemException.class, () -> log.committedAfter(after)).problem().kind());
   }
 }

@@ -1,9 +1,7 @@
 package io.scheduleddb.link;
 
-import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.cluster.PeerStatus;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Function;
+import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.log.LogPosition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,8 +20,10 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Downloads backups from nodes, for operator commands. It uses no proxy and follows no redirects,
 /// so the token is sent only to the specified node.

@@ -164,7 +164,7 @@ class RanUntilTest extends RanUntilFixture {
   @ValueSource(strings = {"job", "queue", "cluster"})
   void pausedWorkRunsAfterItsResume(String paused) {
     JobId id = new JobId("a");
-    
+
     cluster.apply(JobSamples.in(new QueuePlacement("q", 5, null), JobSamples.once("a", in(2))));
     cluster.apply(
         switch (paused) {

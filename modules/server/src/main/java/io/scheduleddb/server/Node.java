@@ -1,6 +1,5 @@
 package io.scheduleddb.server;
 
-import io.scheduleddb.server.data.TrackedBackups;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.cluster.Discovery;
@@ -11,7 +10,6 @@ import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.MigrationProgress;
-import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.cluster.ClusterFormation;
 import io.scheduleddb.cluster.MemberClusterService;
@@ -39,6 +37,7 @@ import io.scheduleddb.server.data.DiskWatch;
 import io.scheduleddb.server.data.ObsoleteData;
 import io.scheduleddb.server.data.RaftPort;
 import io.scheduleddb.server.data.TemporarySqliteStores;
+import io.scheduleddb.server.data.TrackedBackups;
 import io.scheduleddb.server.integrity.DamageRecorder;
 import io.scheduleddb.server.integrity.ReplicaStartup;
 import io.scheduleddb.server.integrity.StoreVerifier;
@@ -148,8 +147,13 @@ final class Node implements AutoCloseable {
             link,
             failStop);
     snapshots =
-        new TrackedBackups(new VerifiedSnapshots(new SqliteSnapshots(store, directory.copies(), clock), verifier), directory.database(), clock);
-    web.telemetry().store().watchBackups(snapshots::ageSeconds, configuration.limits().backupMaxAge());
+        new TrackedBackups(
+            new VerifiedSnapshots(new SqliteSnapshots(store, directory.copies(), clock), verifier),
+            directory.database(),
+            clock);
+    web.telemetry()
+        .store()
+        .watchBackups(snapshots::ageSeconds, configuration.limits().backupMaxAge());
     diskWatch = DiskWatch.start(directory, new SpaceReclaimer(store, directory.copies()), failStop);
     disk =
         new DiskCapacity(

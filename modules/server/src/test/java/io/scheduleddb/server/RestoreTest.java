@@ -17,7 +17,6 @@ import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.config.SettingSource;
 import io.scheduleddb.server.data.DataDirectory;
-import io.scheduleddb.server.process.CommandFailedException;
 import io.scheduleddb.server.process.ProcessHalt;
 import io.scheduleddb.storage.BackupFormat;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.scheduleddb.storage;
 
-import io.scheduleddb.storage.image.StagedImage;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
+import io.scheduleddb.storage.image.StagedImage;
 import io.scheduleddb.storage.image.StoreImage;
 import io.scheduleddb.storage.sqlite.PageUsage;
 import io.scheduleddb.storage.sqlite.Row;

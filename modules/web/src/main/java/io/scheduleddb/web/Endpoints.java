@@ -1,9 +1,9 @@
 package io.scheduleddb.web;
 
-import io.scheduleddb.web.endpoint.BackupLogEndpoint;
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.endpoint.AuditEndpoints;
 import io.scheduleddb.web.endpoint.BackupEndpoints;
+import io.scheduleddb.web.endpoint.BackupLogEndpoint;
 import io.scheduleddb.web.endpoint.CalendarEndpoints;
 import io.scheduleddb.web.endpoint.ClusterEndpoints;
 import io.scheduleddb.web.endpoint.DashboardEndpoints;
@@ -267,7 +267,8 @@ final class Endpoints {
         Endpoint.cluster("GET", "/cluster/snapshot", ClusterEndpoints::snapshot)
             .needing(Permission.NODE),
         Endpoint.cluster("GET", "/backup", consistency, BackupEndpoints::backup),
-        Endpoint.cluster("GET", "/backup/log", Set.of("after", "restorable"), new BackupLogEndpoint()),
+        Endpoint.cluster(
+            "GET", "/backup/log", Set.of("after", "restorable"), new BackupLogEndpoint()),
         Endpoint.cluster("GET", "/admin/tz-impact", paged, ZoneEndpoints::look),
         Endpoint.cluster(
             "POST", "/admin/tz-impact/apply", Set.of("cursor", "limit"), ZoneEndpoints::apply),

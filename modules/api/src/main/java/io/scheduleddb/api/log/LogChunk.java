@@ -1,20 +1,20 @@
 package io.scheduleddb.api.log;
 
-import java.util.List;
-import java.nio.ByteBuffer;
 import io.scheduleddb.api.Invariant;
-import java.util.UUID;
-import java.util.Arrays;
-import java.util.Objects;
-import java.util.stream.Stream;
 import io.scheduleddb.api.Sha256;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.nio.BufferUnderflowException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
 
-/// Consecutive committed entries of a cluster's log. The same encoding is the response of
-/// `GET /backup/log` and a log file of an archive, so it must stay readable.
+/// Consecutive committed entries of a cluster's log. The same encoding is the response of `GET
+/// /backup/log` and a log file of an archive, so it must stay readable.
 ///
 /// @param after the position just before the first entry
 /// @param time no entry is later, and every write that was acknowledged before it is in this chunk

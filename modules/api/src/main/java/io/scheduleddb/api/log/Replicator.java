@@ -1,10 +1,10 @@
 package io.scheduleddb.api.log;
 
-import org.jspecify.annotations.Nullable;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// Port for appending commands to the replicated log, in submission order.
 public interface Replicator extends AutoCloseable {

@@ -4,10 +4,7 @@ import io.scheduleddb.api.SizeParser;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
-import java.math.BigInteger;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Sizes in bytes on the command line and in tables.
 final class ByteSizes {
@@ -19,7 +16,8 @@ final class ByteSizes {
   static long parse(String option, String text) {
     Long bytes = SizeParser.parse(text);
     if (bytes == null) {
-      throw CliException.usage(option + ": \"" + text + "\" must be " + SizeParser.SHAPE + ", or none");
+      throw CliException.usage(
+          option + ": \"" + text + "\" must be " + SizeParser.SHAPE + ", or none");
     }
     return bytes;
   }

@@ -1,22 +1,23 @@
 package io.scheduleddb.consensus.ratis;
 
-import java.util.List;
-import io.scheduleddb.api.log.LogPosition;
-import io.scheduleddb.api.log.LogChunk;
-import org.jspecify.annotations.Nullable;
-import org.apache.ratis.server.raftlog.RaftLog;
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.consensus.codec.EntryCodec;
+import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.consensus.logfile.InstallMark;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
-import java.util.function.Supplier;
-import java.time.Instant;
-import io.scheduleddb.consensus.config.ConsensusOptions;
-import java.util.concurrent.Semaphore;
-import io.scheduleddb.consensus.logfile.InstallMark;
-import io.scheduleddb.consensus.codec.EntryCodec;
-import java.util.ArrayList;
-import io.scheduleddb.api.ProblemException;
-import java.io.IOException;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+
 /// Reads committed entries for an archiver. It keeps no state for a reader, so compaction never
 /// waits for one. Thread-safe.
 public final class CommittedLogReader {
@@ -49,7 +50,8 @@ public final class CommittedLogReader {
       return chunk(log, after, applied.index(), now);
     } catch (IOException e) {
       // Compaction can delete a segment while it is being loaded.
-      throw new ProblemException(Problem.Kind.UNAVAILABLE, "the log can't be read: " + e.getMessage());
+      throw new ProblemException(
+          Problem.Kind.UNAVAILABLE, "the log can't be read: " + e.getMessage());
     } finally {
       reading.release();
     }
@@ -70,11 +72,14 @@ public final class CommittedLogReader {
     }
   }
 
-  private LogChunk chunk(RaftLog log, LogPosition after, long last, Instant now) throws IOException {
+  private LogChunk chunk(RaftLog log, LogPosition after, long last, Instant now)
+      throws IOException {
     List<LogChunk.Entry> entries = new ArrayList<>();
     Instant newest = Instant.EPOCH;
     long index = after.index();
-    for (int bytes = 0; index < last && bytes < LogChunk.FULL_BYTES; bytes += entries.getLast().bytes()) {
+    for (int bytes = 0;
+        index < last && bytes < LogChunk.FULL_BYTES;
+        bytes += entries.getLast().bytes()) {
       LogEntryProto logged = log.get(++index);
       if (logged == null) {
         throw compacted(index);

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.restore;
 
+import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -115,6 +116,11 @@ public final class BackupRestorer {
   /// Returns what the restored cluster will deliver, and what it won't. Call this after [#run].
   public RestoreForecast forecast() {
     return Objects.requireNonNull(forecast, "the restorer hasn't run");
+  }
+
+  /// Returns a state machine without a dispatcher, which replays a log but delivers nothing.
+  public static StateMachine stateMachine(SchedulerOptions options, JobStore store) {
+    return SchedulerStateMachine.alone(options, store);
   }
 
   /// Makes the restored cluster start with all deliveries paused. Call this after [#run].

@@ -1,26 +1,27 @@
 package io.scheduleddb.server.archive;
 
-import java.time.format.DateTimeParseException;
 import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.store.StorageException;
 import io.scheduleddb.storage.BackupFormat;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.io.InputStream;
-import java.time.ZoneOffset;
-import java.time.Instant;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.nio.file.NoSuchFileException;
-import java.time.format.DateTimeFormatter;
-import java.util.List;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.UUID;
-import java.io.UncheckedIOException;
-import java.util.Locale;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /// A base backup or a log file, as its name describes it. Files sort by time.
 ///
 /// @param time no write in the file is later
@@ -40,7 +41,12 @@ record ArchiveFile(Path path, Instant time, long after, long last) {
   }
 
   static String logName(LogChunk chunk) {
-    return TIME.format(chunk.time()) + "-" + chunk.after().index() + "-" + chunk.last().index() + ".log";
+    return TIME.format(chunk.time())
+        + "-"
+        + chunk.after().index()
+        + "-"
+        + chunk.last().index()
+        + ".log";
   }
 
   /// Returns the name of the directory for the log files of an hour.
@@ -118,7 +124,8 @@ record ArchiveFile(Path path, Instant time, long after, long last) {
   private void requireIdentity(UUID found, @Nullable UUID cluster, boolean matchesName)
       throws UnusableFileException {
     if (cluster != null && !found.equals(cluster)) {
-      throw new UnusableFileException("%s belongs to cluster %s, not to %s".formatted(path, found, cluster));
+      throw new UnusableFileException(
+          "%s belongs to cluster %s, not to %s".formatted(path, found, cluster));
     }
     if (!matchesName) {
       throw new UnusableFileException(path + " has the content of another file of the archive");

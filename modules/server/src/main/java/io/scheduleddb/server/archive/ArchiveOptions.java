@@ -1,8 +1,9 @@
 package io.scheduleddb.server.archive;
 
+import io.scheduleddb.server.data.ToolSpace;
 import java.nio.file.Path;
 import java.time.Duration;
-import io.scheduleddb.server.data.ToolSpace;
+
 /// Where an archive is, and how much it keeps.
 ///
 /// @param keep how far back a restore can go

@@ -1,21 +1,22 @@
 package io.scheduleddb.server.archive;
 
-import java.util.List;
-import io.scheduleddb.api.log.StateMachine;
-import io.scheduleddb.api.log.LogChunk;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import io.scheduleddb.scheduler.config.SchedulerOptions;
-import io.scheduleddb.api.store.JobStore;
-import java.util.Objects;
-import io.scheduleddb.api.log.LogEntry;
-import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
-import java.util.function.IntConsumer;
-import java.time.Instant;
-import java.nio.file.Path;
-import io.scheduleddb.consensus.ArchivedEntries;
-import java.util.ArrayList;
+import io.scheduleddb.scheduler.restore.BackupRestorer;
 import io.scheduleddb.api.codec.UnreadableMessageException;
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.consensus.ArchivedEntries;
+import io.scheduleddb.scheduler.config.SchedulerOptions;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
 /// Applies an archive's log to a copy of its base. The state machine has no dispatcher, so nothing
 /// is delivered.
 public final class ArchiveReplay {
@@ -51,7 +52,8 @@ public final class ArchiveReplay {
     long first = chain.base().last();
     Instant usable = chain.base().time();
     for (ArchiveFile file : chain.files()) {
-      progress.accept((int) (100 * (store.applied().index() - first) / (chain.lastIndex() - first)));
+      progress.accept(
+          (int) (100 * (store.applied().index() - first) / (chain.lastIndex() - first)));
       try {
         if (!apply(file.readLog(chain.contents().label().cluster()), store, options)) {
           return;
@@ -68,7 +70,7 @@ public final class ArchiveReplay {
   /// Returns false if the chunk has an entry that is later than `until`.
   private boolean apply(LogChunk chunk, JobStore store, SchedulerOptions options) {
     // A state machine collects messages for its dispatcher, so it must be short-lived.
-    StateMachine stateMachine = SchedulerStateMachine.alone(options, store);
+    StateMachine stateMachine = BackupRestorer.stateMachine(options, store);
     while (store.applied().index() < chunk.last().index()) {
       List<LogEntry> entries = transaction(chunk, store.applied().index() + 1);
       if (entries.isEmpty()) {
@@ -84,7 +86,9 @@ public final class ArchiveReplay {
     int commands = 0;
     int bytes = 0;
     for (long index = first;
-        index <= chunk.last().index() && commands < TRANSACTION_COMMANDS && bytes < TRANSACTION_BYTES;
+        index <= chunk.last().index()
+            && commands < TRANSACTION_COMMANDS
+            && bytes < TRANSACTION_BYTES;
         index++) {
       LogChunk.Entry encoded = chunk.entries().get((int) (index - chunk.after().index() - 1));
       LogEntry entry = ArchivedEntries.decode(index, encoded);

@@ -1,20 +1,22 @@
 package io.scheduleddb.server.archive;
 
-import java.util.function.Predicate;
-import java.time.Instant;
-import java.time.Duration;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import io.scheduleddb.api.Event;
-import java.util.List;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+
 /// Deletes an archive's oldest bases and log files. A cluster's last usable chain is deleted only
 /// after a restored cluster has replaced it for the whole period.
 ///
 /// @param current the cluster that is being archived, whose newest base has just been verified
 /// @param now the time that its chain has reached, so that nothing expires during an outage
 /// @param growthBytes what the archive will take until its next base is complete
-record ArchiveRetention(ArchiveOptions options, ClusterArchive current, Instant now, long growthBytes) {
+record ArchiveRetention(
+    ArchiveOptions options, ClusterArchive current, Instant now, long growthBytes) {
   /// Log files that are this much older than a base can't continue it, whatever their indexes.
   private static final Duration MAX_DOWNLOAD_TIME = Duration.ofDays(1);
 
@@ -35,14 +37,18 @@ record ArchiveRetention(ArchiveOptions options, ClusterArchive current, Instant 
           bytes -= delete(archive, bases.subList(0, i), log -> precedes(log, next));
           Event.of("archive-pruned")
               .with("before", next.time().toString())
-              .info(expired ? "deleted the files older than --keep" : "deleted the oldest files to make room");
+              .info(
+                  expired
+                      ? "deleted the files older than --keep"
+                      : "deleted the oldest files to make room");
         }
       }
     }
     if (!hasRoom(bytes)) {
       Event.of("archive-too-small")
           .with("needed_bytes", bytes + growthBytes)
-          .warn("only the last chain of each cluster is left, and the next base backup won't fit; raise --max-size or enlarge the disk");
+          .warn(
+              "only the last chain of each cluster is left, and the next base backup won't fit; raise --max-size or enlarge the disk");
     }
   }
 
@@ -61,11 +67,13 @@ record ArchiveRetention(ArchiveOptions options, ClusterArchive current, Instant 
   }
 
   private static boolean precedes(ArchiveFile log, ArchiveFile base) {
-    return log.time().isBefore(log.last() < base.last() ? base.time() : base.time().minus(MAX_DOWNLOAD_TIME));
+    return log.time()
+        .isBefore(log.last() < base.last() ? base.time() : base.time().minus(MAX_DOWNLOAD_TIME));
   }
 
   /// Returns the bytes that were freed. The bases go first, so that a crash leaves none with a gap.
-  private static long delete(ClusterArchive archive, List<ArchiveFile> bases, Predicate<ArchiveFile> logs)
+  private static long delete(
+      ClusterArchive archive, List<ArchiveFile> bases, Predicate<ArchiveFile> logs)
       throws IOException {
     long freed = delete(bases);
     for (Path hour : archive.hours()) {

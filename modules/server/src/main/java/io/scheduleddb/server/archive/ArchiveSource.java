@@ -3,6 +3,7 @@ package io.scheduleddb.server.archive;
 import io.scheduleddb.api.log.LogChunk;
 import java.nio.channels.WritableByteChannel;
 import org.jspecify.annotations.Nullable;
+
 /// The cluster that an archiver reads. Both methods throw a `ProblemException` or a
 /// `PeerLinkException` if no node serves the request. Thread-safe.
 public interface ArchiveSource {

@@ -2,6 +2,7 @@ package io.scheduleddb.server.archive;
 
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+
 /// What the archiver's two threads share: the [LogFollower] reports breaks in the log, and the
 /// [BaseKeeper] mends each with a new base. Thread-safe.
 final class ArchiveState {

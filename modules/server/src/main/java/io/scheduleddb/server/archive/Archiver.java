@@ -1,26 +1,27 @@
 package io.scheduleddb.server.archive;
 
-import io.scheduleddb.api.store.StorageException;
-import java.nio.channels.FileChannel;
-import java.time.Duration;
-import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.Event;
-import io.scheduleddb.server.process.ProcessHalt;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.cluster.PeerLinkException;
+import io.scheduleddb.api.store.StorageException;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.process.CommandFailedException;
-import java.util.concurrent.CountDownLatch;
-import java.time.Instant;
+import io.scheduleddb.server.process.ProcessHalt;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
-import java.io.UncheckedIOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import io.scheduleddb.api.cluster.PeerLinkException;
-import java.nio.file.Files;
-import io.scheduleddb.api.ProblemException;
-import java.io.IOException;
-import java.nio.file.FileSystemException;
+
 /// Runs `scheduled-db backup --follow`. The log and the bases have a thread each, because a large
 /// base takes minutes. Every failure except a refused key is retried.
 public final class Archiver {
@@ -50,7 +51,8 @@ public final class Archiver {
   public static void run(ArchiveOptions options, ArchiveSource source) throws IOException {
     Path folder = options.folder();
     try (FileChannel lock =
-        FileChannel.open(folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        FileChannel.open(
+            folder.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       if (lock.tryLock() == null) {
         throw new InvalidSettingException("--output " + folder + " is in use by another archiver");
       }
@@ -59,7 +61,9 @@ public final class Archiver {
           Files.deleteIfExists(left);
         }
       }
-      Event.of("archive-started").with("directory", folder.toString()).info("archiving the cluster's log");
+      Event.of("archive-started")
+          .with("directory", folder.toString())
+          .info("archiving the cluster's log");
       new Archiver(options, source).run();
     }
   }
@@ -102,7 +106,10 @@ public final class Archiver {
         throw CommandFailedException.refused("the cluster refused the archiver", e.problem());
       }
       isReachable = kind == Problem.Kind.NOT_FOUND;
-      warn(isReachable ? "the nodes don't serve their log, which needs release 1.4; only base backups are taken" : e.problem().detail());
+      warn(
+          isReachable
+              ? "the nodes don't serve their log, which needs release 1.4; only base backups are taken"
+              : e.problem().detail());
     } catch (PeerLinkException | IOException | UncheckedIOException | CommandFailedException e) {
       isReachable = !(e instanceof PeerLinkException);
       warn(describe(e));
@@ -124,8 +131,14 @@ public final class Archiver {
         if (isReachable) {
           keeper.maintain();
         }
-      } catch (ProblemException | PeerLinkException | IOException | UncheckedIOException | StorageException | CommandFailedException e) {
-        Event.of("archive-failing").warn("a base backup failed, and will be retried: " + describe(e));
+      } catch (ProblemException
+          | PeerLinkException
+          | IOException
+          | UncheckedIOException
+          | StorageException
+          | CommandFailedException e) {
+        Event.of("archive-failing")
+            .warn("a base backup failed, and will be retried: " + describe(e));
       }
     }
   }

@@ -1,16 +1,17 @@
 package io.scheduleddb.server.archive;
 
-import io.scheduleddb.server.data.PartialFile;
-import org.jspecify.annotations.Nullable;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.UUID;
 import io.scheduleddb.api.Event;
-import java.util.List;
+import io.scheduleddb.server.data.PartialFile;
 import io.scheduleddb.storage.BackupFormat;
-import java.time.Instant;
-import java.util.Collections;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /// Takes base backups, verifies the newest chain, and deletes what has expired.
 final class BaseKeeper {
   private static final Duration MAX_BASE_AGE = Duration.ofDays(1);
@@ -32,7 +33,8 @@ final class BaseKeeper {
   private Instant nextAttempt = Instant.MIN;
   private Duration backoff = MIN_BACKOFF;
 
-  BaseKeeper(ArchiveOptions options, ArchiveSource source, ArchiveState state, InstantSource clock) {
+  BaseKeeper(
+      ArchiveOptions options, ArchiveSource source, ArchiveState state, InstantSource clock) {
     this.options = options;
     this.source = source;
     this.state = state;
@@ -88,7 +90,9 @@ final class BaseKeeper {
       BackupFormat.Contents contents = BackupFormat.verifyDownload(file.file());
       UUID cluster = contents.label().cluster();
       // A node labels a backup before it copies the store, so the backup can have later writes.
-      String name = ArchiveFile.baseName(contents.label().createdAt().plus(took), contents.position().index());
+      String name =
+          ArchiveFile.baseName(
+              contents.label().createdAt().plus(took), contents.position().index());
       ClusterArchive.of(options.folder(), cluster).add(file, name);
       Event.of("archive-base").with("file", cluster + "/" + name).info("stored a base backup");
       state.baseTaken(cluster, breaks);

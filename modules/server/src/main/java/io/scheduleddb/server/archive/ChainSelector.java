@@ -1,14 +1,15 @@
 package io.scheduleddb.server.archive;
 
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.Objects;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.process.CommandFailedException;
-import java.time.Instant;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
 /// Chooses the files that restore an archive to a time, or explains why there are none.
 final class ChainSelector {
   private ChainSelector() {}
@@ -41,7 +42,9 @@ final class ChainSelector {
       }
     }
     String period = until.equals(Instant.MAX) ? "" : " up to " + until;
-    defects.add("%s has no usable base backup%s, so no time%2$s is usable".formatted(archive.path(), period));
+    defects.add(
+        "%s has no usable base backup%s, so no time%2$s is usable"
+            .formatted(archive.path(), period));
     throw badData(String.join("; ", defects) + nextBase(archive, until));
   }
 
@@ -67,7 +70,9 @@ final class ChainSelector {
     if (all.isEmpty()) {
       ClusterArchive named = new ClusterArchive(folder);
       if (named.isEmpty()) {
-        throw badData(folder + " isn't an archive; expected the --output of backup --follow, or a backup file");
+        throw badData(
+            folder
+                + " isn't an archive; expected the --output of backup --follow, or a backup file");
       }
       return named;
     }

@@ -1,18 +1,19 @@
 package io.scheduleddb.server.archive;
 
-import java.util.List;
-import io.scheduleddb.server.data.PartialFile;
-import org.jspecify.annotations.Nullable;
 import io.scheduleddb.api.PlatformFiles;
-import java.util.Comparator;
-import java.util.UUID;
-import java.util.stream.Stream;
-import java.util.regex.Pattern;
-import java.time.Instant;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.nio.file.Files;
+import io.scheduleddb.server.data.PartialFile;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /// The directory of one cluster in an archive. It has the bases, and a directory of log files for
 /// each hour, so that nothing needs to list all of them at once.
 record ClusterArchive(Path path) {

@@ -1,20 +1,21 @@
 package io.scheduleddb.server.archive;
 
-import java.net.URI;
-import io.scheduleddb.api.log.LogChunk;
-import org.jspecify.annotations.Nullable;
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.cluster.PeerLinkException;
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.link.BackupClient;
+import java.net.URI;
+import java.nio.channels.WritableByteChannel;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.UUID;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
-import java.nio.channels.WritableByteChannel;
-import io.scheduleddb.api.cluster.PeerLinkException;
-import io.scheduleddb.link.BackupClient;
-import java.util.Collections;
-import java.util.ArrayList;
-import io.scheduleddb.api.ProblemException;
+import org.jspecify.annotations.Nullable;
+
 /// Reads from one node for as long as it responds, and then tries the other named servers and the
 /// members that they have reported. Only one thread may call [#entries].
 public final class FailoverSource implements ArchiveSource {

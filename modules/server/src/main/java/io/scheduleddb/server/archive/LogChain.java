@@ -1,14 +1,15 @@
 package io.scheduleddb.server.archive;
 
-import java.util.List;
-import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.LogChunk;
-import org.jspecify.annotations.Nullable;
-import java.time.Duration;
+import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.storage.BackupFormat;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// A verified base, and the log files that continue it without a gap. This is the only definition
 /// of what can be restored, for the archiver as well as for a restore.
 final class LogChain {

@@ -1,21 +1,23 @@
 package io.scheduleddb.server.archive;
 
-import java.util.List;
-import io.scheduleddb.server.data.PartialFile;
-import io.scheduleddb.api.log.LogChunk;
-import org.jspecify.annotations.Nullable;
-import java.time.Duration;
-import io.scheduleddb.api.Problem;
-import java.util.UUID;
 import io.scheduleddb.api.Event;
-import java.util.Objects;
-import java.time.Instant;
-import io.scheduleddb.api.cluster.PeerLinkException;
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.cluster.PeerLinkException;
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.server.data.PartialFile;
 import java.io.IOException;
 import java.nio.channels.Channels;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /// Copies committed entries into log files. It polls more often than it writes, because compaction
-/// leaves a reader only a few seconds of a busy log. For the same reason, it doesn't wait for a base.
+/// leaves a reader only a few seconds of a busy log. For the same reason, it doesn't wait for a
+/// base.
 final class LogFollower {
   private static final Duration WRITE_PERIOD = Duration.ofSeconds(4);
 
@@ -73,7 +75,8 @@ final class LogFollower {
     try {
       next = source.entries(pending, state.isRestorable());
     } catch (ProblemException | PeerLinkException e) {
-      if (e instanceof ProblemException refusal && refusal.problem().kind() == Problem.Kind.CONFLICT) {
+      if (e instanceof ProblemException refusal
+          && refusal.problem().kind() == Problem.Kind.CONFLICT) {
         conflicts++;
       }
       flush();
@@ -82,7 +85,8 @@ final class LogFollower {
     conflicts = 0;
     pending = pending.plus(next);
     Duration period = pending.entries().isEmpty() ? IDLE_WRITE_PERIOD : WRITE_PERIOD;
-    isWriteDue = pending.isFull() || Duration.between(written, next.time()).abs().compareTo(period) >= 0;
+    isWriteDue =
+        pending.isFull() || Duration.between(written, next.time()).abs().compareTo(period) >= 0;
     writeIfDue();
     return next.isFull();
   }
@@ -96,7 +100,9 @@ final class LogFollower {
           .warn(
               start.cluster().equals(pending.cluster())
                   ? "no node has the next entries; the times until the next base backup can't be restored"
-                  : "another cluster has replaced " + pending.cluster() + ", whose last state is kept");
+                  : "another cluster has replaced "
+                      + pending.cluster()
+                      + ", whose last state is kept");
     }
     pending = start;
     conflicts = 0;
@@ -107,7 +113,8 @@ final class LogFollower {
 
   /// Writes what has been fetched.
   void flush() throws IOException {
-    isWriteDue |= pending != null && (!pending.entries().isEmpty() || pending.time().isAfter(written));
+    isWriteDue |=
+        pending != null && (!pending.entries().isEmpty() || pending.time().isAfter(written));
     writeIfDue();
   }
 

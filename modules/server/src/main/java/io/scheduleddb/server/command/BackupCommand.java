@@ -1,18 +1,18 @@
 package io.scheduleddb.server.command;
 
-import io.scheduleddb.server.archive.FailoverSource;
-import io.scheduleddb.server.data.ToolSpace;
-import io.scheduleddb.server.process.LoggingSetup;
-import io.scheduleddb.server.archive.Archiver;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.store.StorageException;
 import io.scheduleddb.cli.ProgressLine;
 import io.scheduleddb.link.BackupClient;
 import io.scheduleddb.link.LinkOptions;
+import io.scheduleddb.server.archive.Archiver;
+import io.scheduleddb.server.archive.FailoverSource;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.data.PartialFile;
+import io.scheduleddb.server.data.ToolSpace;
 import io.scheduleddb.server.process.CommandFailedException;
+import io.scheduleddb.server.process.LoggingSetup;
 import io.scheduleddb.storage.BackupFormat;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -60,7 +60,14 @@ public final class BackupCommand {
         CommandArguments.of(
             arguments,
             Set.of(
-                NodeUrl.SERVER, NodeUrl.URL, CommandArguments.KEY_FILE, NodeTrust.CA_FILE, OUTPUT, FollowArguments.KEEP, FollowArguments.MAX_SIZE), Set.of(FollowArguments.FOLLOW));
+                NodeUrl.SERVER,
+                NodeUrl.URL,
+                CommandArguments.KEY_FILE,
+                NodeTrust.CA_FILE,
+                OUTPUT,
+                FollowArguments.KEEP,
+                FollowArguments.MAX_SIZE),
+            Set.of(FollowArguments.FOLLOW));
     words.requireNoObjects();
     Map<String, String> environment = System.getenv();
     Configuration configuration = words.configuration(environment);
@@ -80,18 +87,24 @@ public final class BackupCommand {
       if (FollowArguments.follows(words)) {
         List<URI> servers = NodeUrl.all(words, configuration, environment);
         LoggingSetup.setUp(
-            new Configuration.Logging(Configuration.Level.INFO, configuration.logging().format()), "", System.err);
-        Archiver.run(FollowArguments.options(words, output, configuration), new FailoverSource(client, servers));
+            new Configuration.Logging(Configuration.Level.INFO, configuration.logging().format()),
+            "",
+            System.err);
+        Archiver.run(
+            FollowArguments.options(words, output, configuration),
+            new FailoverSource(client, servers));
         return;
       }
-      BackupCommand command = new BackupCommand(client, NodeUrl.of(words, configuration, environment));
+      BackupCommand command =
+          new BackupCommand(client, NodeUrl.of(words, configuration, environment));
       if (PIPE.equals(output)) {
         command.pipe();
       } else {
         command.store(Path.of(output == null ? "" : output).toAbsolutePath(), configuration);
       }
     } catch (IOException | UncheckedIOException e) {
-      throw new CommandFailedException(CommandFailedException.OUTPUT, "the backup can't be written: " + e);
+      throw new CommandFailedException(
+          CommandFailedException.OUTPUT, "the backup can't be written: " + e);
     }
   }
 
@@ -119,7 +132,9 @@ public final class BackupCommand {
     boolean named = !Files.isDirectory(wanted);
     Path folder = named ? PartialFile.folder(wanted) : wanted;
     try (PartialFile partial = PartialFile.in(folder)) {
-      ToolSpace space = ToolSpace.of(folder, configuration, "Use --output on another disk, or --output - for a pipe");
+      ToolSpace space =
+          ToolSpace.of(
+              folder, configuration, "Use --output on another disk, or --output - for a pipe");
       BackupClient.Received received = download(space.guard(partial.channel()));
       partial.finish();
       try (var _ = new ProgressLine("Verifying the backup")) {

@@ -27,7 +27,9 @@ public final class BackupReport {
             contents.position().index(),
             contents.label().slotGap(),
             contents.schema(),
-            jobs(restored), restored.label().createdAt(), replayed == 0 ? "" : " (log entries replayed: " + replayed + ")");
+            jobs(restored),
+            restored.label().createdAt(),
+            replayed == 0 ? "" : " (log entries replayed: " + replayed + ")");
   }
 
   private static String jobs(BackupFormat.Contents contents) {

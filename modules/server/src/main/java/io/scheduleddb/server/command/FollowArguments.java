@@ -1,18 +1,19 @@
 package io.scheduleddb.server.command;
 
-import java.util.List;
-import io.scheduleddb.server.archive.ArchiveOptions;
-import org.jspecify.annotations.Nullable;
-import java.time.Duration;
-import io.scheduleddb.api.SizeParser;
+import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.api.PlatformFiles;
-import io.scheduleddb.server.config.InvalidSettingException;
+import io.scheduleddb.api.SizeParser;
+import io.scheduleddb.server.archive.ArchiveOptions;
 import io.scheduleddb.server.config.Configuration;
-import java.nio.file.Path;
-import java.nio.file.Files;
+import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.data.ToolSpace;
 import java.io.IOException;
-import io.scheduleddb.api.DurationParser;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// The options of `scheduled-db backup --follow`.
 final class FollowArguments {
   static final String FOLLOW = "--follow";
@@ -36,11 +37,16 @@ final class FollowArguments {
   }
 
   /// Validates the options, and creates the archive's directory if its parent exists.
-  static ArchiveOptions options(CommandArguments words, @Nullable String output, Configuration configuration)
+  static ArchiveOptions options(
+      CommandArguments words, @Nullable String output, Configuration configuration)
       throws IOException {
-    if (output == null || output.isEmpty() || output.equals("-") || Files.isRegularFile(Path.of(output))) {
+    if (output == null
+        || output.isEmpty()
+        || output.equals("-")
+        || Files.isRegularFile(Path.of(output))) {
       throw new InvalidSettingException(
-          "--follow needs --output with a directory" + (output == null ? "" : ", not \"" + output + "\""));
+          "--follow needs --output with a directory"
+              + (output == null ? "" : ", not \"" + output + "\""));
     }
     Duration keep = keep(words.options().getOrDefault(KEEP, "7d"));
     Path folder = Path.of(output).toAbsolutePath();
@@ -57,7 +63,8 @@ final class FollowArguments {
   private static Duration keep(String text) {
     Duration keep = text.matches("\\d+") ? null : DurationParser.parse(text);
     if (keep == null || keep.toHours() < 1 || keep.compareTo(Duration.ofDays(366)) > 0) {
-      throw new InvalidSettingException(KEEP + ": \"" + text + "\" must be a duration from 1h to 366d");
+      throw new InvalidSettingException(
+          KEEP + ": \"" + text + "\" must be a duration from 1h to 366d");
     }
     return keep;
   }

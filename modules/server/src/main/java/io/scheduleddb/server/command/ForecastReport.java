@@ -1,21 +1,10 @@
 package io.scheduleddb.server.command;
 
-import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.store.StorageException;
-import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.restore.RestoreForecast;
 import io.scheduleddb.scheduler.restore.RestoreForecast.Group;
 import io.scheduleddb.scheduler.restore.RestoreForecast.Kind;
-import io.scheduleddb.storage.BackupFormat;
-import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.StorageOptions;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -32,9 +32,11 @@ public final class NodeUrl {
   }
 
   /// Like [#of(CommandArguments, Configuration, Map)], but accepts several URLs with commas.
-  static List<URI> all(CommandArguments words, Configuration configuration, Map<String, String> environment) {
+  static List<URI> all(
+      CommandArguments words, Configuration configuration, Map<String, String> environment) {
     String variable = environment.getOrDefault(URL_VARIABLE, "");
-    String given = words.options().getOrDefault(SERVER, words.options().getOrDefault(URL, variable));
+    String given =
+        words.options().getOrDefault(SERVER, words.options().getOrDefault(URL, variable));
     return given.contains(",")
         ? Stream.of(given.split(",", -1)).map(String::strip).map(NodeUrl::url).toList()
         : List.of(of(words, configuration, environment));

@@ -1,24 +1,25 @@
 package io.scheduleddb.server.command;
 
-import io.scheduleddb.server.config.SettingSource;
-import io.scheduleddb.server.config.ModuleOptionsFactory;
-import io.scheduleddb.server.data.PartialFile;
-import java.util.Map;
-import io.scheduleddb.server.config.Setting;
-import java.util.HashMap;
-import io.scheduleddb.server.data.DataDirectory;
-import java.util.stream.Stream;
-import java.io.UncheckedIOException;
 import io.scheduleddb.api.store.BackupLabel;
-import io.scheduleddb.server.process.ProcessHalt;
 import io.scheduleddb.cli.ProgressLine;
-import io.scheduleddb.server.process.CommandFailedException;
 import io.scheduleddb.server.config.Configuration;
-import io.scheduleddb.server.process.LoggingSetup;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
+import io.scheduleddb.server.config.ModuleOptionsFactory;
+import io.scheduleddb.server.config.Setting;
+import io.scheduleddb.server.config.SettingSource;
+import io.scheduleddb.server.data.DataDirectory;
+import io.scheduleddb.server.data.PartialFile;
 import io.scheduleddb.server.data.ToolSpace;
+import io.scheduleddb.server.process.CommandFailedException;
+import io.scheduleddb.server.process.LoggingSetup;
+import io.scheduleddb.server.process.ProcessHalt;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
 /// `scheduled-db restore --check` and `--output`: stages a restore in a temporary directory.
 final class RestoreCheck {
   private static final String ADVICE =
@@ -28,16 +29,25 @@ final class RestoreCheck {
   private RestoreCheck() {}
 
   /// Returns the report.
-  static String run(RestoreArguments arguments, String version, ProgressLine progress) throws IOException {
-    Configuration configuration = Configuration.of(new SettingSource(arguments.settings(), System.getenv()));
+  static String run(RestoreArguments arguments, String version, ProgressLine progress)
+      throws IOException {
+    Configuration configuration =
+        Configuration.of(new SettingSource(arguments.settings(), System.getenv()));
     // The check migrates a copy of an old backup, which logs its progress.
     LoggingSetup.setUp(
-        new Configuration.Logging(Configuration.Level.INFO, Configuration.Format.TEXT), "", progress.erasing(System.err));
+        new Configuration.Logging(Configuration.Level.INFO, Configuration.Format.TEXT),
+        "",
+        progress.erasing(System.err));
     RestoreStaging staging =
-        new RestoreStaging(arguments, label -> new ModuleOptionsFactory(settings(arguments, label), version), progress);
+        new RestoreStaging(
+            arguments,
+            label -> new ModuleOptionsFactory(settings(arguments, label), version),
+            progress);
     Path output = arguments.output();
     Path folder = output == null ? temporaryFolder(configuration) : PartialFile.folder(output);
-    ToolSpace space = ToolSpace.of(folder, configuration, output == null ? ADVICE : "Use --output on another disk");
+    ToolSpace space =
+        ToolSpace.of(
+            folder, configuration, output == null ? ADVICE : "Use --output on another disk");
     Path directory = Files.createTempDirectory(folder, ".scheduled-db-check-");
     Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(directory)));
     try {
@@ -48,7 +58,9 @@ final class RestoreCheck {
               : "Use restore --paused to review the jobs before any call is made.\n")
           + (output == null
               ? ""
-              : "The state is in " + output + ". --paused and --ran-until take effect only when you restore that file with them.\n");
+              : "The state is in "
+                  + output
+                  + ". --paused and --ran-until take effect only when you restore that file with them.\n");
     } finally {
       delete(directory);
     }
@@ -70,7 +82,9 @@ final class RestoreCheck {
     return Stream.of(Path.of(System.getProperty("java.io.tmpdir")), configuration.dataDirectory())
         .filter(Files::isWritable)
         .findFirst()
-        .orElseThrow(() -> new CommandFailedException(CommandFailedException.OUTPUT, "no temporary directory is writable. " + ADVICE));
+        .orElseThrow(() ->
+            new CommandFailedException(
+                CommandFailedException.OUTPUT, "no temporary directory is writable. " + ADVICE));
   }
 
   private static void delete(Path directory) {

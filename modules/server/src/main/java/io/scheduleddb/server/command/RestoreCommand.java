@@ -1,40 +1,30 @@
 package io.scheduleddb.server.command;
 
-import java.time.Instant;
-import io.scheduleddb.server.data.ToolSpace;
 import io.scheduleddb.api.Invariant;
-import java.io.UncheckedIOException;
-import java.nio.file.FileSystemException;
 import io.scheduleddb.api.log.Peer;
-import io.scheduleddb.api.store.StorageException;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.cli.ProgressLine;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.consensus.SeededLog;
-import io.scheduleddb.scheduler.restore.BackupRestorer;
-import io.scheduleddb.scheduler.restore.RestoreForecast;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.config.SettingSource;
 import io.scheduleddb.server.data.DataDirectory;
-import io.scheduleddb.server.data.PartialFile;
 import io.scheduleddb.server.data.RaftPort;
 import io.scheduleddb.server.data.RestoreMark;
+import io.scheduleddb.server.data.ToolSpace;
 import io.scheduleddb.server.process.CommandFailedException;
 import io.scheduleddb.server.process.LoggingSetup;
 import io.scheduleddb.server.process.ProcessHalt;
-import io.scheduleddb.storage.BackupFormat;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Clock;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -52,7 +42,9 @@ public final class RestoreCommand {
 
   private RestoreCommand(RestoreArguments arguments, String version, ProcessHalt failStop) {
     this.arguments = arguments;
-    this.options = new ModuleOptionsFactory(Configuration.of(new SettingSource(arguments.settings(), System.getenv())), version);
+    this.options =
+        new ModuleOptionsFactory(
+            Configuration.of(new SettingSource(arguments.settings(), System.getenv())), version);
     this.failStop = failStop;
   }
 
@@ -76,7 +68,8 @@ public final class RestoreCommand {
   private static CommandFailedException failure(String prefix, Exception cause) {
     // The message of a file system's exception can be just a path.
     return new CommandFailedException(
-        CommandFailedException.OUTPUT, prefix + (cause instanceof FileSystemException ? cause : cause.getMessage()));
+        CommandFailedException.OUTPUT,
+        prefix + (cause instanceof FileSystemException ? cause : cause.getMessage()));
   }
 
   /// Drains standard input after a rejected restore. Some senders block until their data is
@@ -118,10 +111,15 @@ public final class RestoreCommand {
     directory.mark().install(directory.database());
     UUID cluster = UUID.randomUUID();
     Peer self =
-        options.self(directory.peer(), RaftPort.of(options.configuration(), directory), options.configuration().http().port());
+        options.self(
+            directory.peer(),
+            RaftPort.of(options.configuration(), directory),
+            options.configuration().http().port());
     try (SqliteJobStore store =
-        SqliteJobStore.open(StorageOptions.of(directory.database()), failStop, Telemetry.Store.NONE)) {
-      Invariant.check(store.applied().equals(staged.position()), "the staged store ends at", store.applied());
+        SqliteJobStore.open(
+            StorageOptions.of(directory.database()), failStop, Telemetry.Store.NONE)) {
+      Invariant.check(
+          store.applied().equals(staged.position()), "the staged store ends at", store.applied());
       SeededLog.make(directory.raft(), cluster, self, store.checkpoint());
     }
     directory.standing().store(MembershipState.alone(cluster));

@@ -1,20 +1,18 @@
 package io.scheduleddb.server.command;
 
-import java.util.List;
-import java.util.Collections;
-import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Peer;
+import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.config.Setting;
-import io.scheduleddb.server.process.CommandFailedException;
 import io.scheduleddb.storage.BackupFormat;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
 
 /// Determines the time and the log position at which a restored cluster starts.

@@ -1,49 +1,52 @@
 package io.scheduleddb.server.command;
 
-import io.scheduleddb.api.log.LogPosition;
-import io.scheduleddb.scheduler.restore.BackupRestorer;
-import java.io.PrintStream;
-import java.nio.file.StandardCopyOption;
-import io.scheduleddb.api.store.StorageException;
-import java.nio.channels.FileChannel;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.io.OutputStream;
-import io.scheduleddb.storage.SqliteJobStore;
-import io.scheduleddb.storage.BackupFormat;
-import io.scheduleddb.server.archive.ArchiveReplay;
-import io.scheduleddb.scheduler.restore.RestoreForecast;
-import java.io.InputStream;
-import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.api.FailStop;
-import io.scheduleddb.server.process.CommandFailedException;
-import java.time.Instant;
-import java.nio.file.Path;
+import io.scheduleddb.api.PlatformFiles;
+import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.store.BackupLabel;
+import io.scheduleddb.api.store.StorageException;
 import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.server.data.ToolSpace;
+import io.scheduleddb.cli.ProgressLine;
+import io.scheduleddb.scheduler.restore.BackupRestorer;
+import io.scheduleddb.scheduler.restore.RestoreForecast;
+import io.scheduleddb.server.archive.ArchiveReplay;
+import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.data.PartialFile;
-import java.nio.file.StandardOpenOption;
-import java.time.Clock;
-import org.jspecify.annotations.Nullable;
-import io.scheduleddb.api.PlatformFiles;
-import io.scheduleddb.api.store.BackupLabel;
+import io.scheduleddb.server.data.ToolSpace;
+import io.scheduleddb.server.process.CommandFailedException;
+import io.scheduleddb.storage.BackupFormat;
+import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
-import io.scheduleddb.cli.ProgressLine;
-import java.util.function.Function;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /// Builds and verifies the state to restore in a private file. A check does the same as a restore,
 /// so that it finds everything that would stop one.
 final class RestoreStaging {
   /// A failure of the private file must not halt the process, which would leave the file behind.
   private static final FailStop THROW =
       (what, cause) -> {
-        throw new CommandFailedException(CommandFailedException.OUTPUT, "the temporary copy failed: " + what + ": " + cause);
+        throw new CommandFailedException(
+            CommandFailedException.OUTPUT, "the temporary copy failed: " + what + ": " + cause);
       };
 
-  /// The restore's changes go through the write-ahead log, which takes this part of the store's size.
+  /// The restore's changes go through the write-ahead log, which takes this part of the store's
+  /// size.
   private static final int SPARE_PART = 8;
 
   private static final long SPARE_BYTES = 8 << 20;
@@ -59,16 +62,21 @@ final class RestoreStaging {
   /// @param report describes the state, and what restoring it does
   /// @param unknown the number of at-most-once executions that became unknown
   /// @param paused whether the backup itself has a delivery pause
-  record Result(RestorePlan plan, LogPosition position, String report, long unknown, boolean paused) {}
+  record Result(
+      RestorePlan plan, LogPosition position, String report, long unknown, boolean paused) {}
 
   /// @param settings returns the node's settings for a backup
-  RestoreStaging(RestoreArguments arguments, Function<BackupLabel, ModuleOptionsFactory> settings, ProgressLine progress) {
+  RestoreStaging(
+      RestoreArguments arguments,
+      Function<BackupLabel, ModuleOptionsFactory> settings,
+      ProgressLine progress) {
     this.arguments = arguments;
     this.settings = settings;
     this.progress = progress;
     messages = progress.erasing(System.err);
     Path source = Path.of(arguments.source());
-    replay = Files.isDirectory(source) ? new ArchiveReplay(source, arguments.until(), this::warn) : null;
+    replay =
+        Files.isDirectory(source) ? new ArchiveReplay(source, arguments.until(), this::warn) : null;
   }
 
   private void warn(String warning) {
@@ -83,14 +91,17 @@ final class RestoreStaging {
     Instant ranUntil = arguments.ranUntil();
     if (ranUntil != null && ranUntil.isBefore(label.createdAt())) {
       throw new InvalidSettingException(
-          "--ran-until: %s must not be before the restored state, which is from %s".formatted(ranUntil, label.createdAt()));
+          "--ran-until: %s must not be before the restored state, which is from %s"
+              .formatted(ranUntil, label.createdAt()));
     }
     BackupFormat.unlabel(file);
-    try (SqliteJobStore store = SqliteJobStore.open(StorageOptions.of(file), THROW, Telemetry.Store.NONE)) {
+    try (SqliteJobStore store =
+        SqliteJobStore.open(StorageOptions.of(file), THROW, Telemetry.Store.NONE)) {
       if (replay != null) {
         replay.applyTo(store, options.scheduler(), percent -> replaying(percent, file, space));
       }
-      var contents = new BackupFormat.Contents(label, store.applied(), base.schema(), store.reader().counts());
+      var contents =
+          new BackupFormat.Contents(label, store.applied(), base.schema(), store.reader().counts());
       RestorePlan plan = new RestorePlan(options.configuration(), contents, Clock.systemUTC());
       String credentials = CredentialReport.of(store, options.configuration(), plan.now());
       if (arguments.output() != null) {
@@ -98,7 +109,8 @@ final class RestoreStaging {
         export(store, label, file.resolveSibling("output.db"), arguments.output());
       }
       progress.show("Restoring the jobs", "");
-      BackupRestorer restorer = new BackupRestorer(options.scheduler(), store, plan.first(), plan.now());
+      BackupRestorer restorer =
+          new BackupRestorer(options.scheduler(), store, plan.first(), plan.now());
       long unknown = restorer.run(ranUntil);
       if (arguments.paused()) {
         restorer.pauseDeliveries();
@@ -130,7 +142,8 @@ final class RestoreStaging {
   }
 
   private static void write(InputStream in, Path file, ToolSpace space) throws IOException {
-    FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
     try (OutputStream out = Channels.newOutputStream(space.guard(channel))) {
       in.transferTo(out);
     }
@@ -140,7 +153,8 @@ final class RestoreStaging {
     try {
       return BackupFormat.verify(file);
     } catch (StorageException e) {
-      throw new CommandFailedException(CommandFailedException.BAD_DATA, String.valueOf(e.getMessage()));
+      throw new CommandFailedException(
+          CommandFailedException.BAD_DATA, String.valueOf(e.getMessage()));
     }
   }
 
@@ -153,7 +167,8 @@ final class RestoreStaging {
     }
   }
 
-  private static void export(SqliteJobStore store, BackupLabel label, Path draft, Path output) throws IOException {
+  private static void export(SqliteJobStore store, BackupLabel label, Path draft, Path output)
+      throws IOException {
     BackupFormat.write(store, draft, label);
     if (draft.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString("rw-------"));

@@ -293,7 +293,8 @@ public record Configuration(
             Duration.ofHours(720),
             Duration.ofMinutes(1),
             Duration.ofDays(3660)),
-        settings.duration(Setting.BACKUP_MAX_AGE, Duration.ZERO, Duration.ZERO, Duration.ofDays(366)),
+        settings.duration(
+            Setting.BACKUP_MAX_AGE, Duration.ZERO, Duration.ZERO, Duration.ofDays(366)),
         settings.get(Setting.MAX_EXECUTION_ATTEMPTS) == null
             ? null
             : (int) settings.number(Setting.MAX_EXECUTION_ATTEMPTS, 5, 1, 100),

@@ -1,6 +1,5 @@
 package io.scheduleddb.server.data;
 
-import java.util.UUID;
 import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.server.process.CommandFailedException;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Objects;
+import java.util.UUID;
 
 /// A temporary file in the directory of its final destination. The file is deleted on close unless
 /// [#keepAs] was called. Only its owner can read it, because it contains secrets.

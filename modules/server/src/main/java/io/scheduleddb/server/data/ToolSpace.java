@@ -1,16 +1,17 @@
 package io.scheduleddb.server.data;
 
-import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.scheduleddb.server.config.StorageLimit;
-import java.util.stream.Stream;
-import java.nio.channels.WritableByteChannel;
-import io.scheduleddb.server.process.CommandFailedException;
 import io.scheduleddb.server.config.Configuration;
-import java.nio.file.Path;
-import java.nio.file.Files;
+import io.scheduleddb.server.config.StorageLimit;
+import io.scheduleddb.server.process.CommandFailedException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /// Keeps a command's files from filling a disk, and from bringing a node on the same disk close to
 /// its storage limit, where it would purge history and then refuse jobs.
 public final class ToolSpace {
@@ -34,7 +35,8 @@ public final class ToolSpace {
   /// Guards `folder`. The node is the one in `DATA_DIR`, or one whose directory contains `folder`.
   ///
   /// @param advice what the operator can do about a lack of space
-  public static ToolSpace of(Path folder, Configuration configuration, String advice) throws IOException {
+  public static ToolSpace of(Path folder, Configuration configuration, String advice)
+      throws IOException {
     Path node =
         Stream.concat(
                 Stream.iterate(folder.toRealPath(), Objects::nonNull, Path::getParent),
@@ -79,7 +81,8 @@ public final class ToolSpace {
     }
     if (node != null) {
       long store = DataDirectory.database(node).toFile().length();
-      if (limit.usage(total, total - free + needed, store).fraction() >= DiskCapacity.PRESSURE_ENDS) {
+      if (limit.usage(total, total - free + needed, store).fraction()
+          >= DiskCapacity.PRESSURE_ENDS) {
         return "%s is on the disk of the node in %s, which can't spare another %d MB. %s"
             .formatted(folder, node, needed >> 20, advice);
       }

@@ -1,13 +1,14 @@
 package io.scheduleddb.server.data;
 
+import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
 import java.io.File;
-import io.scheduleddb.api.log.LogPosition;
-import java.nio.file.Path;
-import java.io.OutputStream;
-import java.time.InstantSource;
 import java.io.IOException;
-import io.scheduleddb.api.store.BackupLabel;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.InstantSource;
+
 /// Remembers when this node last served a backup. The time survives a restart as the modification
 /// time of an empty file beside the store. Thread-safe.
 public final class TrackedBackups implements Snapshots {
@@ -55,7 +56,8 @@ public final class TrackedBackups implements Snapshots {
     }
   }
 
-  private record TrackedCopy(Copy copy, long size, LogPosition position, String sha256, Runnable sent)
+  private record TrackedCopy(
+      Copy copy, long size, LogPosition position, String sha256, Runnable sent)
       implements Snapshots.Copy {
     @Override
     public void writeTo(OutputStream out) throws IOException {

@@ -1,36 +1,38 @@
 package io.scheduleddb.server.archive;
 
-import io.scheduleddb.api.delivery.DeliveryState;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import java.util.Arrays;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import io.scheduleddb.storage.BackupFormat;
-import org.junit.jupiter.api.io.TempDir;
-import io.scheduleddb.server.data.ToolSpace;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.io.IOException;
-import java.util.regex.Pattern;
-import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.server.config.InvalidSettingException;
-import java.util.regex.Matcher;
-import java.util.ArrayList;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.scheduleddb.api.Problem;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.time.Duration;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.server.config.InvalidSettingException;
+import io.scheduleddb.server.data.ToolSpace;
 import io.scheduleddb.server.process.CommandFailedException;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.time.Instant;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.UUID;
+import io.scheduleddb.storage.BackupFormat;
 import io.scheduleddb.storage.SqliteJobStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /// Runs the archiver's two loops in turns on a manual clock, and restores what they wrote.
 class ArchiveTest {
   private static final long RESTORED_INDEX = 1_900_000_000_000_000L;
@@ -74,7 +76,8 @@ class ArchiveTest {
   void aTimeOutsideTheArchiveIsAnError() throws IOException {
     write("a");
     assertEquals("a", restore(latestUsable(now.plusSeconds(60), "ends before --until")));
-    assertTrue(failure(now.minusSeconds(60)).contains("The next base backup covers the times from"));
+    assertTrue(
+        failure(now.minusSeconds(60)).contains("The next base backup covers the times from"));
   }
 
   @Test
@@ -82,10 +85,11 @@ class ArchiveTest {
     write("a");
     now = now.plus(Duration.ofDays(1));
     Instant before = now.plusSeconds(30);
-    cluster.duringCopy = () -> {
-      now = now.plusSeconds(60);
-      cluster.write("mistake");
-    };
+    cluster.duringCopy =
+        () -> {
+          now = now.plusSeconds(60);
+          cluster.write("mistake");
+        };
     run(6);
 
     assertEquals(2, files().bases().size());
@@ -120,7 +124,10 @@ class ArchiveTest {
 
   @Test
   void failingBasesBackOffAndTheArchiveDoesNotCountAsRestorable() throws IOException {
-    cluster.duringCopy = () -> { throw new ProblemException(Problem.Kind.UNAVAILABLE, "busy"); };
+    cluster.duringCopy =
+        () -> {
+          throw new ProblemException(Problem.Kind.UNAVAILABLE, "busy");
+        };
     cluster.write("missed");
     cluster.compact();
     run(600);
@@ -131,8 +138,15 @@ class ArchiveTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"truncate,truncated", "flip,damaged", "delete,missing", "foreign,belongs to cluster", "swap,another file"})
-  void aBadLogFileNamesTheLatestUsableTimeUntilANewBaseReplacesIt(String harm, String message) throws IOException {
+  @CsvSource({
+    "truncate,truncated",
+    "flip,damaged",
+    "delete,missing",
+    "foreign,belongs to cluster",
+    "swap,another file"
+  })
+  void aBadLogFileNamesTheLatestUsableTimeUntilANewBaseReplacesIt(String harm, String message)
+      throws IOException {
     write("a");
     Path earlier = files().lastLog().orElseThrow().path();
     write("b");
@@ -145,7 +159,11 @@ class ArchiveTest {
       case "flip" -> flip(file);
       case "delete" -> Files.delete(file);
       case "swap" -> Files.write(file, Files.readAllBytes(earlier));
-      default -> Files.write(file, new LogChunk(UUID.randomUUID(), chunk.after(), chunk.time(), chunk.entries()).encode());
+      default ->
+          Files.write(
+              file,
+              new LogChunk(UUID.randomUUID(), chunk.after(), chunk.time(), chunk.entries())
+                  .encode());
     }
     assertEquals("a", restore(latestUsable(null, message)));
 
@@ -225,12 +243,14 @@ class ArchiveTest {
   }
 
   private void startCluster(UUID id, long index) throws IOException {
-    cluster = new ScriptedCluster(Files.createTempDirectory(directory, "node"), id, index, () -> now);
+    cluster =
+        new ScriptedCluster(Files.createTempDirectory(directory, "node"), id, index, () -> now);
     startArchiver();
   }
 
   private void startArchiver() throws IOException {
-    var options = new ArchiveOptions(archive, Duration.ofDays(2), maxBytes, ToolSpace.ofLocked(archive));
+    var options =
+        new ArchiveOptions(archive, Duration.ofDays(2), maxBytes, ToolSpace.ofLocked(archive));
     ArchiveState state = new ArchiveState();
     follower = new LogFollower(options, cluster, state);
     keeper = new BaseKeeper(options, cluster, state, () -> now);
@@ -286,7 +306,8 @@ class ArchiveTest {
   }
 
   private String failure(@Nullable Instant until) {
-    CommandFailedException failure = assertThrows(CommandFailedException.class, () -> restore(until));
+    CommandFailedException failure =
+        assertThrows(CommandFailedException.class, () -> restore(until));
     assertEquals(CommandFailedException.BAD_DATA, failure.exitCode());
     return failure.getMessage();
   }

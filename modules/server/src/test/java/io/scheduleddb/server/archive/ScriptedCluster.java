@@ -1,43 +1,45 @@
 package io.scheduleddb.server.archive;
 
-import io.scheduleddb.api.log.PauseCommand;
-import io.scheduleddb.server.config.Configuration;
-import io.scheduleddb.api.codec.ProtoWriter;
-import java.time.InstantSource;
-import java.nio.file.Files;
-import io.scheduleddb.storage.BackupFormat;
-import io.scheduleddb.api.store.BackupLabel;
-import io.scheduleddb.storage.StorageOptions;
-import io.scheduleddb.api.log.LogPosition;
-import java.io.IOException;
-import java.util.TreeMap;
-import java.nio.channels.Channels;
-import io.scheduleddb.api.ProblemException;
-import java.nio.channels.WritableByteChannel;
-import java.util.Map;
+import io.scheduleddb.scheduler.restore.BackupRestorer;
 import io.scheduleddb.api.Problem;
-import java.nio.file.Path;
-import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.log.CommandCodec;
-import io.scheduleddb.server.config.ModuleOptionsFactory;
-import org.jspecify.annotations.Nullable;
-import io.scheduleddb.api.log.CalendarCommand;
-import java.util.List;
+import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.PauseCommand;
+import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.consensus.ArchivedEntries;
-import io.scheduleddb.server.config.SettingSource;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
-import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
-import io.scheduleddb.api.log.LogFormat;
-import java.io.UncheckedIOException;
-import java.util.UUID;
-import java.util.NavigableMap;
+import io.scheduleddb.server.config.Configuration;
+import io.scheduleddb.server.config.ModuleOptionsFactory;
+import io.scheduleddb.server.config.SettingSource;
+import io.scheduleddb.storage.BackupFormat;
 import io.scheduleddb.storage.SqliteJobStore;
+import io.scheduleddb.storage.StorageOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
 /// A real store and state machine behind a log that a test can compact. Each write sets the reason
 /// of the delivery pause, so a state shows which write was its last.
 final class ScriptedCluster implements ArchiveSource, AutoCloseable {
   static final SchedulerOptions OPTIONS =
-      new ModuleOptionsFactory(Configuration.of(new SettingSource(List.of("--node-id=n1"), Map.of())), "1").scheduler();
+      new ModuleOptionsFactory(
+              Configuration.of(new SettingSource(List.of("--node-id=n1"), Map.of())), "1")
+          .scheduler();
 
   final UUID id;
   int downloads;
@@ -61,7 +63,11 @@ final class ScriptedCluster implements ArchiveSource, AutoCloseable {
 
   static SqliteJobStore open(Path file) {
     return SqliteJobStore.open(
-        StorageOptions.of(file), (what, cause) -> { throw new IllegalStateException(what, cause); }, Telemetry.Store.NONE);
+        StorageOptions.of(file),
+        (what, cause) -> {
+          throw new IllegalStateException(what, cause);
+        },
+        Telemetry.Store.NONE);
   }
 
   void write(String value) {
@@ -74,11 +80,12 @@ final class ScriptedCluster implements ArchiveSource, AutoCloseable {
     out.number(1, LogFormat.NEWEST);
     out.time(2, clock.instant());
     out.message(3, new PauseCommand.ResumeDeliveries(), CommandCodec::write);
- out.message(3, new PauseCommand.PauseDeliveries(value, null), CommandCodec::write);
+    out.message(3, new PauseCommand.PauseDeliveries(value, null), CommandCodec::write);
     out.number(4, proposedIn);
     LogChunk.Entry entry = new LogChunk.Entry(1, out.toBytes());
     log.put(++index, entry);
-    SchedulerStateMachine.alone(OPTIONS, store).apply(List.of(ArchivedEntries.decode(index, entry)));
+    BackupRestorer.stateMachine(OPTIONS, store)
+        .apply(List.of(ArchivedEntries.decode(index, entry)));
   }
 
   void compact() {
@@ -88,11 +95,16 @@ final class ScriptedCluster implements ArchiveSource, AutoCloseable {
   @Override
   public LogChunk entries(@Nullable LogChunk last, boolean restorable) {
     long after = last == null ? index : last.last().index();
-    if ((last != null && !last.cluster().equals(id)) || (after != index && !log.containsKey(after + 1))) {
+    if ((last != null && !last.cluster().equals(id))
+        || (after != index && !log.containsKey(after + 1))) {
       throw new ProblemException(Problem.Kind.CONFLICT, "compacted");
     }
     this.restorable = restorable;
-    return new LogChunk(id, new LogPosition(1, after), clock.instant(), List.copyOf(log.tailMap(after, false).values()));
+    return new LogChunk(
+        id,
+        new LogPosition(1, after),
+        clock.instant(),
+        List.copyOf(log.tailMap(after, false).values()));
   }
 
   @Override

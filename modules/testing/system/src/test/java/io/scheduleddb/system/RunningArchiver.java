@@ -1,26 +1,28 @@
 package io.scheduleddb.system;
 
-import io.scheduleddb.api.log.FrozenState;
+import static io.scheduleddb.system.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.stream.Stream;
-import java.nio.file.Files;
-import io.scheduleddb.storage.BackupFormat;
-import java.nio.file.Path;
-import io.scheduleddb.storage.StorageOptions;
+
+import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogChunk;
-import io.scheduleddb.testkit.cluster.ServerProcess;
-import java.io.IOException;
-import java.util.regex.Pattern;
-import java.util.List;
 import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.testkit.cluster.Operator;
-import java.util.Set;
-import java.io.File;
+import io.scheduleddb.storage.BackupFormat;
 import io.scheduleddb.storage.SqliteJobStore;
+import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.NodeStatus;
+import io.scheduleddb.testkit.cluster.Operator;
+import io.scheduleddb.testkit.cluster.ServerProcess;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
-import static io.scheduleddb.system.Clusters.WAIT_TIMEOUT;
+
 /// `scheduled-db backup --follow`, which is given the address of only one node.
 final class RunningArchiver implements AutoCloseable {
   private final Path archive;
@@ -36,37 +38,44 @@ final class RunningArchiver implements AutoCloseable {
   }
 
   void awaitBase() throws IOException {
-    Await.LONG.untilValue("a base is stored", () -> Files.readString(log), it -> it.contains("archive-base"));
+    Await.LONG.untilValue(
+        "a base is stored", () -> Files.readString(log), it -> it.contains("archive-base"));
   }
 
   /// Waits until one of `nodes` reports that it serves the archiver.
   static void awaitServedBy(List<ServerProcess> nodes) throws Exception {
     Pattern recent = Pattern.compile("(?m)^scheduled_db_backup_age_seconds(\\{.*})? [0-3](\\.0)?$");
-    Await.LONG.until("the last backup is recent", () -> {
-      for (ServerProcess each : nodes) {
-        if (recent.matcher(each.api().get("/metrics").body()).find()) {
-          return true;
-        }
-      }
-      return false;
-    });
+    Await.LONG.until(
+        "the last backup is recent",
+        () -> {
+          for (ServerProcess each : nodes) {
+            if (recent.matcher(each.api().get("/metrics").body()).find()) {
+              return true;
+            }
+          }
+          return false;
+        });
   }
 
   /// Stops archiving, and asserts that a replay gives the same digest as the live nodes.
   void assertReplaysToTheDigestOf(List<ServerProcess> nodes) throws Exception {
     Set<String> live = new Operator(node.api()).contentHashes(nodes, WAIT_TIMEOUT);
     long index = NodeStatus.of(node.api()).contentIndex();
-    Await.LONG.until("the checked entry is archived", () -> read(logFiles().getLast()).last().index() >= index);
+    Await.LONG.until(
+        "the checked entry is archived", () -> read(logFiles().getLast()).last().index() >= index);
     process.destroy();
     assertEquals(0, process.waitFor());
     cutAfter(index);
 
     Path replayed = archive.resolveSibling("replayed.db");
-    Process restore = node.spawn(log, "restore", archive.toString(), "--output", replayed.toString());
+    Process restore =
+        node.spawn(log, "restore", archive.toString(), "--output", replayed.toString());
     assertEquals(0, restore.waitFor(), Files.readString(log));
     assertEquals(index, BackupFormat.verify(replayed).position().index());
     BackupFormat.unlabel(replayed);
-    try (SqliteJobStore store = SqliteJobStore.open(StorageOptions.of(replayed), Assertions::fail, Telemetry.Store.NONE);
+    try (SqliteJobStore store =
+            SqliteJobStore.open(
+                StorageOptions.of(replayed), Assertions::fail, Telemetry.Store.NONE);
         FrozenState state = store.freeze()) {
       assertEquals(live, Set.of(state.hash()));
     }
@@ -82,7 +91,12 @@ final class RunningArchiver implements AutoCloseable {
         if (kept > 0) {
           Files.write(
               Path.of(file.toString().replaceFirst("\\d+\\.log$", index + ".log")),
-              new LogChunk(chunk.cluster(), chunk.after(), chunk.time(), chunk.entries().subList(0, kept)).encode());
+              new LogChunk(
+                      chunk.cluster(),
+                      chunk.after(),
+                      chunk.time(),
+                      chunk.entries().subList(0, kept))
+                  .encode());
         }
       }
     }

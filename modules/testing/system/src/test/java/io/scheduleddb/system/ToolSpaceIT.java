@@ -1,15 +1,17 @@
 package io.scheduleddb.system;
 
-import java.util.List;
+import static io.scheduleddb.system.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.nio.file.Files;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
+
 import io.scheduleddb.testkit.cluster.ServerProcess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static io.scheduleddb.system.Clusters.WAIT_TIMEOUT;
+import org.junit.jupiter.api.io.TempDir;
+
 /// Commands that run beside a node leave its headroom alone.
 @Timeout(300)
 class ToolSpaceIT {
@@ -25,9 +27,11 @@ class ToolSpaceIT {
       Path backup = folder.resolve("backup.db");
       Path report = folder.resolve("report");
       Path beside = Files.createDirectory(disk.path().resolve("tmp"));
-      assertEquals(0, node.run(WAIT_TIMEOUT, "backup", "--output", backup.toString()), node::lastOutput);
+      assertEquals(
+          0, node.run(WAIT_TIMEOUT, "backup", "--output", backup.toString()), node::lastOutput);
       node.set("TMPDIR", beside.toString());
-      assertEquals(0, node.pipe(WAIT_TIMEOUT, backup, report, "restore", "--check", "-"), node::lastOutput);
+      assertEquals(
+          0, node.pipe(WAIT_TIMEOUT, backup, report, "restore", "--check", "-"), node::lastOutput);
 
       disk.fill(55 << 20);
       assertEquals(NO_SPACE, node.pipe(WAIT_TIMEOUT, backup, report, "restore", "--check", "-"));

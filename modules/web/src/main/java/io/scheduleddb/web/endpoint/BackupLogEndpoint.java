@@ -1,25 +1,27 @@
 package io.scheduleddb.web.endpoint;
 
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.log.LogPosition;
-import java.util.concurrent.CompletionException;
 import io.scheduleddb.web.http.ApiRequest;
-import java.util.regex.Matcher;
-import io.scheduleddb.api.audit.AuditedRequest;
-import org.jspecify.annotations.Nullable;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Endpoint;
-import java.time.temporal.ChronoUnit;
 import io.scheduleddb.web.http.QueryParameters;
-import io.scheduleddb.api.Problem;
-import java.util.regex.Pattern;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.Set;
-import java.time.Instant;
-import io.scheduleddb.api.ProblemException;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /// `GET /backup/log`: serves committed entries to an archiver.
 public final class BackupLogEndpoint implements Endpoint.Action {
-  private static final Pattern AFTER = Pattern.compile("([0-9a-f-]{36})/(\\d{1,18})/(-1|\\d{1,18})");
+  private static final Pattern AFTER =
+      Pattern.compile("([0-9a-f-]{36})/(\\d{1,18})/(-1|\\d{1,18})");
   private static final int MAX_AUDITED_CALLERS = 100;
 
   private final Set<AuditedRequest> audited = new HashSet<>();

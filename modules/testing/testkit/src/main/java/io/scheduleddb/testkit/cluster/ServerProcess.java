@@ -125,7 +125,8 @@ public final class ServerProcess implements AutoCloseable {
 
   /// Like [#run], but doesn't wait. The caller must end the process.
   public Process spawn(Path log, String... arguments) {
-    return launch(builder(arguments).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
+    return launch(
+        builder(arguments).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
   }
 
   /// Like [#run], with `in` as standard input and `out` as standard output.
