@@ -56,8 +56,8 @@ import org.jspecify.annotations.Nullable;
 /// - All other jobs follow their misfire policies. They may be delivered a second time, with the
 ///   same `webhook-id`.
 ///
-/// If the operator says until when the old cluster ran, [UnknownExecutions] first ends everything
-/// that it could have run. The rules above then apply to the rest.
+/// If the operator specifies until when the old cluster ran, [UnknownExecutions] first ends
+/// everything that it could have run. The rules above then apply to the rest.
 ///
 /// The restorer makes these changes by applying commands, as if they had been logged right after
 /// the backup. All later log entries have a later term and a higher index.

@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Ends executions for a restore, without the usual reactions to an outcome: nobody is notified, a
-/// job's health stays as it is, no parent wakes, and no dependent starts.
+/// Ends executions for a restore, without the usual reactions to an outcome: no notification is
+/// sent, a job's health stays as it is, no parent wakes, and no dependent starts.
 ///
 /// Dependents never receive such an outcome. All jobs downstream are skipped instead, so none waits
 /// forever, and the signal of a redelivery decides them in the usual order.

@@ -39,7 +39,7 @@ final class ForecastReport {
           "To record what the old cluster may have run as unknown instead, add --ran-until TIME.\n");
     } else if (forecast.group(Kind.UNKNOWN).count() > 0) {
       text.append(
-          "List them with: scheduled-db failures list --status unknown --error ran-until\n");
+          "To list the unknown ones: scheduled-db failures list --status unknown --error ran-until\n");
     }
     return text
         + "Jobs that were cancelled, deleted or changed after the backup run as backed up.\n";

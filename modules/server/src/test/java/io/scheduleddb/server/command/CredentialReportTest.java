@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a restore says about API keys and secrets.
+/// What a restore reports about API keys and secrets.
 class CredentialReportTest {
   private static final Instant NOW = Instant.parse("2026-06-01T12:00:00Z");
 
