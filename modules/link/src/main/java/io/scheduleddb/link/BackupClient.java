@@ -1,5 +1,6 @@
 package io.scheduleddb.link;
 
+import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.cluster.PeerStatus;
 import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.log.LogPosition;
@@ -53,7 +54,19 @@ public final class BackupClient implements AutoCloseable {
   /// After a failure, the output must be discarded.
   public Received download(URI address, WritableByteChannel out) {
     HttpRequest request = NodeRequests.get(address, "/backup", options.token()).build();
-    Deadline deadline = new Deadline(options.limits().copy());
+    return download(address, request, options.limits().copy(), out);
+  }
+
+  /// Downloads a base backup for an archive.
+  ///
+  /// @param timeout how long the node may take to create the backup
+  public void downloadBase(URI address, Duration timeout, WritableByteChannel out) {
+    HttpRequest.Builder request = NodeRequests.get(address, "/backup", options.token());
+    download(address, request.header("User-Agent", BackupLabel.ARCHIVER_AGENT).build(), timeout, out);
+  }
+
+  private Received download(URI address, HttpRequest request, Duration timeout, WritableByteChannel out) {
+    Deadline deadline = new Deadline(timeout);
     Duration idleTimeout = options.limits().silence();
     BytesSubscriber body = new BytesSubscriber(out, () -> deadline.extend(idleTimeout));
     BodyHandler<byte[]> handler =

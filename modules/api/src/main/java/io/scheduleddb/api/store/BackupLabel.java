@@ -14,6 +14,9 @@ import java.util.UUID;
 ///   write acknowledged before it
 public record BackupLabel(
     UUID cluster, String clusterName, Duration slotGap, String node, Instant createdAt) {
+  /// The `User-Agent` with which an archiver requests its base backups.
+  public static final String ARCHIVER_AGENT = "scheduled-db-archiver";
+
   /// Returns the label for this backup after a replay up to `time`.
   public BackupLabel at(Instant time) {
     return new BackupLabel(cluster, clusterName, slotGap, node, time);

@@ -30,8 +30,8 @@ public interface Snapshots {
   /// while another backup is in progress.
   Copy backup(BackupLabel label);
 
-  /// Records that an archive holds everything that this node has applied.
-  default void markArchived() {}
+  /// Records that this node has served a complete backup, or an archiver that is up to date.
+  default void markBackedUp() {}
 
   /// A copy of the store. It occupies disk space until it is closed, so close it promptly.
   interface Copy extends AutoCloseable {

@@ -43,6 +43,7 @@ public final class ClusterClock implements InstantSource {
   private final LongSupplier nanos;
   private volatile Base base;
   private volatile @Nullable String trouble;
+  private volatile boolean confirmed;
   private int mismatches;
 
   /// How this node's time compares with that of the other voters.
@@ -135,11 +136,16 @@ public final class ClusterClock implements InstantSource {
     long behind = offsets.size() - near - ahead;
     if (2 * Math.max(ahead, behind) > voters) {
       trouble = "this node's clock differs from the majority's by more than 500 ms";
+      confirmed = false;
       return Standing.SKEWED;
     }
     trouble = describeJump(ignored);
     boolean all = offsets.size() + 1 >= voters;
-    return all || 2 * (near + 1) > voters ? Standing.AGREES : Standing.UNSURE;
+    boolean agrees = all || 2 * (near + 1) > voters;
+    if (agrees) {
+ confirmed = true;
+ }
+    return agrees ? Standing.AGREES : Standing.UNSURE;
   }
 
   /// Compares this clock with the leader's `time`, which the leader has verified with the voters.
@@ -148,6 +154,7 @@ public final class ClusterClock implements InstantSource {
     Duration ignored = base.ignored;
     if (isWithinTolerance(offset)) {
       mismatches = 0;
+      confirmed = true;
       trouble = describeJump(ignored);
       return;
     }
@@ -157,6 +164,7 @@ public final class ClusterClock implements InstantSource {
         && isWithinTolerance(offset.minus(ignored))) {
       followJump();
     } else if (mismatches >= MISMATCHES_TO_REPORT) {
+      confirmed = false;
       trouble = "this node's clock differs from the leader's by more than 500 ms";
     }
   }
@@ -176,6 +184,11 @@ public final class ClusterClock implements InstantSource {
     return ignored.isZero()
         ? null
         : "this node's clock jumped by " + ignored + "; the jump is being ignored";
+  }
+
+  /// Returns whether this clock has agreed with the cluster's, and hasn't been found skewed since.
+  public boolean isConfirmed() {
+    return confirmed;
   }
 
   /// Returns the problem with this node's clock, or null if there is none.

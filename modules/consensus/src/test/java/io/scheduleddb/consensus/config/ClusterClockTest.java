@@ -1,5 +1,6 @@
 package io.scheduleddb.consensus.config;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -176,5 +177,15 @@ class ClusterClockTest {
     assertEquals(Standing.UNSURE, clock.compare(List.of(HOUR), 3));
     assertEquals(Standing.UNSURE, clock.compare(List.of(NONE), 5));
     assertEquals(Standing.AGREES, clock.compare(List.of(NONE), 3));
+  }
+
+  @Test
+  void isConfirmedOnlyWhileItIsKnownToAgree() {
+    clock.adoptLeaderTime(wall.plus(HOUR));
+    assertFalse(clock.isConfirmed());
+    clock.adoptLeaderTime(wall);
+    assertTrue(clock.isConfirmed());
+    assertEquals(Standing.SKEWED, clock.compare(List.of(HOUR, HOUR), 3));
+    assertFalse(clock.isConfirmed());
   }
 }

@@ -25,7 +25,7 @@ record ArchiveRetention(
     List<ClusterArchive> clusters = ClusterArchive.in(options.folder());
     long bytes = clusters.stream().mapToLong(ClusterArchive::bytes).sum();
     for (ClusterArchive archive : clusters) {
-      if (current.replaces(archive) && current.start().isBefore(expiry)) {
+      if (current.replaces(archive) && current.restoredAt().isBefore(expiry)) {
         bytes -= delete(archive, archive.bases(), _ -> true);
         continue;
       }

@@ -120,8 +120,10 @@ final class BaseKeeper {
       } else {
         reportDamage(chain.defect());
       }
-      long growth = base.bytes() + Math.max(0, maxLogBytes(base) - logBytes);
-      new ArchiveRetention(options, archive, chain.reached(), growth).prune();
+      long nextBase = Math.max(base.bytes(), options.space().declaredBytes());
+ long growth = nextBase + Math.max(0, maxLogBytes(base) - logBytes);
+      Instant now = Collections.min(List.of(chain.reached(), clock.instant()));
+      new ArchiveRetention(options, archive, now, growth).prune();
     } catch (UnusableFileException e) {
       reportDamage(e.getMessage());
     }

@@ -1,5 +1,6 @@
 package io.scheduleddb.server.archive;
 
+import java.util.Collections;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.process.CommandFailedException;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ final class ChainSelector {
   static LogChain select(Path folder, Instant until, Consumer<String> warnings) {
     ClusterArchive archive = cluster(folder, until);
     List<String> defects = new ArrayList<>();
-    long neededIndex = -1;
+    Instant needed = Instant.MIN;
     for (ArchiveFile base : archive.bases().reversed()) {
       if (base.time().isAfter(until)) {
         continue;
@@ -29,16 +30,17 @@ final class ChainSelector {
         LogChain chain = new LogChain(archive, base, until);
         boolean complete =
             until.equals(Instant.MAX)
-                ? chain.defect() == null && chain.lastIndex() >= neededIndex
+                ? chain.defect() == null && !chain.reached().isBefore(needed)
                 : !chain.latestUsable().isBefore(until);
         if (!complete) {
           throw incomplete(archive, chain, until, defects);
         }
         defects.forEach(each -> warnings.accept(each + "; an older base and the log replace it"));
+        chain.warnings().forEach(warnings);
         return chain;
       } catch (UnusableFileException e) {
         defects.add(String.valueOf(e.getMessage()));
-        neededIndex = Math.max(neededIndex, base.last());
+        needed = Collections.max(List.of(needed, base.time()));
       }
     }
     String period = until.equals(Instant.MAX) ? "" : " up to " + until;

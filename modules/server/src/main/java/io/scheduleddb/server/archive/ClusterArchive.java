@@ -1,5 +1,6 @@
 package io.scheduleddb.server.archive;
 
+import java.time.temporal.ChronoUnit;
 import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.server.data.PartialFile;
 import java.io.IOException;
@@ -92,8 +93,13 @@ record ClusterArchive(Path path) {
   /// Returns whether this cluster was restored after `other` had ended. A cluster that started
   /// empty replaces none, because that is what nodes do after all their volumes are lost.
   boolean replaces(ClusterArchive other) {
-    return files().limit(1).anyMatch(file -> file.last() >= RESTORED_INDEX)
+    return bases().stream().anyMatch(file -> file.last() >= RESTORED_INDEX)
         && start().isAfter(other.end());
+  }
+
+  /// Returns about when a restored cluster began, even after its first files have been deleted.
+  Instant restoredAt() {
+    return Instant.EPOCH.plus(bases().getFirst().last(), ChronoUnit.MICROS);
   }
 
   /// Stores a finished file durably under `name`, which may begin with a directory.

@@ -1,5 +1,6 @@
 package io.scheduleddb.server.archive;
 
+import java.time.Duration;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLinkException;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// members that they have reported. Only one thread may call [#entries].
 public final class FailoverSource implements ArchiveSource {
   private static final int POLLS_PER_DISCOVERY = 30;
+  private static final long MAX_CREATION_NANOS = Duration.ofHours(6).toNanos();
 
   private final BackupClient client;
   private final List<URI> servers;
@@ -28,6 +30,9 @@ public final class FailoverSource implements ArchiveSource {
   private volatile @Nullable UUID cluster;
   private long polls;
   private int failedDownloads;
+
+  /// A machine that has died looks like one that is still copying, so this grows only as needed.
+  private long creationTimeoutNanos = Duration.ofMinutes(10).toNanos();
 
   public FailoverSource(BackupClient client, List<URI> servers) {
     this.client = client;
@@ -93,7 +98,24 @@ public final class FailoverSource implements ArchiveSource {
     List<URI> nodes = nodes();
     URI node = nodes.get(failedDownloads++ % nodes.size());
     requireMember(node);
-    client.download(node, out);
-    failedDownloads = 0;
+    requireCorrectClock(node);
+    long start = System.nanoTime();
+    try {
+      client.downloadBase(node, Duration.ofNanos(creationTimeoutNanos), out);
+      failedDownloads = 0;
+    } finally {
+      creationTimeoutNanos = Math.clamp(3 * (System.nanoTime() - start), creationTimeoutNanos, MAX_CREATION_NANOS);
+    }
+  }
+
+  /// A base is named by its node's time, and a node serves its log only if that time is correct.
+  private void requireCorrectClock(URI node) {
+    try {
+      var _ = client.entries(node, null, false);
+    } catch (ProblemException e) {
+      if (e.problem().kind() != Problem.Kind.NOT_FOUND) {
+        throw e;
+      }
+    }
   }
 }

@@ -19,6 +19,7 @@ final class LogChain {
   private final ArchiveFile base;
   private final BackupFormat.Contents contents;
   private final List<ArchiveFile> files = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
   private LogPosition position;
   private LogChunk.@Nullable Entry lastEntry;
   private Instant reached;
@@ -57,7 +58,16 @@ final class LogChain {
   }
 
   private void add(ArchiveFile file) throws UnusableFileException {
-    LogChunk chunk = file.readLog(contents.label().cluster());
+    LogChunk chunk;
+    try {
+      chunk = file.readLog(contents.label().cluster());
+    } catch (UnusableFileException e) {
+      if (file.after() != position.index() || file.last() != position.index()) {
+        throw e;
+      }
+      warnings.add(e.getMessage() + "; it has no entries, so it isn't needed");
+      return;
+    }
     if (file.after() > position.index()) {
       throw new UnusableFileException(
           "the archive has a gap: the entries %d to %d are missing before %s"
@@ -118,5 +128,9 @@ final class LogChain {
   /// Returns why the chain ends early, or null if it doesn't.
   @Nullable String defect() {
     return defect;
+  }
+
+  List<String> warnings() {
+    return warnings;
   }
 }

@@ -122,8 +122,9 @@ final class LogFollower {
     if (!isWriteDue || pending == null) {
       return;
     }
-    if (state.logBytes() > options.maxBytes()) {
-      throw new IOException("the log since the last base backup exceeds --max-size");
+    if (state.logBytes() > options.maxBytes() / 2) {
+ // The rest is for the next base, without which this log could never be deleted.
+      throw new IOException("the log since the last base backup exceeds half of --max-size");
     }
     // Names must sort in the order of the log, also if the nodes' clocks differ.
     Instant time = pending.time().isAfter(written) ? pending.time() : written.plusMillis(1);

@@ -1,5 +1,8 @@
 package io.scheduleddb.server.command;
 
+import org.jspecify.annotations.Nullable;
+import io.scheduleddb.server.credentials.SecretKeys;
+import io.scheduleddb.storage.BackupFormat;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.cli.ProgressLine;
 import io.scheduleddb.server.config.Configuration;
@@ -43,7 +46,24 @@ final class RestoreCheck {
             arguments,
             label -> new ModuleOptionsFactory(settings(arguments, label), version),
             progress);
-    Path output = arguments.output();
+    try {
+      return stage(staging, arguments.output(), configuration);
+    } catch (CommandFailedException e) {
+      // A file can be verified in place, unless the caller has asked for more than that.
+      Path file = Path.of(arguments.source());
+      if (e.exitCode() != CommandFailedException.OUTPUT
+          || !Files.isRegularFile(file)
+          || arguments.output() != null
+          || !configuration.secrets().cipher().equals(SecretKeys.NONE)) {
+        throw e;
+      }
+      BackupFormat.Contents contents = RestoreStaging.verify(file);
+      return BackupReport.of(contents, contents)
+          + "warning: the file is intact, but its jobs, API keys and secrets weren't examined: " + e.getMessage() + "\n";
+    }
+  }
+
+  private static String stage(RestoreStaging staging, @Nullable Path output, Configuration configuration) throws IOException {
     Path folder = output == null ? temporaryFolder(configuration) : PartialFile.folder(output);
     ToolSpace space =
         ToolSpace.of(
@@ -75,16 +95,12 @@ final class RestoreCheck {
 
   /// Falls back to the data directory, which may be the only writable one in a container.
   private static Path temporaryFolder(Configuration configuration) {
-    String chosen = System.getenv().getOrDefault("TMPDIR", "");
-    if (!chosen.isEmpty()) {
-      return Path.of(chosen);
-    }
-    return Stream.of(Path.of(System.getProperty("java.io.tmpdir")), configuration.dataDirectory())
+    return Stream.of(System.getenv().getOrDefault("TMPDIR", ""), System.getProperty("java.io.tmpdir"), configuration.dataDirectory().toString())
+        .filter(name -> !name.isEmpty())
+        .map(Path::of)
         .filter(Files::isWritable)
         .findFirst()
-        .orElseThrow(() ->
-            new CommandFailedException(
-                CommandFailedException.OUTPUT, "no temporary directory is writable. " + ADVICE));
+        .orElseThrow(() -> new CommandFailedException(CommandFailedException.OUTPUT, "no temporary directory is writable. " + ADVICE));
   }
 
   private static void delete(Path directory) {

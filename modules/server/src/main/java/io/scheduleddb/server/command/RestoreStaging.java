@@ -149,7 +149,7 @@ final class RestoreStaging {
     }
   }
 
-  private static BackupFormat.Contents verify(Path file) {
+  static BackupFormat.Contents verify(Path file) {
     try {
       return BackupFormat.verify(file);
     } catch (StorageException e) {

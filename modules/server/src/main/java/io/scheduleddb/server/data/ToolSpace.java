@@ -24,6 +24,7 @@ public final class ToolSpace {
   private final StorageLimit limit;
   private final @Nullable Path node;
   private final String advice;
+  private volatile long declaredBytes;
 
   private ToolSpace(Path folder, StorageLimit limit, @Nullable Path node, String advice) {
     this.folder = folder;
@@ -104,7 +105,10 @@ public final class ToolSpace {
       public int write(ByteBuffer source) throws IOException {
         if (written >= nextCheck) {
           nextCheck = written + UNCHECKED_BYTES;
-          String shortage = shortage(written == 0 ? declaredSize(source.slice()) : 0);
+          if (written == 0) {
+ declaredBytes = declaredSize(source.slice());
+}
+String shortage = shortage(Math.max(0, declaredBytes - written));
           if (shortage != null) {
             throw new IOException(shortage);
           }
@@ -124,6 +128,11 @@ public final class ToolSpace {
         out.close();
       }
     };
+  }
+
+  /// Returns the size of the last file that [#guard] has seen, even if it didn't fit.
+  public long declaredBytes() {
+    return declaredBytes;
   }
 
   /// Returns the page size times the number of pages, or 0 if this isn't an SQLite header.

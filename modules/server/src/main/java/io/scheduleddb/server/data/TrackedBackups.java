@@ -41,33 +41,17 @@ public final class TrackedBackups implements Snapshots {
 
   @Override
   public Copy backup(BackupLabel label) {
-    Copy copy = snapshots.backup(label);
-    return new TrackedCopy(copy, copy.size(), copy.position(), copy.sha256(), this::markArchived);
+    return snapshots.backup(label);
   }
 
   @Override
-  public void markArchived() {
+  public void markBackedUp() {
     lastMillis = clock.millis();
     try {
       var _ = marker.createNewFile();
       var _ = marker.setLastModified(lastMillis);
     } catch (IOException e) {
       // A full disk must not prevent a backup. After a restart, the backup only appears older.
-    }
-  }
-
-  private record TrackedCopy(
-      Copy copy, long size, LogPosition position, String sha256, Runnable sent)
-      implements Snapshots.Copy {
-    @Override
-    public void writeTo(OutputStream out) throws IOException {
-      copy.writeTo(out);
-      sent.run();
-    }
-
-    @Override
-    public void close() {
-      copy.close();
     }
   }
 }

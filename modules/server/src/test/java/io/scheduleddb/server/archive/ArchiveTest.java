@@ -35,8 +35,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs the archiver's two loops in turns on a manual clock, and restores what they wrote.
 class ArchiveTest {
-  private static final long RESTORED_INDEX = 1_900_000_000_000_000L;
-
   @TempDir private Path directory;
   private final List<String> warnings = new ArrayList<>();
   private Instant now = Instant.parse("2030-03-05T13:59:40Z");
@@ -175,12 +173,22 @@ class ArchiveTest {
   @Test
   void anOlderBaseReplacesADamagedOneWithAWarning() throws IOException {
     passDays(1);
+    run(61);
     flip(files().bases().getLast().path());
     assertEquals("day 1", restore(null));
     assertEquals(1, warnings.size());
 
     flip(files().bases().getFirst().path());
     assertTrue(failure(null).contains("no usable base backup"));
+  }
+
+  @Test
+  void aDamagedFileWithoutEntriesOnlyWarns() throws IOException {
+    run(61);
+    flip(files().lastLog().orElseThrow().path());
+    write("a");
+    assertEquals("a", restore(null));
+    assertEquals(1, warnings.size());
   }
 
   @Test
@@ -220,7 +228,7 @@ class ArchiveTest {
     Instant written = write("old");
     Path lost = files().path();
     stop();
-    startCluster(UUID.randomUUID(), RESTORED_INDEX);
+    startCluster(UUID.randomUUID(), now.toEpochMilli() * 1_000);
     passDays(1);
     assertEquals("day 1", restore(null));
     assertEquals("old", restore(written));
@@ -240,6 +248,8 @@ class ArchiveTest {
 
     assertEquals("c", restore(null));
     assertEquals("b", restore(written));
+    flip(files().bases().getLast().path());
+    assertEquals("b", restore(latestUsable(null, "ends before that base")));
   }
 
   private void startCluster(UUID id, long index) throws IOException {

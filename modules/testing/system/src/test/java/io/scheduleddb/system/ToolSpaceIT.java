@@ -38,6 +38,8 @@ class ToolSpaceIT {
       assertTrue(node.lastOutput().contains("in a pod without a node"), node::lastOutput);
       assertEquals(NO_SPACE, node.run(WAIT_TIMEOUT, "backup", "--output", beside.toString()));
       assertTrue(node.lastOutput().contains("--output on another disk"), node::lastOutput);
+      assertEquals(0, node.run(WAIT_TIMEOUT, "restore", "--check", backup.toString()));
+      assertTrue(node.lastOutput().contains("warning: the file is intact"), node::lastOutput);
       assertEquals(List.of(), List.of(beside.toFile().list()));
     }
   }

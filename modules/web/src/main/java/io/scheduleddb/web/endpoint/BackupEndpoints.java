@@ -1,5 +1,7 @@
 package io.scheduleddb.web.endpoint;
 
+import java.io.OutputStream;
+import java.io.IOException;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
@@ -46,7 +48,9 @@ public final class BackupEndpoints {
     Snapshots.Copy copy = exchange.parts().snapshots().backup(label);
     LogPosition position = copy.position();
     exchange.note(null);
-    return ApiResponse.file(copy)
+    // An archiver reports a base itself, once it has verified and stored it.
+    Runnable sent = BackupLabel.ARCHIVER_AGENT.equals(exchange.header(HeaderNames.USER_AGENT)) ? () -> {} : exchange.parts().snapshots()::markBackedUp;
+    return ApiResponse.file(new TrackedCopy(copy, copy.size(), position, copy.sha256(), sent))
         .typed(SQLITE)
         .with(HeaderValues.create(ReadYourWrites.INDEX, Long.toString(position.index())))
         .with(
@@ -85,5 +89,20 @@ public final class BackupEndpoints {
   private static String name(BackupLabel label, LogPosition position) {
     return "%s-%d-%s.db"
         .formatted(label.clusterName(), position.index(), FILE_NAME_TIME.format(label.createdAt()));
+  }
+
+  private record TrackedCopy(
+      Snapshots.Copy copy, long size, LogPosition position, String sha256, Runnable sent)
+      implements Snapshots.Copy {
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+      copy.writeTo(out);
+      sent.run();
+    }
+
+    @Override
+    public void close() {
+      copy.close();
+    }
   }
 }

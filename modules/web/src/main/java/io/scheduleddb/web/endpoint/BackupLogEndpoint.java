@@ -42,7 +42,7 @@ public final class BackupLogEndpoint implements Endpoint.Action {
       exchange.note(null);
     }
     if (restorable && !chunk.isFull()) {
-      exchange.parts().snapshots().markArchived();
+      exchange.parts().snapshots().markBackedUp();
     }
     return ApiResponse.octets(chunk.encode());
   }
