@@ -1,23 +1,33 @@
 # Shortcuts for scripts/ and kubectl. Run `make` to list them.
 
-# The container image to build, push and deploy, as registry/name. TAG is appended unless IMAGE includes a tag.
+# The container image to build, push and deploy, as registry/name. TAG is appended unless IMAGE has a tag or digest.
 IMAGE ?= scheduled-db
 TAG ?= $(shell scripts/container version)
 REFERENCE = $(if $(findstring :,$(notdir $(IMAGE))),$(IMAGE),$(IMAGE):$(TAG))
-# The overlay in k8s/overlays, and the Kubernetes namespace to deploy it to.
+# The overlay in k8s/overlays, and the Kubernetes namespace to deploy it to, by default the overlay's.
 OVERLAY ?= production
-NAMESPACE ?= default
+NAMESPACE ?=
 
-# An overlay on top of another one, such as hardened, keeps the label of that one.
-ENVIRONMENT = $(or $(shell kubectl kustomize k8s/overlays/$(OVERLAY) 2>/dev/null | sed -n '/^    environment: /{s///p;q;}'),$(OVERLAY))
-PODS = --namespace $(NAMESPACE) --selector app=scheduled-db,environment=$(ENVIRONMENT)
+# The name, namespace, image and environment of the overlay's StatefulSet.
+INSTALLATION = $(shell { kubectl kustomize k8s/overlays/$(OVERLAY) | kubectl annotate --local --filename - \
+  scheduled-db/absent- --output go-template-file=scripts/lib/deploy/installations.tmpl; } 2>/dev/null)
+PODS = --namespace $(or $(NAMESPACE),$(word 2,$(INSTALLATION)),default) \
+  --selector app=scheduled-db,environment=$(or $(word 4,$(INSTALLATION)),$(OVERLAY))
+
+# Unless IMAGE or TAG is set, the overlay chooses the image. If it has only a placeholder, such as dev-latest, it gets the
+# version. TAG alone applies to the overlay's repository.
+is_set = $(filter-out file,$(origin $1))
+OVERLAY_IMAGE = $(or $(word 3,$(INSTALLATION)),scheduled-db)
+NEEDS_TAG = $(or $(call is_set,TAG),$(filter scheduled-db scheduled-db:%latest,$(OVERLAY_IMAGE)))
+RETAGGED = $(shell echo $(OVERLAY_IMAGE) | sed 's/@.*//; s/:[^/]*$$//'):$(TAG)
+DEPLOYMENT = $(strip $(OVERLAY) $(NAMESPACE) $(if $(call is_set,IMAGE),$(REFERENCE),$(if $(NEEDS_TAG),$(RETAGGED))))
 
 .DEFAULT_GOAL := help
 .PHONY: help build test test-all test-quick check run cluster docker-build docker-test docker-push k8s-deploy k8s-status logs delete
 
 help: ## Lists the targets
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  \1\t\2/p' Makefile | expand -t 18
-	@echo "  Variables: IMAGE=$(REFERENCE) OVERLAY=$(OVERLAY) NAMESPACE=$(NAMESPACE)"
+	@echo "  Variables: IMAGE=$(REFERENCE) OVERLAY=$(OVERLAY) NAMESPACE=$(or $(NAMESPACE),(the overlay's))"
 
 build: ## Builds the linked image: target/scheduled-db
 	scripts/build
@@ -50,7 +60,7 @@ docker-push: ## Pushes IMAGE to its registry
 	scripts/container push $(REFERENCE)
 
 k8s-deploy: ## Deploys k8s/overlays/OVERLAY with IMAGE to the current kubectl context
-	scripts/deploy apply $(OVERLAY) $(NAMESPACE) $(REFERENCE)
+	scripts/deploy apply $(DEPLOYMENT)
 
 k8s-status: ## Shows the status of the deployed resources
 	kubectl get statefulset,pod,service,pvc $(PODS)
@@ -59,4 +69,4 @@ logs: ## Follows the logs of all deployed pods
 	kubectl logs --follow --prefix --container scheduled-db --max-log-requests 10 $(PODS)
 
 delete: ## Deletes the deployed resources, but keeps the volumes
-	scripts/deploy delete $(OVERLAY) $(NAMESPACE) $(REFERENCE)
+	scripts/deploy delete $(DEPLOYMENT)

@@ -64,7 +64,7 @@ class GitOpsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"dev", "staging", "production", "hardened", "minimal"})
+  @ValueSource(strings = {"dev", "staging", "production", "secure", "hardened", "minimal"})
   void everyObjectHasTheStandardLabels(String overlay) {
     Set<String> standard =
         Set.of("app.kubernetes.io/name", "app.kubernetes.io/instance", "app.kubernetes.io/part-of");

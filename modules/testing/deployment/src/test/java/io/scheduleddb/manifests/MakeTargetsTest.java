@@ -30,21 +30,28 @@ class MakeTargetsTest {
   void theDefaultBuildProducesTheImageOfEveryOverlay() throws IOException {
     install("docker", "echo \"$@\"");
     String build = make("docker-build");
-    for (String overlay : List.of("dev", "staging", "production", "hardened", "minimal")) {
+    for (String overlay : List.of("dev", "staging", "production", "secure", "hardened", "minimal")) {
       assertTrue(build.contains("--tag " + image(Renderings.of(overlay)) + " "), build);
     }
   }
 
   @Test
-  void makeAndKubectlDeployTheSameImage() {
+  void makeKeepsTheOverlaysImageUnlessItIsAPlaceholder() {
+    assertEquals("scripts/deploy apply production", make("--dry-run k8s-deploy").strip());
     assertEquals(
-        "scripts/deploy apply production default " + image(Kustomize.render(Kustomize.K8S)),
-        make("--dry-run k8s-deploy").strip());
+        "scripts/deploy apply dev " + image(Kustomize.render(Kustomize.K8S)),
+        make("--dry-run k8s-deploy OVERLAY=dev").strip());
   }
 
   @Test
   void deleteRemovesEverythingButTheVolumeClaims() throws IOException {
-    install("kubectl", "for last; do :; done; PATH=${PATH#*:}; exec kubectl kustomize \"$last\"");
+    install(
+        "kubectl",
+        """
+        case $* in
+          delete*) for last; do :; done; cat "$last" ;;
+          kustomize* | *--local*) PATH=${PATH#*:}; exec kubectl "$@" ;;
+        esac""");
     List<String> deleted = names(Rendering.of(make("delete OVERLAY=hardened")));
     assertEquals(
         List.of(

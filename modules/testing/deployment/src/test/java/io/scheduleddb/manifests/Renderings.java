@@ -31,6 +31,7 @@ final class Renderings {
             with("production", SAFE),
             with("dev", List.of("maintenance")),
             "hardened",
+            "secure",
             "minimal",
             "hardened+backups-s3",
             "hardened+client-certificates",

@@ -1,0 +1,94 @@
+package io.scheduleddb.manifests;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.testkit.cluster.ExternalProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `scripts/deploy` and `make` use the requested image and namespace, or else the overlay's. The
+/// scenario `secure` of `scripts/k8s-test` covers the checks that need a cluster.
+class DeployScriptTest {
+  private static final String DIGEST =
+      "sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
+  private static final String OWN_IMAGE = "registry:5000/jobs:1@" + DIGEST;
+
+  @TempDir private static Path project;
+
+  @BeforeAll
+  static void createOverlay() throws IOException {
+    Kustomize.require();
+    Shell.run(
+        Kustomize.K8S.resolve(".."),
+        "cp", "-r", "k8s", "scripts", "Makefile", "pom.xml", project.toString());
+    Files.writeString(
+        Files.createDirectory(project.resolve("k8s/overlays/team")).resolve("kustomization.yaml"),
+        """
+        resources: [../../base/app]
+        components: [../../components/backups]
+        namespace: team
+        images: [{name: scheduled-db, newName: "registry:5000/jobs", newTag: "1", digest: "%s"}]
+        """
+            .formatted(DIGEST));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"registry:5000/jobs:2.10", "other/db@" + DIGEST, "db:2@" + DIGEST})
+  void theRequestedImageReplacesTheOverlaysInTheNodesAndTheBackupPod(String image) {
+    Rendering rendering = Rendering.of(run("scripts/deploy show team " + image));
+    assertEquals(List.of(image, image), texts(rendering, "spec.template.spec.containers.*.image"));
+    assertEquals(Set.of("team"), Set.copyOf(texts(rendering, "metadata.namespace")));
+  }
+
+  @Test
+  void aRequestedNamespaceKeepsTheOverlaysImage() {
+    Rendering rendering = Rendering.of(run("scripts/deploy show team other"));
+    assertEquals(OWN_IMAGE, rendering.database().containers().getFirst().text("image"));
+    assertEquals(Set.of("other"), Set.copyOf(texts(rendering, "metadata.namespace")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "show team registry:5000/jobs, must have a tag or a digest",
+    "show team Team db:1, must consist of lowercase letters",
+    "resize scheduled-db team 5, must be a size such as 5Gi",
+  })
+  void invalidArgumentsAreRejected(String arguments, String expected) {
+    var failure = assertThrows(IllegalStateException.class, () -> run("scripts/deploy " + arguments));
+    assertTrue(failure.getMessage().contains(expected), failure.getMessage());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "k8s-deploy, apply team",
+    "k8s-deploy TAG=2, apply team registry:5000/jobs:2",
+    "k8s-deploy NAMESPACE=other IMAGE=db:3, apply team other db:3",
+    "k8s-status, '--namespace team --selector app=scheduled-db,environment=team'",
+  })
+  void makeOverridesTheOverlayOnlyWithVariablesThatAreSet(String arguments, String expected) {
+    String missing = ExternalProgram.missing(ExternalProgram.MAKE);
+    Assumptions.assumeTrue(missing == null, missing);
+    String command = run("make --silent --dry-run OVERLAY=team " + arguments);
+    assertTrue(command.strip().endsWith(expected), command);
+  }
+
+  private static List<String> texts(Rendering rendering, String path) {
+    return rendering.manifests().stream().flatMap(each -> each.texts(path).stream()).toList();
+  }
+
+  private static String run(String command) {
+    return Shell.run(project, "sh", "-c", "unset IMAGE TAG NAMESPACE MAKEFLAGS; " + command);
+  }
+}
