@@ -54,6 +54,15 @@ spec:
                 labelSelector:
                   matchLabels:
                     app: scheduled-db
+            # With three or four pods, the first three vote. Even spreading alone could put two of them in one zone.
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: topology.kubernetes.io/zone
+                labelSelector:
+                  matchLabels:
+                    app: scheduled-db
+                  matchExpressions:
+                    - {key: apps.kubernetes.io/pod-index, operator: In, values: ["0", "1", "2"]}
       containers:
         - name: scheduled-db
           image: scheduled-db

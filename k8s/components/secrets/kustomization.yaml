@@ -22,6 +22,13 @@ patches:
                       secretKeyRef:
                         name: scheduled-db-secrets
                         key: CLUSTER_TOKEN
+                  # Exists only while the token is being changed.
+                  - name: CLUSTER_TOKEN_ALSO
+                    valueFrom:
+                      secretKeyRef:
+                        name: scheduled-db-secrets
+                        key: CLUSTER_TOKEN_ALSO
+                        optional: true
   - target:
       kind: Deployment
       labelSelector: app=scheduled-db-backup

@@ -1,4 +1,5 @@
-# The defaults match the production overlay without its monitoring stack.
+# The defaults match the production overlay without its monitoring stack. They require no API key; for production, add
+# values-secure.yaml.
 image:
   # global.imageRegistry is prepended to this and to backups.rcloneImage, unless they name a registry.
   repository: scheduled-db
@@ -35,7 +36,7 @@ resources:
   requests: {cpu: 200m, memory: 256Mi}
   limits: {cpu: 1000m, memory: 1Gi}
 
-# Can't be changed after the installation.
+# To change the size after the installation, follow "Enlarging the volumes" in k8s/helm.md. The class can't be changed.
 storage:
   size: 1Gi
   # Defaults to the cluster's default StorageClass.
@@ -60,12 +61,16 @@ env: []
 # The administrator's key and the nodes' certificates have their own values below.
 files: {}
 
-# The name of a Secret with CLUSTER_TOKEN, and with ADMIN_KEY if apiKeys is true.
+# The name of a Secret with CLUSTER_TOKEN, and with ADMIN_KEY if apiKeys is true. With apiKeys and no name, the chart
+# generates NAME-secrets once. That needs cluster access, which Argo CD and `helm template` lack.
 secretName: ""
 apiKeys: false
 
 # The name of a Secret with tls.crt, tls.key and ca.crt. Enables TLS for clients and between nodes.
 certificatesSecretName: ""
+
+# The security settings that an upgrade may remove, such as [TLS_CLIENT_AUTH]. Empty it again afterward.
+allowRemoving: []
 
 # Admits only the nodes, Prometheus, and pods or namespaces with the label scheduled-db-client.
 networkPolicy: false
@@ -158,7 +163,7 @@ tolerations: []
 # These replace the chart's annotations of the same name.
 podAnnotations: {}
 priorityClassName: ""
-# Without a podAntiAffinity of your own, the nodes prefer different machines.
+# Without a podAntiAffinity of your own, the nodes prefer different machines, and the voters different zones.
 affinity: {}
 # By default, the nodes prefer different zones.
 topologySpreadConstraints: []

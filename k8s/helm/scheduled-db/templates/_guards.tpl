@@ -40,6 +40,13 @@
 {{- fail (printf "environment is %q, but must stay %q, because a StatefulSet's selector can't change" $environment $installed) -}}
 {{- end -}}
 
+{{- range .spec.volumeClaimTemplates -}}
+{{- $size := .spec.resources.requests.storage -}}
+{{- if and (eq .metadata.name "data") (ne (include "scheduled-db.kilobytes" $size) (include "scheduled-db.kilobytes" $.Values.storage.size)) -}}
+{{- fail (printf "storage.size is %s, but must be %s, the installed size; see \"Enlarging the volumes\" in k8s/helm.md" $.Values.storage.size $size) -}}
+{{- end -}}
+{{- end -}}
+
 {{- if $.Values.maintenance -}}
 {{- /* BOOTSTRAP_EXPECT follows replicas. If it is too low, the empty nodes can form a cluster of their own. */ -}}
 {{- if gt (int .spec.replicas) (int $.Values.replicas) -}}
@@ -51,4 +58,29 @@
 {{- end -}}
 
 {{- end -}}
+{{- end }}
+
+{{/* Rejects a new StatefulSet that would stop pods which `kubectl delete --cascade=orphan` has left. */}}
+{{- define "scheduled-db.checkOrphans" -}}
+{{- $name := include "scheduled-db.name" . -}}
+{{- if not (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) -}}
+{{- $replicas := ternary 1 (int .Values.replicas) (not (empty .Values.autoscaling.enabled)) -}}
+{{- $stopped := list -}}
+{{- range (lookup "v1" "Pod" .Release.Namespace "").items -}}
+{{- $isOrphan := not (or .metadata.ownerReferences .metadata.deletionTimestamp) -}}
+{{- if and $isOrphan (regexMatch (printf "^%s-[0-9]+$" $name) .metadata.name) -}}
+{{- if ge (splitList "-" .metadata.name | last | int) $replicas }}{{ $stopped = append $stopped .metadata.name }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- with $stopped -}}
+{{- fail (printf "the StatefulSet %s is missing, and a new one would stop %s; see \"Recreating a deleted StatefulSet\" in k8s/helm.md" $name (join ", " .)) -}}
+{{- end -}}
+{{- end -}}
+{{- end }}
+
+{{/* Prints a Kubernetes quantity in whole kilobytes, so that 1024Mi equals 1Gi. */}}
+{{- define "scheduled-db.kilobytes" -}}
+{{- $units := dict "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 -}}
+{{- $unit := regexFind "[A-Za-z]*$" . -}}
+{{- divf (mulf (trimSuffix $unit .) (get $units $unit | default 1)) 1000 | int64 -}}
 {{- end }}

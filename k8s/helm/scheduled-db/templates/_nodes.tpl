@@ -18,10 +18,15 @@
   value: $(KUBERNETES_SERVICE_NAME)
 - name: RAFT_ADVERTISE_HOST
   value: $(POD_NAME).$(KUBERNETES_SERVICE_NAME).$(POD_NAMESPACE).svc
-{{- with .Values.secretName }}
+{{- with include "scheduled-db.secretName" . }}
 - name: CLUSTER_TOKEN
   valueFrom:
     secretKeyRef: {name: {{ quote . }}, key: CLUSTER_TOKEN}
+{{- if not (hasKey (include "scheduled-db.effectiveSettings" $ | fromJson) "CLUSTER_TOKEN_ALSO") }}
+- name: CLUSTER_TOKEN_ALSO
+  valueFrom:
+    secretKeyRef: {name: {{ quote . }}, key: CLUSTER_TOKEN_ALSO, optional: true}
+{{- end }}
 {{- end }}
 {{- if .Values.apiKeys }}
 - {name: ADMIN_KEY_FILE, value: /etc/scheduled-db/keys/admin.key}

@@ -36,6 +36,14 @@ podAntiAffinity:
         labelSelector:
           matchLabels:
             {{- include "scheduled-db.selector" . | nindent 12 }}
+    - weight: 100
+      podAffinityTerm:
+        topologyKey: topology.kubernetes.io/zone
+        labelSelector:
+          matchLabels:
+            {{- include "scheduled-db.selector" . | nindent 12 }}
+          matchExpressions:
+            - {key: apps.kubernetes.io/pod-index, operator: In, values: ["0", "1", "2"]}
 {{- end }}
 
 {{/* Adds podLabels to a pod's own labels. The argument is a list of the root context and those labels as a map. */}}

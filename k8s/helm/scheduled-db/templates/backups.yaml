@@ -86,7 +86,7 @@ spec:
             - {name: STATEFULSET, value: {{ $name }}}
             - {name: API_SCHEME, value: {{ if $tls }}https{{ else }}http{{ end }}}
             - {name: SCHEDULED_DB_URL, value: "$(API_SCHEME)://$(STATEFULSET)-api.$(POD_NAMESPACE).svc:8080"}
-            {{- with .Values.secretName }}
+            {{- with include "scheduled-db.secretName" . }}
             - name: CLUSTER_TOKEN
               valueFrom:
                 secretKeyRef: {name: {{ quote . }}, key: CLUSTER_TOKEN}

@@ -2,10 +2,9 @@
 {{- $tls := .Values.certificatesSecretName }}
 {{- $account := include "scheduled-db.nodeAccount" . | fromJson }}
 {{- $files := include "scheduled-db.files" . | fromJson }}
-{{- if and .Values.apiKeys (not .Values.secretName) }}
-{{- fail "apiKeys is true, so secretName must name a Secret with ADMIN_KEY and CLUSTER_TOKEN" }}
-{{- end }}
 {{- include "scheduled-db.checkAliases" . }}
+{{- include "scheduled-db.checkProtections" . }}
+{{- include "scheduled-db.checkOrphans" . }}
 {{- include "scheduled-db.checkUpgrade" . }}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -130,7 +129,7 @@ spec:
         {{- if .Values.apiKeys }}
         - name: admin-key
           secret:
-            secretName: {{ quote .Values.secretName }}
+            secretName: {{ include "scheduled-db.secretName" . | quote }}
             items: [{key: ADMIN_KEY, path: admin.key}]
         {{- end }}
         {{- if $tls }}

@@ -2,6 +2,7 @@ package io.scheduleddb.manifests;
 
 import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /// Renders charts as the release `prod`, without cluster access.
@@ -19,10 +20,11 @@ final class Helm {
     return Rendering.of(template(chart, "--set=" + String.join(",", values)));
   }
 
-  /// Returns the output of `helm template` with an option that supplies values.
-  static String template(Path chart, String option) {
+  /// Returns the output of `helm template` with options that supply values.
+  static String template(Path chart, String... options) {
     require();
-    return Shell.run(chart, "helm", "template", "prod", ".", "--namespace=default", option);
+    Stream<String> command = Stream.of("helm", "template", "prod", ".", "--namespace=default");
+    return Shell.run(chart, Stream.concat(command, Stream.of(options)).toArray(String[]::new));
   }
 
   /// Skips the test if Helm is missing.

@@ -55,6 +55,16 @@ class HelmChartTest {
   }
 
   @Test
+  void theSecureValuesMatchTheSecureOverlay() {
+    Rendering overlay = Renderings.of("secure+!files+no-monitoring+gitops");
+    JsonObject metadata = overlay.database().manifest().parts("metadata").getFirst().json();
+    metadata.getAsJsonObject("annotations").remove("scheduled-db/generate-secrets");
+    String values = "--set=secretName=scheduled-db-secrets," + PRODUCTION;
+    assertEquivalent(
+        overlay, Rendering.of(Helm.template(Helm.CHART, "--values=values-secure.yaml", values)));
+  }
+
+  @Test
   void backupsToS3MatchTheComponent() {
     Rendering overlay = Renderings.of("hardened+!files+backups-s3+no-monitoring+gitops");
     String host = overlay.get("Ingress", "prod-scheduled-db").text("spec.rules.*.host");

@@ -29,6 +29,10 @@ final class PodEnvironment {
     }
     Map<String, String> before = new HashMap<>();
     for (Manifest each : container.parts("env.*")) {
+      if (each.maybe("valueFrom.secretKeyRef.optional").isPresent()
+          && !secrets.containsKey(each.text("valueFrom.secretKeyRef.key"))) {
+        continue;
+      }
       String value =
           each.maybe("valueFrom.fieldRef.fieldPath")
               .map(fields::get)
