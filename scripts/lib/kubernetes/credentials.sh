@@ -21,15 +21,15 @@ issue_node_certificate() {
 }
 
 use_admin_key() {
-  SCHEDULED_DB_KEY=$(field secret/scheduled-db-secrets .data.ADMIN_KEY | base64 -d)
+  SCHEDULED_DB_KEY=$(field "secret/$SECRET" .data.ADMIN_KEY | base64 -d)
   export SCHEDULED_DB_KEY
 }
 
 # Stores the secret "signing", and starts examples/receiver, which rejects a call that isn't signed with it.
 store_signing_secret() {
-  secret=whsec_$(openssl rand -base64 32)
-  api /secrets/signing --fail-with-body --request PUT --json "{\"value\":\"$secret\"}"
-  in_background env WEBHOOK_SECRET="$secret" PYTHONPATH="$ROOT/examples/receiver" python3 -Buc "import receiver
+  signing_secret=whsec_$(openssl rand -base64 32)
+  api /secrets/signing --fail-with-body --request PUT --json "{\"value\":\"$signing_secret\"}"
+  in_background env WEBHOOK_SECRET="$signing_secret" PYTHONPATH="$ROOT/examples/receiver" python3 -Buc "import receiver
 server = receiver.make_server('$NODE_ADDRESS', 0, receiver.app)
 print(server.server_port)
 server.serve_forever()" >receiver.port
@@ -46,4 +46,19 @@ expect_signed_call() {
     \"webhook_url\":\"http://$NODE_ADDRESS:$(cat receiver.port)/\",\"payload\":{\"book\":\"Dune\",\"copies\":1}}"
   await 60 "the signed call $1" prints completed job_status "$1"
   expect "the type of the public key" "$(api /signing-keys | json 'it["keys"][0]["crv"]')" Ed25519
+}
+
+# Fails unless the installation accepts only its administrator's key, and has a network policy and a backup.
+expect_secure_installation() {
+  use_admin_key
+  await_members 3
+  expect "the status with the key" "$(status_of /jobs)" 200
+  expect "the status without a key" "$(SCHEDULED_DB_KEY='' status_of /jobs)" 401
+  expect "the status with the placeholder" "$(SCHEDULED_DB_KEY=your-secret-key status_of /jobs)" 401
+  kubectl get networkpolicy "$SET-netpol"
+  await 180 "the first backup" lists_backup
+}
+
+lists_backup() {
+  kubectl exec "deployment/$SET-backup" -- sh /scripts/backups.sh list | grep '\.db'
 }

@@ -15,6 +15,15 @@ expect() {
   [ "$2" = "$3" ] || fail "$1 is \"$2\", but should be \"$3\""
 }
 
+# Fails unless the command $2... fails with a message that contains $1.
+expect_failure() {
+  message=$1
+  shift
+  ! ("$@") >failure.log 2>&1 || fail "this command should have failed: $*"
+  sed 's/^/expected: /' failure.log
+  grep -qF -e "$message" failure.log || fail "$* should have reported \"$message\""
+}
+
 # Succeeds if the command $2... prints $1. For use with await.
 prints() {
   expected=$1
@@ -114,6 +123,16 @@ prometheus() {
 # Prints the Raft peer IDs of the members. A node that has lost its volume gets a new one.
 peer_ids() {
   api /debug/cluster | json '*sorted(server["peer_id"] for server in it["servers"])'
+}
+
+# Changes if a node's pod is replaced.
+node_uids() {
+  pod_uids --selector app=scheduled-db
+}
+
+# Prints the requested sizes of the nodes' claims, and then the size for new claims.
+volume_sizes() {
+  kubectl get pvc,statefulset --selector app=scheduled-db --output 'jsonpath={..requests.storage}'
 }
 
 has_members() {

@@ -2,7 +2,7 @@
 # a registry or another kind of cluster.
 # shellcheck shell=bash
 
-export KUBE_EDITOR=true
+export KUBE_EDITOR=true IMAGE=$DEPLOYED_IMAGE
 forwards=()
 trap 'if [ ${#forwards[@]} -gt 0 ]; then kill "${forwards[@]}"; fi' EXIT
 

@@ -6,7 +6,7 @@ spec:
   capacity: {storage: 20Gi}
   accessModes: [ReadWriteOnce]
   storageClassName: local
-  local: {path: "@STATE@/volumes/@NUMBER@"}
+  local: {path: "@STATE@/volumes/@NUMBER@/data"}
   nodeAffinity:
     required:
       nodeSelectorTerms:

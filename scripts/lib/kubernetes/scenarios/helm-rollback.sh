@@ -1,6 +1,6 @@
-# Release 1.2 upgrades under load, and the steps of the manual roll it back, both during and after the rollout.
+# Release 1.3 upgrades under load, and the steps of the manual roll it back, both during and after the rollout.
 # shellcheck shell=sh
-export PREVIOUS_TAG=release-1.2
+export PREVIOUS_TAG=release-1.3
 
 # Prints the image tags of the nodes, in the order of their pods.
 tags() {
@@ -9,9 +9,8 @@ tags() {
 }
 
 old=$PREVIOUS_TAG new=$(project_version)
-use_release 1.2
-helm install prod previous/k8s/helm/scheduled-db --set "image.tag=$old,autoscaling.maxReplicas=3"
-await_members 3
+use_release 1.3
+CHART=previous/k8s/helm/scheduled-db install_protected_chart --set "image.tag=$old,autoscaling.maxReplicas=3"
 start_load
 
 # The partition stops the rollout before the last pod.
@@ -23,11 +22,16 @@ in_pod cluster lead "$SET-2"
 documented helm.md '"OnDelete"'
 export POD="$SET-2"
 documented helm.md 'cluster lead'
+documented volumes.md 'delete pvc'
+fill_volumes
 export POD="$SET-1"
 documented helm.md 'cluster lead'
+documented volumes.md 'delete pvc'
+fill_volumes
 documented helm.md '"RollingUpdate"'
 await_members 3
 expect "the list of tags after the first rollback" "$(tags)" "$old $old $old"
+expect_nothing_lost
 expect_no_restarts
 
 members=$(peer_ids)

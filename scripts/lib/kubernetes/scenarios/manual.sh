@@ -1,18 +1,12 @@
 # The commands of the manual that no other scenario runs work as they are written.
 # shellcheck shell=sh
-documented README.md 'make docker-build'
-start_load
+documented README.md 'OVERLAY=dev'
 documented README.md 'kubectl apply -k k8s/overlays/production'
+start_load
 documented README.md 'kind create cluster'
 documented README.md 'minikube start'
-documented customizing.md 'kubectl diff'
-documented operating.md 'kubectl edit hpa'
 documented operating.md 'helm install prometheus-adapter'
-documented operating.md 'kubectl get all'
-await 120 "the pods' metrics" kubectl top pods --selector app=scheduled-db
-documented operating.md 'kubectl describe pod'
-documented operating.md 'nslookup'
-documented operating.md 'kubectl get storageclass'
+documented operating.md 'kubectl port-forward'
 
 # The right column of the table of replacements.
 # shellcheck disable=SC2016 # the backticks are Markdown

@@ -1,22 +1,34 @@
-# The cluster scales from three nodes to five and back under load, and keeps five while its volumes are enlarged.
+# The cluster scales to five nodes and back under load. With four, it gets larger volumes and the gitops component.
 # shellcheck shell=sh
-scripts/deploy apply production "$NAMESPACE" "registry.example.com/scheduled-db:$(project_version)"
+install_protected_overlay
 disable_scale_down
 start_load
 documented operating.md '--replicas=5'
 await_members 5
-members=$(peer_ids)
+fill_volumes
+kubectl scale statefulset "$SET" --replicas 4
+await_members 4
+pods=$(node_uids)
 
-documented operating.md 'kubectl patch pvc'
-sed -i 's/storage: 1Gi/storage: 5Gi/' k8s/base/app/statefulset.yaml
-documented operating.md '--cascade=orphan'
-expect "the size of new volumes" "$(field "statefulset/$SET" '.spec.volumeClaimTemplates[0]..storage')" 5Gi
-expect "the number of replicas" "$(replicas)" 5
-expect "the list of members" "$(peer_ids)" "$members"
+documented volumes.md 'scripts/deploy resize'
+documented volumes.md 'scripts/deploy resize'
+expect "the list of sizes" "$(volume_sizes)" "5Gi 5Gi 5Gi 5Gi 5Gi 5Gi"
+expect_failure "can't shrink" scripts/deploy resize "$SET" "$NAMESPACE" 5G
+expect_failure 'Set 5Gi in the overlay' scripts/deploy apply "$OVERLAY"
+grep -A 2 -e '- target:' k8s/volumes.md | sed -i '/^patches:/r /dev/stdin' "k8s/overlays/$OVERLAY/kustomization.yaml"
+documented volumes.md 'scripts/deploy apply'
 
-started=$(date +%s)
+documented operating.md 'replica-guard.yaml'
+documented operating.md 'overlays/production-gitops' >/dev/null
+documented operating.md 'release-replicas'
+kubectl delete --filename k8s/replica-guard.yaml
+kubectl apply --kustomize k8s/overlays/production-gitops
+scripts/deploy apply production-gitops
+expect "the number of replicas" "$(replicas)" 4
+expect "the list of pods" "$(node_uids)" "$pods"
+
 kubectl scale statefulset "$SET" --replicas 3
 await_members 3
-result "scaled from five nodes to three in $(($(date +%s) - started)) s"
 check_load
+expect_nothing_lost
 expect_no_restarts

@@ -32,7 +32,13 @@ class DeployScriptTest {
     Kustomize.require();
     Shell.run(
         Kustomize.K8S.resolve(".."),
-        "cp", "-r", "k8s", "scripts", "Makefile", "pom.xml", project.toString());
+        "cp",
+        "-r",
+        "k8s",
+        "scripts",
+        "Makefile",
+        "pom.xml",
+        project.toString());
     Files.writeString(
         Files.createDirectory(project.resolve("k8s/overlays/team")).resolve("kustomization.yaml"),
         """
@@ -66,7 +72,8 @@ class DeployScriptTest {
     "resize scheduled-db team 5, must be a size such as 5Gi",
   })
   void invalidArgumentsAreRejected(String arguments, String expected) {
-    var failure = assertThrows(IllegalStateException.class, () -> run("scripts/deploy " + arguments));
+    var failure =
+        assertThrows(IllegalStateException.class, () -> run("scripts/deploy " + arguments));
     assertTrue(failure.getMessage().contains(expected), failure.getMessage());
   }
 

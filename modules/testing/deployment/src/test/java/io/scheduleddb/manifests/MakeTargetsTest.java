@@ -30,7 +30,8 @@ class MakeTargetsTest {
   void theDefaultBuildProducesTheImageOfEveryOverlay() throws IOException {
     install("docker", "echo \"$@\"");
     String build = make("docker-build");
-    for (String overlay : List.of("dev", "staging", "production", "secure", "hardened", "minimal")) {
+    for (String overlay :
+        List.of("dev", "staging", "production", "secure", "hardened", "minimal")) {
       assertTrue(build.contains("--tag " + image(Renderings.of(overlay)) + " "), build);
     }
   }
@@ -51,7 +52,8 @@ class MakeTargetsTest {
         case $* in
           delete*) for last; do :; done; cat "$last" ;;
           kustomize* | *--local*) PATH=${PATH#*:}; exec kubectl "$@" ;;
-        esac""");
+        esac\
+        """);
     List<String> deleted = names(Rendering.of(make("delete OVERLAY=hardened")));
     assertEquals(
         List.of(

@@ -66,7 +66,7 @@ class ReadmeTest {
   void commandsThatNeedNoClusterSucceed(Readme.Block block) throws IOException {
     Kustomize.require();
     Kustomize.copy(Files.createDirectories(folder.resolve("k8s")));
-    String out = Shell.run(folder, "bash", "-euc", block.text());
+    String out = Shell.run(folder, Map.of("OVERLAY", "secure"), "bash", "-euc", block.text());
     Rendering all = Rendering.of(out.replaceAll("(?m)^(---\n)?apiVersion:", "---\napiVersion:"));
     assertTrue(all.manifests().size() > 10, out);
     all.manifests().forEach(each -> assertEquals(List.of(), StrictModels.problems(each)));
@@ -192,7 +192,7 @@ class ReadmeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"dev", "staging", "production", "hardened", "minimal"})
+  @ValueSource(strings = {"dev", "staging", "production", "secure", "hardened", "minimal"})
   void eachOverlayEndsWithItsComponents(String overlay) throws IOException {
     String text =
         Files.readString(Kustomize.K8S.resolve("overlays/" + overlay + "/kustomization.yaml"));
