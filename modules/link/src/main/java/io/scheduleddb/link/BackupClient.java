@@ -1,9 +1,9 @@
 package io.scheduleddb.link;
 
-import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.cluster.PeerStatus;
 import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.store.BackupLabel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -62,10 +62,12 @@ public final class BackupClient implements AutoCloseable {
   /// @param timeout how long the node may take to create the backup
   public void downloadBase(URI address, Duration timeout, WritableByteChannel out) {
     HttpRequest.Builder request = NodeRequests.get(address, "/backup", options.token());
-    download(address, request.header("User-Agent", BackupLabel.ARCHIVER_AGENT).build(), timeout, out);
+    download(
+        address, request.header("User-Agent", BackupLabel.ARCHIVER_AGENT).build(), timeout, out);
   }
 
-  private Received download(URI address, HttpRequest request, Duration timeout, WritableByteChannel out) {
+  private Received download(
+      URI address, HttpRequest request, Duration timeout, WritableByteChannel out) {
     Deadline deadline = new Deadline(timeout);
     Duration idleTimeout = options.limits().silence();
     BytesSubscriber body = new BytesSubscriber(out, () -> deadline.extend(idleTimeout));

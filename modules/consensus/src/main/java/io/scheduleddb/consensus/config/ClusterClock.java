@@ -143,8 +143,8 @@ public final class ClusterClock implements InstantSource {
     boolean all = offsets.size() + 1 >= voters;
     boolean agrees = all || 2 * (near + 1) > voters;
     if (agrees) {
- confirmed = true;
- }
+      confirmed = true;
+    }
     return agrees ? Standing.AGREES : Standing.UNSURE;
   }
 

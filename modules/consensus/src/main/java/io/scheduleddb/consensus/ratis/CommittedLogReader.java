@@ -40,7 +40,8 @@ public final class CommittedLogReader {
     LogPosition applied = linearizableRead.get();
     if (!raft.isAlone() && !options.clock().isConfirmed()) {
       // A wrong time in the archive would make a restore choose the wrong state.
-      throw new ProblemException(Problem.Kind.UNAVAILABLE, "this node's clock isn't known to agree with the cluster's");
+      throw new ProblemException(
+          Problem.Kind.UNAVAILABLE, "this node's clock isn't known to agree with the cluster's");
     }
     if (after == null || after.equals(applied)) {
       return new LogChunk(options.cluster(), applied, now, List.of());

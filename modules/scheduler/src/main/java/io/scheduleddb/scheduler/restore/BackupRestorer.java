@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler.restore;
 
-import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -17,6 +16,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.SlotCommand;
+import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.step.StepOperation;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.DueJob;

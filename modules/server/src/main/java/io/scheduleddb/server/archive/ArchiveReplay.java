@@ -1,6 +1,5 @@
 package io.scheduleddb.server.archive;
 
-import io.scheduleddb.scheduler.restore.BackupRestorer;
 import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.log.LogEntry;
@@ -8,6 +7,7 @@ import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.consensus.ArchivedEntries;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.restore.BackupRestorer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

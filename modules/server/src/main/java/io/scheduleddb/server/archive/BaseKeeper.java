@@ -121,7 +121,7 @@ final class BaseKeeper {
         reportDamage(chain.defect());
       }
       long nextBase = Math.max(base.bytes(), options.space().declaredBytes());
- long growth = nextBase + Math.max(0, maxLogBytes(base) - logBytes);
+      long growth = nextBase + Math.max(0, maxLogBytes(base) - logBytes);
       Instant now = Collections.min(List.of(chain.reached(), clock.instant()));
       new ArchiveRetention(options, archive, now, growth).prune();
     } catch (UnusableFileException e) {

@@ -1,11 +1,11 @@
 package io.scheduleddb.server.archive;
 
-import java.util.Collections;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.process.CommandFailedException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;

@@ -1,12 +1,12 @@
 package io.scheduleddb.server.archive;
 
-import java.time.temporal.ChronoUnit;
 import io.scheduleddb.api.PlatformFiles;
 import io.scheduleddb.server.data.PartialFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.scheduleddb.server.archive;
 
-import java.time.Duration;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLinkException;
@@ -8,6 +7,7 @@ import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.link.BackupClient;
 import java.net.URI;
 import java.nio.channels.WritableByteChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -104,7 +104,8 @@ public final class FailoverSource implements ArchiveSource {
       client.downloadBase(node, Duration.ofNanos(creationTimeoutNanos), out);
       failedDownloads = 0;
     } finally {
-      creationTimeoutNanos = Math.clamp(3 * (System.nanoTime() - start), creationTimeoutNanos, MAX_CREATION_NANOS);
+      creationTimeoutNanos =
+          Math.clamp(3 * (System.nanoTime() - start), creationTimeoutNanos, MAX_CREATION_NANOS);
     }
   }
 

@@ -123,7 +123,7 @@ final class LogFollower {
       return;
     }
     if (state.logBytes() > options.maxBytes() / 2) {
- // The rest is for the next base, without which this log could never be deleted.
+      // The rest is for the next base, without which this log could never be deleted.
       throw new IOException("the log since the last base backup exceeds half of --max-size");
     }
     // Names must sort in the order of the log, also if the nodes' clocks differ.

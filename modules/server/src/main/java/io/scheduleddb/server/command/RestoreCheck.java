@@ -1,20 +1,19 @@
 package io.scheduleddb.server.command;
 
-import org.jspecify.annotations.Nullable;
-import io.scheduleddb.server.credentials.SecretKeys;
-import io.scheduleddb.storage.BackupFormat;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.cli.ProgressLine;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.config.Setting;
 import io.scheduleddb.server.config.SettingSource;
+import io.scheduleddb.server.credentials.SecretKeys;
 import io.scheduleddb.server.data.DataDirectory;
 import io.scheduleddb.server.data.PartialFile;
 import io.scheduleddb.server.data.ToolSpace;
 import io.scheduleddb.server.process.CommandFailedException;
 import io.scheduleddb.server.process.LoggingSetup;
 import io.scheduleddb.server.process.ProcessHalt;
+import io.scheduleddb.storage.BackupFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// `scheduled-db restore --check` and `--output`: stages a restore in a temporary directory.
 final class RestoreCheck {
@@ -59,11 +59,15 @@ final class RestoreCheck {
       }
       BackupFormat.Contents contents = RestoreStaging.verify(file);
       return BackupReport.of(contents, contents)
-          + "warning: the file is intact, but its jobs, API keys and secrets weren't examined: " + e.getMessage() + "\n";
+          + "warning: the file is intact, but its jobs, API keys and secrets weren't examined: "
+          + e.getMessage()
+          + "\n";
     }
   }
 
-  private static String stage(RestoreStaging staging, @Nullable Path output, Configuration configuration) throws IOException {
+  private static String stage(
+      RestoreStaging staging, @Nullable Path output, Configuration configuration)
+      throws IOException {
     Path folder = output == null ? temporaryFolder(configuration) : PartialFile.folder(output);
     ToolSpace space =
         ToolSpace.of(
@@ -95,12 +99,17 @@ final class RestoreCheck {
 
   /// Falls back to the data directory, which may be the only writable one in a container.
   private static Path temporaryFolder(Configuration configuration) {
-    return Stream.of(System.getenv().getOrDefault("TMPDIR", ""), System.getProperty("java.io.tmpdir"), configuration.dataDirectory().toString())
+    return Stream.of(
+            System.getenv().getOrDefault("TMPDIR", ""),
+            System.getProperty("java.io.tmpdir"),
+            configuration.dataDirectory().toString())
         .filter(name -> !name.isEmpty())
         .map(Path::of)
         .filter(Files::isWritable)
         .findFirst()
-        .orElseThrow(() -> new CommandFailedException(CommandFailedException.OUTPUT, "no temporary directory is writable. " + ADVICE));
+        .orElseThrow(() ->
+            new CommandFailedException(
+                CommandFailedException.OUTPUT, "no temporary directory is writable. " + ADVICE));
   }
 
   private static void delete(Path directory) {

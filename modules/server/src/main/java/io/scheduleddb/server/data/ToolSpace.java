@@ -106,9 +106,9 @@ public final class ToolSpace {
         if (written >= nextCheck) {
           nextCheck = written + UNCHECKED_BYTES;
           if (written == 0) {
- declaredBytes = declaredSize(source.slice());
-}
-String shortage = shortage(Math.max(0, declaredBytes - written));
+            declaredBytes = declaredSize(source.slice());
+          }
+          String shortage = shortage(Math.max(0, declaredBytes - written));
           if (shortage != null) {
             throw new IOException(shortage);
           }

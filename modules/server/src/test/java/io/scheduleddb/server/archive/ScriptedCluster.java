@@ -1,6 +1,5 @@
 package io.scheduleddb.server.archive;
 
-import io.scheduleddb.scheduler.restore.BackupRestorer;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.codec.ProtoWriter;
@@ -13,6 +12,7 @@ import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.consensus.ArchivedEntries;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.restore.BackupRestorer;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.config.SettingSource;

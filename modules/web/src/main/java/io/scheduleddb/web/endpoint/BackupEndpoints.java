@@ -1,7 +1,5 @@
 package io.scheduleddb.web.endpoint;
 
-import java.io.OutputStream;
-import java.io.IOException;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
@@ -16,6 +14,8 @@ import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.ReadYourWrites;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -49,7 +49,10 @@ public final class BackupEndpoints {
     LogPosition position = copy.position();
     exchange.note(null);
     // An archiver reports a base itself, once it has verified and stored it.
-    Runnable sent = BackupLabel.ARCHIVER_AGENT.equals(exchange.header(HeaderNames.USER_AGENT)) ? () -> {} : exchange.parts().snapshots()::markBackedUp;
+    Runnable sent =
+        BackupLabel.ARCHIVER_AGENT.equals(exchange.header(HeaderNames.USER_AGENT))
+            ? () -> {}
+            : exchange.parts().snapshots()::markBackedUp;
     return ApiResponse.file(new TrackedCopy(copy, copy.size(), position, copy.sha256(), sent))
         .typed(SQLITE)
         .with(HeaderValues.create(ReadYourWrites.INDEX, Long.toString(position.index())))
