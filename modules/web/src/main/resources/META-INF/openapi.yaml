@@ -3059,7 +3059,7 @@ paths:
       security: [{apiKey: []}]
       parameters:
         - {name: after, in: query, description: 'The last entry that the archive has, as `CLUSTER_ID/TERM/INDEX`. Without it, the response has only the current position', schema: {type: string}}
-        - {name: restorable, in: query, description: 'Whether the archive has a base backup and all entries since. Only then does the request reset `scheduled_db_backup_age_seconds`', schema: {type: boolean, default: false}}
+        - {name: restorable, in: query, description: 'Whether the caller has just stored a backup, or has one and all entries since. Only then does the request reset `scheduled_db_backup_age_seconds`', schema: {type: boolean, default: false}}
       responses:
         '200':
           description: The entries, in the format of an archive's log file

@@ -53,21 +53,12 @@ public final class BackupClient implements AutoCloseable {
   /// if the backup is incomplete or corrupt, and an [UncheckedIOException] if it cannot be written.
   /// After a failure, the output must be discarded.
   public Received download(URI address, WritableByteChannel out) {
-    HttpRequest request = NodeRequests.get(address, "/backup", options.token()).build();
-    return download(address, request, options.limits().copy(), out);
+    return download(address, options.limits().copy(), out);
   }
 
-  /// Downloads a base backup for an archive.
-  ///
   /// @param timeout how long the node may take to create the backup
-  public void downloadBase(URI address, Duration timeout, WritableByteChannel out) {
-    HttpRequest.Builder request = NodeRequests.get(address, "/backup", options.token());
-    download(
-        address, request.header("User-Agent", BackupLabel.ARCHIVER_AGENT).build(), timeout, out);
-  }
-
-  private Received download(
-      URI address, HttpRequest request, Duration timeout, WritableByteChannel out) {
+  public Received download(URI address, Duration timeout, WritableByteChannel out) {
+    HttpRequest request = NodeRequests.get(address, "/backup", options.token()).header("User-Agent", BackupLabel.CONFIRMING_AGENT).build();
     Deadline deadline = new Deadline(timeout);
     Duration idleTimeout = options.limits().silence();
     BytesSubscriber body = new BytesSubscriber(out, () -> deadline.extend(idleTimeout));
@@ -92,13 +83,12 @@ public final class BackupClient implements AutoCloseable {
   /// Returns the committed entries that follow `last`, or the current position if that is null.
   /// Fails like [#download].
   ///
-  /// @param restorable whether the caller's archive can be restored up to `last`
+  /// @param restorable whether the caller has stored a backup that is up to date
   public LogChunk entries(URI address, @Nullable LogChunk last, boolean restorable) {
-    String query =
-        last == null
-            ? ""
-            : "?after=%s/%d/%d&restorable=%s"
-                .formatted(last.cluster(), last.last().term(), last.last().index(), restorable);
+    String query = "?restorable=" + restorable;
+    if (last != null) {
+      query += "&after=%s/%d/%d".formatted(last.cluster(), last.last().term(), last.last().index());
+    }
     return get(address, "/backup/log" + query, options.token(), LogChunk::decode);
   }
 

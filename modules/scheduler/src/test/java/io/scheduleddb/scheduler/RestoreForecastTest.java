@@ -1,5 +1,9 @@
 package io.scheduleddb.scheduler;
 
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.NamespaceName;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,6 +41,17 @@ class RestoreForecastTest {
 
   private static Group group(long count, String job) {
     return new Group(count, false, List.of(new JobId(job)));
+  }
+
+  @Test
+  void theDependentsOfRepeatedWorkAreNamed() {
+    try (Simulation old = new Simulation(directory, 1)) {
+      old.apply(JobSamples.once("dump", in(30)));
+      JobValues load = new JobValues().set(JobSchema.ID, "load").set(JobSchema.WEBHOOK_URL, "http://receiver.test/").set(JobSchema.AFTER, List.of("dump"));
+      old.ask(jobs -> jobs.create(new JobDraft(load, null, null, NamespaceName.DEFAULT)));
+
+      assertEquals(group(1, "load"), RestoreForecast.of(old.store(), GAP, NOW).group(Kind.DOWNSTREAM));
+    }
   }
 
   @Test

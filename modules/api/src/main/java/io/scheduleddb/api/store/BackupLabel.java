@@ -14,8 +14,8 @@ import java.util.UUID;
 ///   write acknowledged before it
 public record BackupLabel(
     UUID cluster, String clusterName, Duration slotGap, String node, Instant createdAt) {
-  /// The `User-Agent` with which an archiver requests its base backups.
-  public static final String ARCHIVER_AGENT = "scheduled-db-archiver";
+  /// The `User-Agent` of a client that reports when it has stored a backup.
+  public static final String CONFIRMING_AGENT = "scheduled-db-backup";
 
   /// Returns the label for this backup after a replay up to `time`.
   public BackupLabel at(Instant time) {

@@ -52,6 +52,8 @@ public final class RestoreForecast {
     /// An at-most-once job that follows an overdue entry is recorded as unknown when it is
     /// unblocked.
     DEPENDENT,
+    /// Any other job that follows an overdue entry runs when it is unblocked.
+    DOWNSTREAM,
     /// The old cluster ran long enough to start the execution, so it is recorded as unknown.
     UNKNOWN,
     /// The execution of a dependent job follows such an execution, and is skipped.
@@ -126,9 +128,16 @@ public final class RestoreForecast {
 
   private void visit(DueJob due) {
     classify(due.entry(), due.job());
-    dependents.of(due.job().number()).stream()
-        .filter(job -> !job.status().isFinal())
-        .forEach(job -> add(Kind.DEPENDENT, job, 1));
+    for (Job job : dependents.all(due.job().number())) {
+      if (job.status().isFinal()) {
+        continue;
+      }
+      if (RestoredDependents.isAtMostOnce(job)) {
+        add(Kind.DEPENDENT, job, 1);
+      } else if (ranUntil == null) {
+        add(Kind.DOWNSTREAM, job, 1);
+      }
+    }
   }
 
   /// Returns whether an execution is held by a pause, or has a wait that ends later.

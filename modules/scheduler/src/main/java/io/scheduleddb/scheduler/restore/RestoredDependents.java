@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// Finds the at-most-once jobs that the cluster of a backup may have unblocked since it was made:
+/// Finds the jobs that the cluster of a backup may have unblocked since it was made:
 /// those that depend, directly or indirectly, on a job that may have run, and whose earliest start
 /// has passed.
 final class RestoredDependents {
@@ -31,8 +31,17 @@ final class RestoredDependents {
     this.now = now;
   }
 
-  /// Returns such jobs among the descendants of a job, except those that were returned before.
+  /// Returns the at-most-once jobs of [#all].
   List<Job> of(long job) {
+    return all(job).stream().filter(RestoredDependents::isAtMostOnce).toList();
+  }
+
+  static boolean isAtMostOnce(Job job) {
+    return job.spec().policies().delivery() == Policies.Guarantee.AT_MOST_ONCE;
+  }
+
+  /// Returns such jobs among the descendants of a job, except those that were visited before.
+  List<Job> all(long job) {
     List<Job> found = new ArrayList<>();
     Deque<Long> unread = new ArrayDeque<>(List.of(job));
     while (!unread.isEmpty()) {
@@ -41,8 +50,7 @@ final class RestoredDependents {
         if (visited.add(edge.job())) {
           unread.add(edge.job());
           Job dependent = Objects.requireNonNull(reader.job(edge.job()));
-          if (dependent.spec().policies().delivery() == Policies.Guarantee.AT_MOST_ONCE
-              && !(dependent.spec().target() instanceof Target.None)
+          if (!(dependent.spec().target() instanceof Target.None)
               && mayHaveStarted(dependent)) {
             found.add(dependent.bare());
           }

@@ -101,7 +101,7 @@ public final class FailoverSource implements ArchiveSource {
     requireCorrectClock(node);
     long start = System.nanoTime();
     try {
-      client.downloadBase(node, Duration.ofNanos(creationTimeoutNanos), out);
+      client.download(node, Duration.ofNanos(creationTimeoutNanos), out);
       failedDownloads = 0;
     } finally {
       creationTimeoutNanos =

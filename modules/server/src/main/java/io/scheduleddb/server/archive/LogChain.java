@@ -1,5 +1,6 @@
 package io.scheduleddb.server.archive;
 
+import java.util.Objects;
 import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.storage.BackupFormat;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class LogChain {
   /// How much older than a base's label its first log file can be, allowing for skewed clocks.
   private static final Duration LOOK_BACK = Duration.ofHours(1);
+
+  private static final int MAX_WARNINGS = 10;
 
   private final ArchiveFile base;
   private final BackupFormat.Contents contents;
@@ -62,16 +65,19 @@ final class LogChain {
     try {
       chunk = file.readLog(contents.label().cluster());
     } catch (UnusableFileException e) {
-      if (file.after() != position.index() || file.last() != position.index()) {
-        throw e;
+      // A stray or empty file loses nothing, which the next file shows by continuing the chain.
+      if (file.last() > position.index() && defect == null) {
+        defect = e.getMessage();
       }
-      warnings.add(e.getMessage() + "; it has no entries, so it isn't needed");
+      if (warnings.size() < MAX_WARNINGS) {
+        warnings.add(e.getMessage() + "; the restore doesn't need this file");
+      }
       return;
     }
     if (file.after() > position.index()) {
-      throw new UnusableFileException(
-          "the archive has a gap: the entries %d to %d are missing before %s"
-              .formatted(position.index() + 1, file.after(), file.path()));
+      String gap = "the archive has a gap: the entries %d to %d are missing before %s"
+              .formatted(position.index() + 1, file.after(), file.path());
+      throw new UnusableFileException(Objects.requireNonNullElse(defect, gap));
     }
     if (file.last() < position.index()) {
       return;
@@ -86,6 +92,7 @@ final class LogChain {
       position = chunk.last();
       lastEntry = chunk.entries().getLast();
     }
+    defect = null;
     reached = file.time().isAfter(reached) ? file.time() : reached;
   }
 

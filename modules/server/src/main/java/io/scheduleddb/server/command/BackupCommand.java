@@ -150,7 +150,7 @@ public final class BackupCommand {
     }
   }
 
-  private static void report(BackupClient.Received received, String where) {
+  private void report(BackupClient.Received received, String where) {
     System.err.printf(
         "backup up to index %d, term %d: %d bytes, sha256 %s, to %s%n",
         received.position().index(),
@@ -158,5 +158,10 @@ public final class BackupCommand {
         received.bytes(),
         received.sha256(),
         where);
+    try {
+      var _ = client.entries(node, null, true);
+    } catch (ProblemException | PeerLinkException e) {
+      // The backup is good. Only the node's gauge of its age, which 1.3 lacks, isn't reset.
+    }
   }
 }

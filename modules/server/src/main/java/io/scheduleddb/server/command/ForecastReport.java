@@ -27,6 +27,7 @@ final class ForecastReport {
             : "overdue executions to be delivered, as the old cluster stopped at %s: %s\n"
                 .formatted(ranUntil, count));
     DELIVERED.forEach(kind -> text.append(line(kind, forecast.group(kind))));
+    text.append(line(Kind.DOWNSTREAM, forecast.group(Kind.DOWNSTREAM)));
     String withheld =
         Stream.of(Kind.UNKNOWN, Kind.SKIPPED, Kind.MISSED, Kind.AT_MOST_ONCE, Kind.DEPENDENT)
             .map(kind -> line(kind, forecast.group(kind)))
@@ -39,7 +40,8 @@ final class ForecastReport {
           "To record what the old cluster may have run as unknown instead, add --ran-until TIME.\n");
     } else if (forecast.group(Kind.UNKNOWN).count() > 0) {
       text.append(
-          "To list the unknown ones: scheduled-db failures list --status unknown --error ran-until\n");
+          "To list the unknown ones, run this for each namespace:\n"
+ + "  scheduled-db failures list --status unknown --error ran-until -n NAMESPACE\n");
     }
     return text
         + "Jobs that were cancelled, deleted or changed after the backup run as backed up.\n";
@@ -55,8 +57,9 @@ final class ForecastReport {
           case FIRE_ALL -> "executions of recurring jobs with fire_all";
           case FIRE_LAST -> "executions of recurring jobs with fire_last";
           case OPEN -> "in flight, retrying or queued";
+          case DOWNSTREAM -> "also their dependent jobs, of which one-time jobs get a new webhook-id";
           case UNKNOWN -> "executions that may have run, recorded as unknown";
-          case SKIPPED -> "executions of their dependents, skipped until a redelivery";
+          case SKIPPED -> "executions of their dependents, skipped until a redelivery (which gives one-time jobs a new webhook-id)";
           case MISSED -> "jobs whose misfire policy records them as missed";
           case AT_MOST_ONCE -> "at_most_once, recorded as unknown";
           case DEPENDENT -> "at_most_once dependent jobs, recorded as unknown if they may have run";

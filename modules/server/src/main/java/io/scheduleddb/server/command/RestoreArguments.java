@@ -51,6 +51,9 @@ record RestoreArguments(
     if (output != null && (output.equals(PIPE) || Files.isDirectory(Path.of(output)))) {
       throw new InvalidSettingException(OUTPUT + ": \"" + output + "\" must be the name of a file");
     }
+    if (output != null && Files.exists(Path.of(output))) {
+      throw new InvalidSettingException(OUTPUT + ": \"" + output + "\" exists, but must be a new file");
+    }
     return new RestoreArguments(
         source,
         words.has(CHECK) || output != null,

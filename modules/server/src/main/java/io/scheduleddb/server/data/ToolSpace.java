@@ -33,32 +33,32 @@ public final class ToolSpace {
     this.advice = advice;
   }
 
-  /// Guards `folder`. The node is the one in `DATA_DIR`, or one whose directory contains `folder`.
+  /// Guards `folder` for the node in `DATA_DIR`, and for any other that runs on the same disk.
   ///
   /// @param advice what the operator can do about a lack of space
-  public static ToolSpace of(Path folder, Configuration configuration, String advice)
-      throws IOException {
-    Path node =
-        Stream.concat(
-                Stream.iterate(folder.toRealPath(), Objects::nonNull, Path::getParent),
-                Stream.of(configuration.dataDirectory()))
-            .filter(each -> Files.exists(each.resolve(DataDirectory.FILE)))
-            .findFirst()
-            .orElse(null);
-    boolean shared = node != null && device(node).equals(device(folder));
-    return new ToolSpace(folder, configuration.limits().storage(), shared ? node : null, advice);
+  public static ToolSpace of(Path folder, Configuration configuration, String advice) {
+    Stream<Path> nodes = Stream.concat(Stream.of(configuration.dataDirectory()), RunningNodes.directories());
+    return new ToolSpace(folder, configuration.limits().storage(), nodeBeside(folder, nodes), advice);
   }
 
   /// Guards a data directory that the command has locked, so that no node runs in it.
   public static ToolSpace ofLocked(Path folder) {
-    return new ToolSpace(folder, StorageLimit.DEFAULT, null, "Enlarge the volume of DATA_DIR");
+    return new ToolSpace(folder, StorageLimit.DEFAULT, nodeBeside(folder, RunningNodes.directories()), "Use a DATA_DIR on a disk with more room");
+  }
+
+  private static @Nullable Path nodeBeside(Path folder, Stream<Path> directories) {
+    return directories.filter(each -> shareDisk(each.resolve(DataDirectory.FILE), folder)).findFirst().orElse(null);
   }
 
   /// Two mounts of one file system are different file stores, but have the same device.
-  private static Object device(Path path) throws IOException {
-    return path.getFileSystem().supportedFileAttributeViews().contains("unix")
-        ? Files.getAttribute(path, "unix:dev")
-        : Files.getFileStore(path);
+  private static boolean shareDisk(Path one, Path other) {
+    try {
+      return one.getFileSystem().supportedFileAttributeViews().contains("unix")
+          ? Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"))
+          : Files.getFileStore(one).equals(Files.getFileStore(other));
+    } catch (IOException e) {
+      return false; // The directory isn't a node's, or this user can't see that.
+    }
   }
 
   public boolean fits(long bytes) {

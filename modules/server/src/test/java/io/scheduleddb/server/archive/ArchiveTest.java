@@ -1,5 +1,6 @@
 package io.scheduleddb.server.archive;
 
+import io.scheduleddb.api.log.LogPosition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -188,6 +189,16 @@ class ArchiveTest {
     flip(files().lastLog().orElseThrow().path());
     write("a");
     assertEquals("a", restore(null));
+    assertEquals(1, warnings.size());
+  }
+
+  @Test
+  void aStrayFileInACompleteArchiveOnlyWarns() throws IOException {
+    write("a");
+    LogChunk stray = new LogChunk(UUID.randomUUID(), new LogPosition(1, 99), now, List.of());
+    Files.write(files().hours().getLast().resolve(ArchiveFile.logName(stray)), stray.encode());
+    write("b");
+    assertEquals("b", restore(null));
     assertEquals(1, warnings.size());
   }
 

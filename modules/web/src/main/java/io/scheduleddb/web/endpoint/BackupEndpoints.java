@@ -48,9 +48,9 @@ public final class BackupEndpoints {
     Snapshots.Copy copy = exchange.parts().snapshots().backup(label);
     LogPosition position = copy.position();
     exchange.note(null);
-    // An archiver reports a base itself, once it has verified and stored it.
+    // A backup that was sent may not have been stored, so our own command reports that itself.
     Runnable sent =
-        BackupLabel.ARCHIVER_AGENT.equals(exchange.header(HeaderNames.USER_AGENT))
+        BackupLabel.CONFIRMING_AGENT.equals(exchange.header(HeaderNames.USER_AGENT))
             ? () -> {}
             : exchange.parts().snapshots()::markBackedUp;
     return ApiResponse.file(new TrackedCopy(copy, copy.size(), position, copy.sha256(), sent))
