@@ -109,19 +109,45 @@ groups:
           description: A content check found different data, and no replica was rebuilt automatically.
           runbook: docs/alerts.md#scheduleddbreplicasdiffer
 
-      # The ranges keep the alert working after the backup pod has disappeared.
+      # The ranges keep the alert working after the backup pod has disappeared. An interval below an hour is that of
+      # continuous backups.
       - alert: ScheduledDbBackupOverdue
         expr: |-
           time() - max by (namespace, statefulset) (
             max_over_time(scheduled_db_backup_last_success_timestamp_seconds[7d]))
-          > 3600 + (
-            max by (namespace, statefulset) (scheduled_db_backup_interval_seconds)
-            or max by (namespace, statefulset) (last_over_time(scheduled_db_backup_interval_seconds[7d]))
+          > (
+            5 * (max by (namespace, statefulset) (scheduled_db_backup_interval_seconds) < 3600)
+            or 3600 + max by (namespace, statefulset) (scheduled_db_backup_interval_seconds)
+            or 5 * (min by (namespace, statefulset) (last_over_time(scheduled_db_backup_interval_seconds[7d])) < 3600)
+            or 3600 + max by (namespace, statefulset) (last_over_time(scheduled_db_backup_interval_seconds[7d]))
           )
         for: 30m
         labels:
           severity: warning
         annotations:
           summary: The backup of {{ $labels.statefulset }} is overdue
-          description: No verified backup was made in the last interval. Check the log of the backup pod.
+          description: No backup reached the destination in the last interval. Check the log of the backup pod.
           runbook: docs/alerts.md#scheduleddbbackupoverdue
+
+      # Each node knows only the backups that it served, and the subquery remembers those of nodes that are gone. Once a
+      # backup pod has reported, the alert above takes over, because only that pod knows whether a backup was stored.
+      - alert: ScheduledDbBackupMissing
+        expr: |-
+          min by (namespace, job, environment) (scheduled_db_backup_age_seconds)
+          > max by (namespace, job, environment) (scheduled_db_backup_max_age_seconds > 0)
+          unless time() - max by (namespace, job, environment) (
+            max_over_time((time() - scheduled_db_backup_age_seconds)[7d:5m]))
+          <= max by (namespace, job, environment) (scheduled_db_backup_max_age_seconds)
+          unless on (namespace, job, environment) (
+            label_replace(
+              label_replace(scheduled_db_backup_max_age_seconds, "statefulset", "$1", "job", "(.+)"),
+              "statefulset", "$1", "pod", "(.+)-[0-9]+")
+            and on (namespace, statefulset) last_over_time(scheduled_db_backup_interval_seconds[7d])
+          )
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} has no recent backup"
+          description: No node has served a backup within BACKUP_MAX_AGE. Check that the backup pod or service is running.
+          runbook: docs/alerts.md#scheduleddbbackupmissing

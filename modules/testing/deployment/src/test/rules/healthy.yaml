@@ -10,6 +10,8 @@ tests:
       - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="prod",statefulset="prod-scheduled-db"}', values: '0x3 60x236'}
       - {series: 'scheduled_db_backup_interval_seconds{namespace="prod",statefulset="prod-scheduled-db"}', values: '86400x240'}
       # n1
+      - {series: 'scheduled_db_backup_age_seconds{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0+15x39 stale _x3 660+15x196'}
+      - {series: 'scheduled_db_backup_max_age_seconds{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '90000x39 stale _x3 90000x196'}
       - {series: 'up{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '1x39 0x3 1x196'}
       - {series: 'scheduled_db_certificate_start_timestamp_seconds{namespace="prod",job="prod-scheduled-db",node="n1",certificate="node"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_certificate_expiry_timestamp_seconds{namespace="prod",job="prod-scheduled-db",node="n1",certificate="node"}', values: '7776000x39 stale _x3 7776000x196'}

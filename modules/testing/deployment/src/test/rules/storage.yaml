@@ -192,3 +192,89 @@ tests:
         eval_time: 2h42m
         exp_samples:
           - {labels: '{alertname="ScheduledDbBackupOverdue"}', value: 1}
+  - name: an expected backup never runs, although another cluster's does
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_backup_age_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '1800000000+60x99'}
+      - {series: 'scheduled_db_backup_max_age_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '90000x99'}
+      - {series: 'scheduled_db_backup_age_seconds{namespace="p",job="scheduled-db",node="n2"}', values: '1800000000+60x99'}
+      - {series: 'scheduled_db_backup_max_age_seconds{namespace="p",job="scheduled-db",node="n2"}', values: '90000x99'}
+      - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="p",statefulset="other"}', values: '0x99'}
+      - {series: 'scheduled_db_backup_interval_seconds{namespace="p",statefulset="other"}', values: '86400x99'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 29m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 31m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbBackupMissing"}', value: 1}
+  - name: no backup is expected
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_backup_age_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '1800000000+60x99'}
+      - {series: 'scheduled_db_backup_max_age_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '0x99'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 90m
+        exp_samples: []
+  - name: the node that served the last backup is removed
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_backup_age_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '0+60x9 stale'}
+      - {series: 'scheduled_db_backup_max_age_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '3600x9 stale'}
+      - {series: 'scheduled_db_backup_age_seconds{namespace="p",job="scheduled-db",node="n2"}', values: '1800000000+60x99'}
+      - {series: 'scheduled_db_backup_max_age_seconds{namespace="p",job="scheduled-db",node="n2"}', values: '3600x99'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 89m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 92m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbBackupMissing"}', value: 1}
+  - name: upgraded nodes have served no backup yet, but the pod has stored one
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_backup_age_seconds{namespace="p",job="kubernetes-pods",pod="scheduled-db-0"}', values: '1800000000+60x99'}
+      - {series: 'scheduled_db_backup_max_age_seconds{namespace="p",job="kubernetes-pods",pod="scheduled-db-0"}', values: '90000x99'}
+      - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="p",statefulset="scheduled-db"}', values: '0x99'}
+      - {series: 'scheduled_db_backup_interval_seconds{namespace="p",statefulset="scheduled-db"}', values: '86400x99'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 90m
+        exp_samples: []
+  - name: the archiver is up to date, but its uploads fail
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_backup_age_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '3x99'}
+      - {series: 'scheduled_db_backup_max_age_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '300x99'}
+      - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="p",statefulset="scheduled-db"}', values: '0+60x10 600x88'}
+      - {series: 'scheduled_db_backup_interval_seconds{namespace="p",statefulset="scheduled-db"}', values: '60x99'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 44m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 47m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbBackupOverdue"}', value: 1}
+  - name: the archiver's pod disappears, which raises one alert
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_backup_age_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '3x10 60+60x88'}
+      - {series: 'scheduled_db_backup_max_age_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '300x99'}
+      - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="p",statefulset="scheduled-db"}', values: '0+60x10 stale'}
+      - {series: 'scheduled_db_backup_interval_seconds{namespace="p",statefulset="scheduled-db"}', values: '60x10 stale'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 44m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 47m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbBackupOverdue"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 90m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbBackupOverdue"}', value: 1}

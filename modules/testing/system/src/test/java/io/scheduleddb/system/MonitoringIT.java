@@ -117,7 +117,7 @@ class MonitoringIT {
         // Only other scrape configurations add the label app, which PromtoolTest covers.
         // ALERTS has series only during the incidents that PromtoolTest covers.
         if (!selector.startsWith("ALERTS")
-            && !selector.startsWith("scheduled_db_backup_")
+            && !selector.matches("scheduled_db_backup_(last_success|interval)_.*")
             && !selector.startsWith("up{app=")) {
           awaitSeries(prometheus, selector);
         }
