@@ -4,8 +4,13 @@ kind: Component
 resources:
   - deployment.yaml
   - volume.yaml
-  # The ConfigMap with backups.sh, which the chart shares.
+  # The ConfigMap with the scripts, which the chart shares.
   - ../../helm/scheduled-db/backups
+patches:
+  # Raises an alert even if the backup pod never starts.
+  - target: {kind: ConfigMap, name: scheduled-db-config}
+    patch: |-
+      - {op: add, path: /data/BACKUP_MAX_AGE, value: 25h}
 # Uses the nodes' image, even if the overlay below has already changed it.
 replacements:
   - source: {kind: StatefulSet, fieldPath: spec.template.spec.containers.0.image}

@@ -9,6 +9,7 @@ switches:
   TLS_CLIENT_AUTH: off, optional, required
 others:
   - AUDIT_RETENTION
+  - BACKUP_MAX_AGE
   - BOOTSTRAP_EXPECT
   - CATCH_UP_RATE
   - CLUSTER_NAME

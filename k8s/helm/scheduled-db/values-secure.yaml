@@ -3,3 +3,4 @@ apiKeys: true
 networkPolicy: true
 backups:
   enabled: true
+  archiveDays: 7

@@ -115,6 +115,8 @@ ingress:
 
 backups:
   enabled: false
+  # Above 0, continuous backups replace the scheduled ones, and a restore can reach any time in this many days.
+  archiveDays: 0
   # A divisor of 24.
   intervalHours: 24
   # The hour, in UTC, from which the intervals are counted.
@@ -137,7 +139,7 @@ backups:
   extraVolumes: []
   extraVolumeMounts: []
 
-# Starts the pods without a node, to restore a backup or recover from a lost majority. See k8s/helm.md.
+# Starts the pods without a node, to roll back a version or recover from a lost majority. See k8s/helm.md.
 maintenance: false
 
 # The nodes' account. The chart binds its Role to it, even if it doesn't create it.

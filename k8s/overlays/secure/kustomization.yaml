@@ -43,6 +43,7 @@ transformers:
 # Keep this list at the end of the file, so that appended lines extend it.
 components:
   - ../../components/backups
+  - ../../components/backups-archive
   - ../../components/api-keys
   - ../../components/files
   - ../../components/network-policy

@@ -60,5 +60,5 @@ expect_secure_installation() {
 }
 
 lists_backup() {
-  kubectl exec "deployment/$SET-backup" -- sh /scripts/backups.sh list | grep '\.db'
+  kubectl exec "deployment/$SET-backup" -- sh /scripts/backups.sh archives | grep '^archive/'
 }

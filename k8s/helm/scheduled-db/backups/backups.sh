@@ -1,10 +1,12 @@
 #!/bin/sh
 # Keeps verified backups of a cluster in BACKUP_DESTINATION, which is a directory or an rclone remote.
-#   backups.sh run          makes the scheduled backups, and serves their metrics
+#   backups.sh run          makes the scheduled backups or, with BACKUP_ARCHIVE_DAYS, the archive, and serves metrics
 #   backups.sh check        makes a backup if one is due, and updates the metrics
 #   backups.sh now          makes a backup
 #   backups.sh list         lists the backups, oldest first
 #   backups.sh fetch NAME   writes a backup to standard output; the name "latest" selects the newest
+#   backups.sh archives     lists the archive's clusters, with the times that they cover
+#   backups.sh fetch archive[/CLUSTER] [TIME]   writes the files that a restore needs to standard output, as a tar file
 # The destination holds all state: a file gets its final name only after it has been read back and compared.
 set -eu
 umask 077
@@ -15,6 +17,7 @@ CHECK_PERIOD_SECONDS=300
 # The pod starts together with the nodes, so its first attempt can precede them.
 FIRST_RETRY_SECONDS=5
 work=${BACKUP_WORK_DIR:-/work}
+export TMPDIR="$work"
 
 fail() {
   echo "backups: $1" >&2
@@ -30,9 +33,13 @@ require BACKUP_DESTINATION "${BACKUP_DESTINATION:-}" '/.*|[^/]*:.+' 'an absolute
 require BACKUP_INTERVAL_HOURS "${BACKUP_INTERVAL_HOURS:-}" '1|2|3|4|6|8|12|24' '1, 2, 3, 4, 6, 8, 12 or 24'
 require BACKUP_HOUR "${BACKUP_HOUR:-}" '1?[0-9]|2[0-3]' 'an hour from 0 to 23'
 require BACKUP_KEEP "${BACKUP_KEEP:-}" '[1-9][0-9]{0,3}' 'a number from 1 to 9999'
-interval=$((BACKUP_INTERVAL_HOURS * 3600))
+require BACKUP_ARCHIVE_DAYS "${BACKUP_ARCHIVE_DAYS:=0}" "$(seq -s '|' 0 366)" 'a number from 0 to 366'
+# The archiver writes a file at least once a minute.
+interval=$((BACKUP_ARCHIVE_DAYS > 0 ? 60 : BACKUP_INTERVAL_HOURS * 3600))
 # Each cluster has its own directory, so that clusters can share a destination.
 folder=${BACKUP_DESTINATION%/}/$POD_NAMESPACE/$STATEFULSET
+# shellcheck source=archive.sh
+. "$(dirname "$0")/archive.sh"
 
 list() {
   # rclone exits with 3 if the directory doesn't exist yet.
@@ -53,7 +60,7 @@ newest_time() {
 
 # Publishes $1 as the time of the newest backup.
 write_metrics() {
-  cat >"$work/metrics.new" <<EOF
+  cat >"$work/metrics.$$" <<EOF
 # HELP scheduled_db_backup_last_success_timestamp_seconds When the newest verified backup was made; 0 if there is none
 # TYPE scheduled_db_backup_last_success_timestamp_seconds gauge
 scheduled_db_backup_last_success_timestamp_seconds{statefulset="$STATEFULSET"} $1
@@ -61,7 +68,7 @@ scheduled_db_backup_last_success_timestamp_seconds{statefulset="$STATEFULSET"} $
 # TYPE scheduled_db_backup_interval_seconds gauge
 scheduled_db_backup_interval_seconds{statefulset="$STATEFULSET"} $interval
 EOF
-  mv "$work/metrics.new" "$work/public/metrics.txt"
+  mv "$work/metrics.$$" "$work/public/metrics.txt"
 }
 
 back_up() {
@@ -97,6 +104,7 @@ check() {
 run() {
   write_metrics 0
   rclone serve http --addr "${BACKUP_METRICS_ADDRESS:-:9102}" --dir-cache-time 0s "$work/public" &
+  if [ "$BACKUP_ARCHIVE_DAYS" -gt 0 ]; then follow; fi
   trap exit TERM
   backoff=$FIRST_RETRY_SECONDS
   while true; do
@@ -128,11 +136,16 @@ lock() {
 }
 
 mkdir -p "$work/public"
+if [ "$BACKUP_ARCHIVE_DAYS" -gt 0 ]; then mkdir -p "$spool"; fi
 case ${1:-} in
   run) run ;;
   check) lock; check ;;
   now) lock; back_up ;;
   list) list ;;
-  fetch) fetch "${2:-}" ;;
-  *) fail "unknown action \"${1:-}\"; expected run, check, now, list or fetch" ;;
+  archives) list_archives ;;
+  fetch) case ${2:-} in archive*) lock; fetch_archive "$2" "${3:-}" ;; *) fetch "${2:-}" ;; esac ;;
+  # The steps that `run` repeats for the archive.
+  upload) upload "$2" ;;
+  prune) prune ;;
+  *) fail "unknown action \"${1:-}\"; expected run, check, now, list, archives or fetch" ;;
 esac

@@ -1,9 +1,9 @@
-# Provides the script to components/backups. The script is here because a chart can read only its own files.
+# Provides the scripts to components/backups. They are here because a chart can read only its own files.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 configMapGenerator:
   - name: scheduled-db-backup
-    files: [backups.sh]
+    files: [archive.sh, backups.sh]
     options:
       labels:
         app: scheduled-db-backup

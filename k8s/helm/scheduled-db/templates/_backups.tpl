@@ -12,3 +12,8 @@ metadata:
   labels:
     {{- include "scheduled-db.backupLabels" . | nindent 4 }}
 {{- end }}
+
+{{/* The nodes' default BACKUP_MAX_AGE, or nothing. 25h suits every interval, so changing that restarts no node. */}}
+{{- define "scheduled-db.backupMaxAge" -}}
+{{- if .Values.backups.enabled }}{{ if .Values.backups.archiveDays }}5m{{ else }}25h{{ end }}{{ end -}}
+{{- end }}

@@ -3,6 +3,7 @@
 {{- $fixed := dict "DISCOVERY_STRATEGY" "kubernetes" "RAFT_PORT" "7000" "HTTP_PORT" "8080" "DATA_DIR" "/data" -}}
 {{- $switches := (.Files.Get "known-settings.yaml" | fromYaml).switches -}}
 {{- $data := dict "BOOTSTRAP_EXPECT" (toString .Values.replicas) -}}
+{{- with include "scheduled-db.backupMaxAge" . }}{{ $_ := set $data "BACKUP_MAX_AGE" . }}{{ end -}}
 {{- range $name, $value := .Values.settings -}}
 {{- if hasKey $fixed $name }}{{ fail (printf "settings.%s can't be set: the chart depends on it" $name) }}{{ end -}}
 {{- if and (kindIs "bool" $value) (hasKey $switches $name) -}}

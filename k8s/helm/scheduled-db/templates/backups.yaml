@@ -11,6 +11,8 @@ apiVersion: v1
 kind: ConfigMap
 {{ include "scheduled-db.backupMetadata" (list . "backup") }}
 data:
+  archive.sh: |
+    {{- .Files.Get "backups/archive.sh" | trim | nindent 4 }}
   backups.sh: |
     {{- .Files.Get "backups/backups.sh" | trim | nindent 4 }}
 ---
@@ -32,7 +34,7 @@ spec:
         {{- include "scheduled-db.podLabels" (list . (set (fromYaml $labels) "scheduled-db-client" "backup")) | nindent 8 }}
       annotations:
         {{- $annotations := dict "prometheus.io/scrape" "true" "prometheus.io/port" "9102" "prometheus.io/path" "/metrics.txt" }}
-        {{- $_ := set $annotations "scheduled-db/settings-hash" (.Files.Get "backups/backups.sh" | sha256sum) }}
+        {{- $_ := set $annotations "scheduled-db/settings-hash" ((.Files.Glob "backups/*.sh").AsConfig | sha256sum) }}
         {{- include "scheduled-db.annotations" (list $annotations $backups.podAnnotations) | nindent 8 }}
     spec:
       {{- with $account.name }}
@@ -76,6 +78,9 @@ spec:
             - {name: BACKUP_INTERVAL_HOURS, value: {{ quote $backups.intervalHours }}}
             - {name: BACKUP_HOUR, value: {{ quote $backups.hour }}}
             - {name: BACKUP_KEEP, value: {{ quote $backups.keep }}}
+            {{- with $backups.archiveDays }}
+            - {name: BACKUP_ARCHIVE_DAYS, value: {{ quote . }}}
+            {{- end }}
             {{- if not $backups.secretName }}
             - {name: BACKUP_DESTINATION, value: /backups}
             {{- end }}
@@ -100,7 +105,11 @@ spec:
             - {name: TLS_CA_FILE, value: /etc/scheduled-db/certificates/ca.crt}
             {{- end }}
           resources:
+            {{- if $backups.archiveDays }}
+            requests: {cpu: 50m, memory: 192Mi}
+            {{- else }}
             requests: {cpu: 10m, memory: 64Mi}
+            {{- end }}
             limits: {cpu: 500m, memory: 512Mi}
           livenessProbe:
             httpGet: {path: /metrics.txt, port: metrics}

@@ -31,7 +31,7 @@ spec:
         {{- $annotations := dict "prometheus.io/scrape" "true" "prometheus.io/port" "8080" "prometheus.io/path" "/metrics" }}
         {{- if $tls }}{{ $_ := set $annotations "prometheus.io/scheme" "https" }}{{ end }}
         {{- /* Not a hash of the ConfigMap, whose BOOTSTRAP_EXPECT follows replicas but matters only to empty nodes. */}}
-        {{- $_ := set $annotations "scheduled-db/settings-hash" (toJson .Values.settings | sha256sum) }}
+        {{- $_ := set $annotations "scheduled-db/settings-hash" (print (toJson .Values.settings) (include "scheduled-db.backupMaxAge" .) | sha256sum) }}
         {{- include "scheduled-db.annotations" (list $annotations .Values.podAnnotations) | nindent 8 }}
     spec:
       serviceAccountName: {{ $account.name | quote }}

@@ -73,6 +73,13 @@ class HelmChartTest {
   }
 
   @Test
+  void continuousBackupsMatchTheComponent() {
+    assertEquivalent(
+        Renderings.of("hardened+!files+!tls+backups-archive+no-monitoring+gitops"),
+        chart(PRODUCTION, "backups.archiveDays=7", HARDENED));
+  }
+
+  @Test
   void theRouteAndTheAssignedUidMatchTheComponents() {
     assertEquivalent(
         Renderings.of("hardened+!files+!tls+http-route+no-monitoring+assigned-uid+gitops"),

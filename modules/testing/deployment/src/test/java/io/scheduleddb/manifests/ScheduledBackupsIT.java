@@ -162,8 +162,9 @@ class ScheduledBackupsIT {
       assertTrue(response.contains("Content-Type: text/plain"), response);
       String rules =
           Files.readString(Kustomize.K8S.resolve("base/monitoring/prometheus/rules/storage.yaml"));
+      // The nodes export the ages, which MonitoringIT covers.
       List<String> used =
-          Pattern.compile("scheduled_db_backup_\\w+")
+          Pattern.compile("scheduled_db_backup_(?!(max_)?age_)\\w+")
               .matcher(rules)
               .results()
               .map(each -> each.group())
@@ -202,6 +203,7 @@ class ScheduledBackupsIT {
   @ParameterizedTest
   @CsvSource({
     "BACKUP_KEEP,0",
+    "BACKUP_ARCHIVE_DAYS,7d",
     "BACKUP_HOUR,24",
     "BACKUP_INTERVAL_HOURS,5",
     "BACKUP_DESTINATION,bucket"
