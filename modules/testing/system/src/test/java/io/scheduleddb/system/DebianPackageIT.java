@@ -19,6 +19,8 @@ class DebianPackageIT {
   private static final Path TOP = Path.of("../../..").toAbsolutePath().normalize();
   private static final String SETTINGS = "/etc/scheduled-db/scheduled-db.env";
   private static final String UNIT = "scheduled-db.service";
+  private static final String BACKUP_UNIT = "scheduled-db-backup.service";
+  private static final String ARCHIVE = "/var/lib/scheduled-db-backup";
 
   /// Lines whose syntax systemd and the `scheduled-db` command must interpret identically.
   private static final String UNUSUAL_LINES =
@@ -59,6 +61,7 @@ class DebianPackageIT {
       }
       machine.run(
           "scheduled-db", "jobs", "create", "kept", "--cron=@yearly", "--url=http://127.0.0.1:9/");
+      machine.run("systemctl", "enable", "--now", BACKUP_UNIT);
       append(machine, SETTINGS, UNUSUAL_LINES);
       String before = machine.run("systemctl", "show", "--property=MainPID", UNIT);
 
@@ -66,6 +69,7 @@ class DebianPackageIT {
       assertFalse(machine.run("systemctl", "show", "--property=MainPID", UNIT).equals(before));
       hasJobAndSetting(machine, 8080);
       theCommandReadsTheSettingsAsSystemdDoes(machine);
+      theArchiveHasTheJob(machine);
 
       machine.run("dpkg", "--remove", "scheduled-db");
       assertEquals("inactive", state(machine));
@@ -76,12 +80,20 @@ class DebianPackageIT {
       assertTrue(machine.run("scheduled-db", "health").contains("is ready"));
 
       // The package can be removed even if systemctl fails.
-      machine.run("systemctl", "stop", UNIT);
+      machine.run("systemctl", "stop", UNIT, BACKUP_UNIT);
       machine.run("mount", "--bind", "/bin/false", "/usr/bin/systemctl");
       machine.run("dpkg", "--purge", "scheduled-db");
       machine.run("umount", "/usr/bin/systemctl");
       machine.run("test", "-s", "/var/lib/scheduled-db/node.properties");
     }
+  }
+
+  private static void theArchiveHasTheJob(ThrowAwayMachine machine) throws Exception {
+    Await.LONG.until(
+        "the archive has a base",
+        () -> !machine.run("find", ARCHIVE, "-name", "base-*.db").isEmpty());
+    String report = machine.run("scheduled-db", "restore", ARCHIVE, "--check");
+    assertTrue(report.contains("jobs: 1"), report);
   }
 
   private static void append(ThrowAwayMachine machine, String file, String text) throws Exception {
