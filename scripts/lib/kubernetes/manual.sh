@@ -17,3 +17,10 @@ as_user() {
   bash -eu -o pipefail -c ". '$ROOT/scripts/lib/kubernetes/user.sh'; set -v
 $1" || fail "a command of the manual failed, in the block that starts with: $(echo "$1" | head -n 1)"
 }
+
+# Types the answer to the next confirmation of `scripts/deploy restore`.
+confirm_next() {
+  exec <<EOF
+$SET
+EOF
+}

@@ -153,6 +153,14 @@ in_pod() {
   kubectl exec -i "$SET-0" -- scheduled-db "$@"
 }
 
+# Fails unless $1 members have the job `kept` but not the job `lost`, and deliveries are paused.
+expect_restored() {
+  await_members "$1"
+  expect "the status of the job from before the backup" "$(status_of /jobs/kept)" 200
+  expect "the status of the job from after the backup" "$(status_of /jobs/lost)" 404
+  api /metrics | grep '^scheduled_db_deliveries_paused 1' || fail "deliveries aren't paused"
+}
+
 expect_no_restarts() {
   restarts=$(kubectl get pods --selector app=scheduled-db --output 'jsonpath={..restartCount}' | tr -d '0 ')
   [ -z "$restarts" ] || fail "a node's container was restarted"

@@ -1,4 +1,4 @@
-# Scheduled backups reach an S3-compatible server under load, and the steps of the manual restore one.
+# The archive reaches S3 under load. The manual restores a point in time, a lost installation, and a lost majority.
 # shellcheck shell=sh
 export ACCESS_KEY_ID=access SECRET_ACCESS_KEY=secret
 endpoint=http://$NODE_ADDRESS:8333
@@ -7,8 +7,9 @@ backups() {
   kubectl exec "deployment/$SET-backup" -- sh /scripts/backups.sh "$@"
 }
 
-count_backups() {
-  backups list | wc -l
+# Succeeds if the backup pod reports that S3 has the state at Unix time $1.
+has_stored() {
+  [ "$(kubectl exec "deployment/$SET-backup" -- sed -n 's/^scheduled_db_backup_last.* //p' /work/public/metrics.txt)" -gt "$1" ]
 }
 
 s3() {
@@ -27,31 +28,65 @@ await 60 "the S3 server" s3 mkdir :s3:my-bucket
 sed -i "s|https://s3.example.com|$endpoint|" k8s/backups.md
 documented backups.md 'create secret generic scheduled-db-backups'
 
-add_components production backups backups-s3
-sed -i '/BACKUP_KEEP/s/"14"/"2"/' k8s/components/backups/deployment.yaml
-scripts/deploy apply production "$NAMESPACE" "registry.example.com/scheduled-db:$(project_version)"
-started=$(date +%s)
-await 90 "the first scheduled backup" prints 1 count_backups
-result "the first backup was stored $(($(date +%s) - started)) s after the nodes were ready"
-first=$(backups list)
-
+install_protected_overlay backups-archive backups-s3
 start_load
-backups now
+await 120 "the first upload" has_stored 0
+documented backups.md 'backups.sh archives'
+first=$(backups archives | cut -d ' ' -f 1)
 in_pod jobs create kept --in 24h
-documented backups.md 'backups.sh now'
+UNTIL=$(date -u +%Y-%m-%dT%H:%M:%S.%3NZ)
+export UNTIL ARCHIVE
 in_pod jobs create lost --in 24h
-expect "the number of stored backups" "$(s3 lsf --recursive --files-only :s3:my-bucket | wc -l)" 2
-! backups list | grep "$first" || fail "the oldest backup wasn't deleted"
-await 90 "the backup's age in Prometheus" \
-  prints 1 prometheus 'time() - scheduled_db_backup_last_success_timestamp_seconds < bool 300'
+started=$(date +%s)
+await 120 "the upload of the last write" has_stored "$started"
+result "a write reached S3 after $(($(date +%s) - started)) s"
 check_load
 
-add_components production maintenance
-documented backups.md 'scheduled-db restore - <'
-remove_component production maintenance
-documented backups.md 'Start the nodes'
+# Four nodes, and a claim with old data but no pod. Three empty nodes could form a cluster.
+disable_scale_down
+kubectl scale statefulset "$SET" --replicas 5
+await_members 5
+kubectl scale statefulset "$SET" --replicas 4
+await_members 4
+stale=$(volumes | sed -n "s/ Bound data-$SET-4\$//p")/data/node.properties
+touch "$stale"
+settings=$(field "statefulset/$SET" .spec)
+
+# The closed pipe ends the first attempt while it deletes the data.
+echo "$SET" | scripts/deploy restore "$SET" "$NAMESPACE" archive --until "$UNTIL" --ran-until now | sed '/^Deleted/q'
+expect "the number of replicas after the interruption" "$(replicas)" 0
+confirm_next
+documented backups.md 'archive --until'
+expect_restored 4
+expect "the StatefulSet's spec" "$(field "statefulset/$SET" .spec)" "$settings"
+[ ! -e "$stale" ] || fail "the claim without a pod still has its data"
+documented backups.md 'deliveries resume'
+expect_nothing_lost
+
+# Only S3 and the Secrets survive.
+await 180 "the upload of the restored cluster" has_stored "$(date +%s)"
+ARCHIVE=$(backups archives | cut -d ' ' -f 1 | grep -vx "$first")
+scripts/deploy delete "$OVERLAY" "$NAMESPACE" "$DEPLOYED_IMAGE"
+kubectl delete pvc --all
+empty_volumes
+deploy "$OVERLAY"
+disable_scale_up
+fill_volumes
+await 120 "the upload of the empty cluster" has_stored 0
+expect_failure "$ARCHIVE from" scripts/deploy restore "$SET" "$NAMESPACE" archive
+confirm_next
+documented backups.md 'ARCHIVE'
+expect_restored 3
+documented backups.md 'deliveries resume'
+expect_nothing_lost
+
+export SURVIVOR="$SET-1"
+kubectl delete pvc "data-$SET-0" "data-$SET-2" --wait=false
+kubectl delete pod "$SET-0" "$SET-2"
+add_components "$OVERLAY" maintenance
+documented backups.md '--replicas=0'
+documented backups.md 'scheduled-db recover'
+remove_component "$OVERLAY" maintenance
+documented backups.md '--replicas=0'
 await_members 3
-expect "the status of the job from before the backup" "$(status_of /jobs/kept)" 200
-expect "the status of the job from after the backup" "$(status_of /jobs/lost)" 404
-result "restored $(job_count) jobs"
-expect "the status of a new job" "$(status_of /jobs --json '{"delay":"1h"}')" 201
+expect_nothing_lost

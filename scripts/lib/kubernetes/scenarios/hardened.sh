@@ -29,7 +29,7 @@ start_load
 in_pod health
 in_pod cluster status
 in_pod health --server "https://$SET-1.$SET.$NAMESPACE.svc:8080"
-documented backups.md 'restore --check'
+documented backups.md 'backup --output -'
 
 await 60 "the Ingress" prints 200 ingress_status /jobs --oauth2-bearer "$SCHEDULED_DB_KEY"
 expect "the status of a new job" "$(ingress_status /jobs --oauth2-bearer "$SCHEDULED_DB_KEY" --json '{"delay":"1h"}')" 201
@@ -40,7 +40,7 @@ expect "the status of the metrics" "$(ingress_status /metrics --oauth2-bearer "$
 await 120 "Prometheus to scrape all nodes" prints 3 prometheus "sum(up{job=\"$SET\"})"
 await 90 "the first scheduled backup" prints 1 prometheus 'scheduled_db_backup_last_success_timestamp_seconds > bool 0'
 documented backups.md 'backups.sh now'
-in_pod restore --check - <backup-20260101.db
+scripts/deploy restore "$SET" "$NAMESPACE" backup-20260101.db --check
 
 kubectl rollout restart "statefulset/$SET"
 await_rollout

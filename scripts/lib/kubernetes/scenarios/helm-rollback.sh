@@ -36,7 +36,7 @@ expect_no_restarts
 
 members=$(peer_ids)
 in_pod jobs create kept --in 24h
-documented backups.md 'restore --check'
+documented backups.md 'backup --output -'
 documented helm.md '--set image.tag='
 in_pod jobs create lost --in 24h
 check_load
@@ -45,13 +45,15 @@ expect "the list of members" "$(peer_ids)" "$members"
 expect_no_restarts
 
 documented helm.md 'maintenance=true'
+confirm_next
 documented helm.md 'PREVIOUS_TAG'
-documented helm.md 'scheduled-db restore - <'
 documented helm.md 'maintenance=false'
 await_members 3
 expect "the list of tags after the second rollback" "$(tags)" "$old $old $old"
 expect "the status of the job from before the backup" "$(status_of /jobs/kept)" 200
 expect "the status of the job from after the backup" "$(status_of /jobs/lost)" 404
+in_pod deliveries resume
+expect_nothing_lost
 in_pod jobs create new --in 0s
 await 60 "the new job" prints completed job_status new
 expect_no_restarts

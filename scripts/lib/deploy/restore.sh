@@ -1,0 +1,218 @@
+# Sourced by scripts/deploy: restores a backup or an archive into the live StatefulSet of an overlay or a Helm release.
+#
+# All work happens in temporary pods that are made from the StatefulSet's template, so the installation's settings apply
+# and never change. A trial restore comes first. The pods that then mount the volumes take the nodes' names, so that
+# neither the autoscaler nor a GitOps tool can start a node too early, even after an interruption.
+# shellcheck shell=sh disable=SC2154,SC2016 # scripts/deploy sets the variables, and pods expand the quoted ones
+
+# Holds the number of replicas, the time at which the nodes stopped and, once the data is in place, the request's hash.
+PROGRESS=scheduled-db/restore
+
+parse_restore() {
+  set=$1 namespace=$2 source=$3 until='' ran_until='' trial=$1-restore
+  request=$(echo "$*" | cksum | cut -d ' ' -f 1)
+  shift 3
+  while [ $# -gt 0 ]; do
+    case $1 in
+      --check) trial=$set-check ;;
+      --until | --ran-until)
+        echo "$1 ${2:-}" | grep -Eqx -e '--ran-until now|[a-z-]+ [0-9-]{10}T[0-9:.]{5,}(Z|[+-][0-9:]{5})' ||
+          fail "$1 is \"${2:-}\", but must be a time with an offset, such as 2027-03-05T14:29Z"
+        if [ "$1" = --until ]; then until=$2; else ran_until=$2; fi
+        shift
+        ;;
+      *) fail "unknown option $1; expected --check, --until or --ran-until" ;;
+    esac
+    shift
+  done
+  case $source in
+    archive | archive/*) return ;;
+    /*) ;;
+    *) source=$caller/$source ;;
+  esac
+  [ -r "$source" ] || fail "$source can't be read; expected a file, a directory, archive or archive/CLUSTER"
+  [ -z "$until" ] || [ -d "$source" ] || fail "--until requires an archive, but $source is a single backup"
+}
+
+# Creates the idle pod $1 with the role $2 from the nodes' template. $3 is the JSON member that defines its data volume.
+create_pod() {
+  installed .spec.template | sed 's/^{/{"apiVersion": "v1", "kind": "Pod",/' |
+    kubectl patch --local --filename - --output json --patch '{
+      "metadata": {"name": "'"$1"'", "labels": {"app": "scheduled-db-restore", "scheduled-db/'"$2"'": "'"$set"'"},
+        "annotations": {"prometheus.io/scrape": "false"}},
+      "spec": {"affinity": {"podAntiAffinity": null}, "topologySpreadConstraints": null, "restartPolicy": "Never",
+        "volumes": [{"name": "data", '"$3"'}, {"name": "restore", "emptyDir": {}}],
+        "containers": [{"name": "scheduled-db", "command": ["sh", "-c", "trap exit TERM; sleep infinity & wait"],
+          "startupProbe": null, "livenessProbe": null, "readinessProbe": null, "lifecycle": null, "ports": null,
+          "volumeMounts": [{"name": "restore", "mountPath": "/restore"}]}]}}' | kube create --filename - >/dev/null
+}
+
+await_pod() {
+  kube wait "pod/$1" --for 'jsonpath={.status.phase}=Running' --timeout 10m >/dev/null ||
+    fail "$1 hasn't started; see kubectl describe pod $1"
+}
+
+# Runs the shell commands $2 in pod $1, with this standard input. Like components/files, it looks for secrets.key.
+pipe_to() {
+  kube exec --stdin "$1" --container scheduled-db -- sh -ec 'key=/etc/scheduled-db/files/secrets.key
+    [ ! -e $key ] || export SECRETS_KEY_FILE="${SECRETS_KEY_FILE:-$key}"
+    '"$2"
+}
+
+run_in() {
+  kube exec "$1" --container scheduled-db -- sh -ec "$2"
+}
+
+# Puts the state to restore into /restore/backup.db of the trial pod.
+stage_backup() {
+  case $source in
+    archive*) set -- kube exec "deployment/$set-backup" --container backup -- sh /scripts/backups.sh fetch "$source" "$until" ;;
+    *) if [ -d "$source" ]; then set -- tar -C "$source" -cf - .; else set --; fi ;;
+  esac
+  if [ $# -eq 0 ]; then
+    pipe_to "$trial" 'cat >/restore/backup.db' <"$source"
+    return
+  fi
+  { "$@" && touch "$folder/sent"; } | pipe_to "$trial" 'cat >/restore/archive.tar'
+  [ -e "$folder/sent" ] || fail "$source couldn't be read"
+  pipe_to "$trial" "cd /restore; mkdir archive; tar -C archive -xf archive.tar; rm archive.tar
+    scheduled-db restore archive ${until:+--until $until} --output backup.db >/dev/null; rm -r archive" </dev/null
+}
+
+# Prints the command that restores file $1. $2 is the time that `--ran-until now` stands for.
+restore_command() {
+  echo "scheduled-db restore --paused ${ran_until:+--ran-until $(echo "$ran_until" | sed "s/^now\$/$2/")} $1"
+}
+
+# Prints the end of the current second. It uses a pod's clock, as the nodes do.
+cluster_time() {
+  run_in "$trial" 'sleep 1; date -u +%Y-%m-%dT%H:%M:%SZ'
+}
+
+# Fails if the volume of pod $1 would be too small even without its data. Returns 1 if the pod isn't running.
+require_room() {
+  room=$(run_in "$1" 'echo $(($(df -m --output=avail /data | tail -n 1) + $(du -sm /data | cut -f 1)))' 2>/dev/null) ||
+    return 1
+  [ "$room" -ge "$needed" ] ||
+    fail "the volume of $1 has room for $room MiB, but the restore needs $needed MiB; see scripts/deploy resize"
+}
+
+# Prints the report of `scheduled-db restore` without its instructions, which don't apply here.
+print_report() {
+  grep -Ev 'is the only node|^Start the node|^directories, so|^Deliveries are paused' "$folder/report"
+}
+
+verify_backup() {
+  echo "Verifying $source with a trial restore in the temporary pod $trial."
+  kube delete pod "$trial" --ignore-not-found >/dev/null
+  create_pod "$trial" trial '"emptyDir": {}'
+  await_pod "$trial"
+  stage_backup
+  pipe_to "$trial" "$(restore_command /restore/backup.db "${stopped:-$(cluster_time)}")" </dev/null >"$folder/report"
+  print_report
+  # The margin is for the write-ahead log.
+  needed=$(($(run_in "$trial" 'du -sm /data /restore | sort -n | tail -n 1 | cut -f 1') * 9 / 8 + 16))
+  [ "$replicas" -gt 0 ] || replicas=$(run_in "$trial" 'echo "$BOOTSTRAP_EXPECT"')
+  for ordinal in $(seq 0 $((replicas - 1))); do
+    require_room "$set-$ordinal" || echo "$set-$ordinal isn't running, so the size of its volume isn't verified yet."
+  done
+}
+
+# Prints the first node, and all others that have a volume, including those that a scale-down has removed.
+nodes_with_volumes() {
+  echo "$set-0"
+  volumes=$(kube get pvc --output 'jsonpath={range .items[?(@.spec.volumeName)]}{.metadata.name}{"\n"}{end}')
+  echo "$volumes" | sed -n "s/^data-\($set-[1-9][0-9]*\)\$/\1/p"
+}
+
+confirm_restore() {
+  nodes=$(nodes_with_volumes)
+  printf '\nThis stops %s in namespace %s, and DELETES ALL DATA of these nodes:\n%s\nTo continue, type %s: ' \
+    "$set" "$namespace" "$nodes" "$set"
+  read -r answer || true
+  [ "$answer" = "$set" ] || fail "the answer is \"$answer\", but must be \"$set\""
+}
+
+record_progress() {
+  kube annotate statefulset "$set" --overwrite "$PROGRESS=$*" >/dev/null
+}
+
+stop_nodes() {
+  record_progress "$replicas" "$stopped"
+  kube scale statefulset "$set" --replicas 0
+  kube delete pod --selector "scheduled-db/volume=$set" >/dev/null
+  for pod in $(kube get pod --output name | grep -x "pod/$set-[0-9]*"); do
+    kube wait "$pod" --for delete --timeout 10m >/dev/null || fail "$pod hasn't stopped; check its machine"
+  done
+  [ -n "$stopped" ] || stopped=$(cluster_time)
+  record_progress "$replicas" "$stopped"
+  [ "$(nodes_with_volumes | grep -cvFx "$nodes")" -eq 0 ] || fail "a node was added after the confirmation"
+}
+
+replace_data() {
+  [ -n "$(kube get pvc "data-$set-0" --ignore-not-found --output name)" ] ||
+    printf '{"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "%s", "labels": %s}, "spec": %s}' \
+      "data-$set-0" "$(installed .spec.selector.matchLabels)" "$(installed '.spec.volumeClaimTemplates[0].spec')" |
+    kube create --filename -
+  nodes=$(nodes_with_volumes)
+  for node in $nodes; do create_pod "$node" volume '"persistentVolumeClaim": {"claimName": "data-'"$node"'"}'; done
+  for node in $nodes; do
+    await_pod "$node"
+    [ "${node##*-}" -ge "$replicas" ] || require_room "$node" || fail "the volume of $node can't be measured"
+  done
+  outcome="the restore is incomplete; run the same command again"
+  for node in $nodes; do
+    run_in "$node" 'find /data -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf {} +; sync -f /data'
+    echo "Deleted the data of $node."
+  done
+  run_in "$trial" 'cat /restore/backup.db' | pipe_to "$set-0" "$(restore_command - "$stopped")" >"$folder/report"
+  record_progress "$replicas" "$stopped" "$request"
+  print_report
+}
+
+# Starts the first node alone, because enough empty nodes would form a cluster of their own.
+start_nodes() {
+  outcome="the data is restored; run the same command again to start the nodes"
+  for ordinal in $(seq 0 $((replicas - 1))); do
+    [ "$ordinal" -eq 0 ] || [ -n "$(kube get pod "$set-$ordinal" --ignore-not-found --output name)" ] ||
+      create_pod "$set-$ordinal" volume '"emptyDir": {}'
+  done
+  kube delete pod --selector "scheduled-db/volume=$set" --field-selector "metadata.name=$set-0" >/dev/null
+  kube scale statefulset "$set" --replicas "$replicas"
+  # kubectl wait takes a negative timeout for "no limit".
+  kube wait "statefulset/$set" --for 'jsonpath={.status.readyReplicas}' --timeout "$(echo "$timeout" | sed 's/^0$/-1s/')" \
+    >/dev/null || fail "$set-0 isn't ready; check its log"
+  kube delete pod --selector "scheduled-db/volume=$set" >/dev/null
+  # This change also makes Kubernetes create the other pods without a backoff.
+  kube annotate statefulset "$set" "$PROGRESS-" >/dev/null
+  outcome="the data is restored, deliveries are paused, and the other nodes are still joining"
+  await_rollout
+}
+
+# Runs in a subshell, which has its own traps.
+restore() (
+  parse_restore "$@"
+  replicas=$(installed .spec.replicas) stopped='' restored='' outcome="this run has changed nothing"
+  [ -n "$replicas" ] || fail "namespace $namespace has no StatefulSet $set; install it first, with the same Secrets"
+  progress=$(installed ".metadata.annotations.$PROGRESS")
+  # The annotation is outdated if the operator has abandoned that restore, and started the nodes.
+  if [ -n "$progress" ] && { [ "$replicas" -eq 0 ] || [ -n "$(kube get pod -l "scheduled-db/volume=$set" -o name)" ]; }; then
+    read -r replicas stopped restored <<EOF
+$progress
+EOF
+  fi
+  trap '[ $? -eq 0 ] || echo "deploy: $outcome" >&2; kube delete pod "$trial" --ignore-not-found --wait=false >/dev/null' EXIT
+  trap 'exit 130' HUP INT PIPE TERM
+  if [ "$restored" != "$request" ]; then
+    verify_backup
+    echo "The backup can be restored."
+    [ "$trial" != "$set-check" ] || exit 0
+    confirm_restore
+    outcome="the nodes are stopped, but this run has deleted no data; run the same command again"
+    stop_nodes
+    replace_data
+  fi
+  start_nodes
+  echo "Restored. Deliveries are paused until you run:"
+  echo "  kubectl exec --namespace $namespace $set-0 -- scheduled-db deliveries resume"
+)
