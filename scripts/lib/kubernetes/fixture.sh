@@ -45,7 +45,7 @@ install_protected_chart() {
 
 prepare_nodes() {
   await_members 3
-  if kubectl get hpa "$SET-hpa" >/dev/null 2>&1; then disable_scale_up; fi
+  if [ "$(field "hpa/$SET-hpa" .spec.maxReplicas 2>/dev/null || echo 0)" -gt 3 ]; then disable_scale_up; fi
   seed_data
   fill_volumes
 }
