@@ -64,7 +64,7 @@ seed_data() {
 }
 
 count_completed() {
-  seeded_state | grep -c '^completed-[0-9]* completed'
+  seeded_state | grep -c '^completed-[0-9]* completed '
 }
 
 # Prints the seeded jobs and their executions, as the seeded key reads them. curl expands the ranges.
@@ -75,8 +75,11 @@ seeded_state() {
     api "/jobs/completed-[1-$SEEDED_JOBS]/executions" --write-out '\n'
   ) | python3 -c 'import json, sys
 for it in map(json.loads, filter(str.strip, sys.stdin)):
-    for each in it.get("executions", [it]):
-        print(*(each.get(name) for name in ("id", "status", "created_at", "timestamp", "started_at", "finished_at")))'
+    if "executions" in it:
+        [execution] = it["executions"]
+        print(it["job_id"], execution["execution_id"], execution["outcome"], len(execution["attempts"]))
+    else:
+        print(it["id"], it["status"], it["created_at"], it["timestamp"])'
 }
 
 # Prints the mount points of the volumes that the scenario's claims have or had, and the names of those claims.
