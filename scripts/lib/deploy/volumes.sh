@@ -64,13 +64,17 @@ replace_statefulset() {
   case $outcome in *AlreadyExists*) ;; *) fail "$set couldn't be created again, so it wasn't replaced: $outcome" ;; esac
   owners=$(live_field .metadata.managedFields)
 
-  echo "Replacing the StatefulSet. If that is interrupted, run: kubectl create --filename $copy"
+  # Without --raw, kubectl would record all fields as applied. The next apply would then remove those that its manifest
+  # lacks, such as the autoscaler's replicas.
+  collection=/apis/apps/v1/namespaces/$namespace/statefulsets
+  remedy="kubectl create --raw $collection --filename '$copy'"
+  echo "Replacing the StatefulSet. If that is interrupted, run: $remedy"
   # Only the raw request has a precondition, which protects a concurrent change of the replicas.
   printf '{"propagationPolicy":"Orphan","preconditions":{"resourceVersion":"%s"}}' "$(live_field .metadata.resourceVersion)" |
-    kubectl delete --raw "/apis/apps/v1/namespaces/$namespace/statefulsets/$set" --filename - >/dev/null ||
+    kubectl delete --raw "$collection/$set" --filename - >/dev/null ||
     fail "$set couldn't be replaced; repeat this command"
   kube wait "statefulset/$set" --for=delete --timeout=5m >/dev/null || true
-  kubectl create --filename "$copy" || fail "the pods of $set have no StatefulSet. Run: kubectl create --filename $copy"
+  kubectl create --raw "$collection" --filename "$copy" >/dev/null || fail "the pods of $set have no StatefulSet. Run: $remedy"
   rm "$copy"
   # Creating took over all fields. Server-side applies, such as Helm's, would conflict, and could remove no field.
   [ -z "$owners" ] ||

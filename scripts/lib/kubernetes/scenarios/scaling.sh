@@ -10,20 +10,20 @@ kubectl scale statefulset "$SET" --replicas 4
 await_members 4
 pods=$(node_uids)
 
+documented operating.md 'replica-guard.yaml'
+documented operating.md 'overlays/production-gitops' >/dev/null
+documented operating.md 'release-replicas'
+kubectl delete --filename k8s/replica-guard.yaml
+
 documented volumes.md 'scripts/deploy resize'
 documented volumes.md 'scripts/deploy resize'
 expect "the list of sizes" "$(volume_sizes)" "5Gi 5Gi 5Gi 5Gi 5Gi 5Gi"
 expect_failure "can't shrink" scripts/deploy resize "$SET" "$NAMESPACE" 5G
 expect_failure 'Set 5Gi in the overlay' scripts/deploy apply "$OVERLAY"
 grep -A 2 -e '- target:' k8s/volumes.md | sed -i '/^patches:/r /dev/stdin' "k8s/overlays/$OVERLAY/kustomization.yaml"
-documented volumes.md 'scripts/deploy apply'
-
-documented operating.md 'replica-guard.yaml'
-documented operating.md 'overlays/production-gitops' >/dev/null
-documented operating.md 'release-replicas'
-kubectl delete --filename k8s/replica-guard.yaml
 kubectl apply --kustomize k8s/overlays/production-gitops
 scripts/deploy apply production-gitops
+documented volumes.md 'scripts/deploy apply'
 expect "the number of replicas" "$(replicas)" 4
 expect "the list of pods" "$(node_uids)" "$pods"
 
