@@ -103,6 +103,8 @@
          them. -->
     <test.modules>--add-modules=java.net.http,jdk.httpserver</test.modules>
     <test.reads>--add-reads=${module.name}=java.net.http,jdk.httpserver</test.reads>
+    <!-- The packages of other modules that tests access by reflection. -->
+    <test.opens/>
     <!-- Most tests finish too soon to benefit from the C2 compiler. Modules with CPU-heavy tests override this. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
     <!-- scripts/coverage sets this to the option that loads JaCoCo. -->
@@ -524,7 +526,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <argLine>${test.jvm} ${test.common} ${test.modules} ${test.reads} --enable-native-access=${test.native.access} --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>${test.jvm} ${test.common} ${test.modules} ${test.reads} ${test.opens} --enable-native-access=${test.native.access} --sun-misc-unsafe-memory-access=allow</argLine>
             <systemPropertyVariables>
               <java.util.logging.config.file>${test.logging}</java.util.logging.config.file>
             </systemPropertyVariables>

@@ -15,6 +15,8 @@
   <properties>
     <module.name>io.scheduleddb.consensus</module.name>
     <test.native.access>org.apache.ratis</test.native.access>
+    <!-- LeadershipTransferTest replaces an executor of Ratis to force a race. -->
+    <test.opens>--add-opens=org.apache.ratis/org.apache.ratis.server.impl=${module.name}</test.opens>
     <!-- These tests spend most of their time waiting for elections. -->
     <test.forks>5</test.forks>
   </properties>

@@ -41,6 +41,7 @@ final class PackJar {
       Implementation-Title: Scheduled-DB
       Implementation-Version: %s
       Enable-Native-Access: ALL-UNNAMED
+      Enable-Final-Field-Mutation: ALL-UNNAMED
       """;
 
   private final Map<String, byte[]> files = new TreeMap<>();

@@ -16,7 +16,6 @@ import org.apache.ratis.thirdparty.io.grpc.util.OutlierDetectionLoadBalancerProv
 /// read; the Unix domain socket services are omitted. Of the shaded libraries, only protobuf (for
 /// the command codec) and the gRPC server with its TLS support (to restrict what it serves and
 /// accepts) are exported. A module that requires this one must provide `MetricRegistries`.
-@SuppressWarnings("module") // The consensus module is compiled later.
 module org.apache.ratis {
   requires java.logging;
   requires java.management;
@@ -69,10 +68,6 @@ module org.apache.ratis {
   exports org.apache.ratis.thirdparty.io.grpc;
   exports org.apache.ratis.thirdparty.io.grpc.netty;
   exports org.apache.ratis.thirdparty.io.netty.handler.ssl;
-
-  // For ListenerRole.
-  opens org.apache.ratis.server.impl to
-      io.scheduleddb.consensus;
 
   uses MetricRegistries;
   uses LoadBalancerProvider;

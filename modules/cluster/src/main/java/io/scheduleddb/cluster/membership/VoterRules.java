@@ -69,13 +69,13 @@ final class VoterRules {
     if (!settled || !(surplus || hasLowerListener())) {
       return null;
     }
+    // Any voter may have to finish the change as the next leader.
+    if (!voters.stream().map(Member::httpAddress).allMatch(it -> it != null && canListen.test(it))) {
+      return null;
+    }
     Member last = voters.getLast();
     if (last.id().equals(view.peer())) {
       return new MembershipMove.HandOver(voters.getFirst().id());
-    }
-    String address = last.httpAddress();
-    if (address == null || !canListen.test(address)) {
-      return null;
     }
     // An exchange of roles passes through four voters, and the next move completes it.
     return voters.size() > 3 ? new MembershipMove.Demote(last.id()) : promotion();

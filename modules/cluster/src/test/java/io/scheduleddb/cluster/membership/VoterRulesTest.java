@@ -148,11 +148,14 @@ class VoterRulesTest {
   }
 
   @Test
-  void aFourthNodeOfAnOlderReleaseVotesUntilItIsUpgraded() {
+  void aFourthNodeOfAnOlderReleaseVotesUntilAllAreUpgraded() {
     Cluster cluster = new Cluster("a", "b", "c");
     cluster.join("d", LogFormat.VERSION_1_3);
     assertEquals(4, cluster.settle().size());
     cluster.start("d", LogFormat.NEWEST);
+    cluster.start("b", LogFormat.VERSION_1_3);
+    assertEquals(4, cluster.settle().size());
+    cluster.start("b", LogFormat.NEWEST);
     assertEquals(List.of("a", "b", "c"), cluster.settle());
   }
 

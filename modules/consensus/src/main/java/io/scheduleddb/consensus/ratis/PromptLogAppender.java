@@ -1,5 +1,6 @@
 package io.scheduleddb.consensus.ratis;
 
+import org.apache.ratis.server.impl.ListenerSupport;
 import io.scheduleddb.consensus.leadership.CommitDelay;
 import io.scheduleddb.consensus.leadership.CommitNotifier;
 import java.time.Duration;
@@ -30,6 +31,7 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
   private final Predicate<String> isStopped;
   private final CommitDelay delay = new CommitDelay(System::nanoTime);
   private final AwaitForSignal signal;
+  private final ListenerPacing pacing;
 
   /// The earliest time for the next snapshot notification.
   private long nextNotificationNanos = System.nanoTime();
@@ -43,6 +45,7 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
     super(server, state, follower);
     this.commits = commits;
     this.isStopped = isStopped;
+    pacing = new ListenerPacing(server, follower.getId());
     signal = new LatchedSignal(follower.getName());
   }
 
@@ -90,7 +93,7 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
 
   @Override
   public boolean hasAppendEntries() {
-    return !isStopped() && super.hasAppendEntries();
+    return !isStopped() && super.hasAppendEntries() && pacing.allows(getFollower().getNextIndex());
   }
 
   @Override
@@ -116,8 +119,11 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
       request = super.newAppendEntriesRequest(call, true);
     }
     if (request != null && request.getInitializing()) {
-      ListenerRole.finishJoining(getServer(), getFollower());
+      ListenerSupport.markCaughtUp(getServer(), getFollower());
     }
+    if (request != null) {
+ request = pacing.trim(request);
+ }
     if (request == null || !request.hasPreviousLog()) {
       return request;
     }

@@ -1,5 +1,6 @@
 package io.scheduleddb.consensus.ratis;
 
+import org.apache.ratis.server.impl.ListenerSupport;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.consensus.codec.EntryCodec;
@@ -113,13 +114,15 @@ public final class RaftNode implements AutoCloseable {
                       options,
                       () -> stateMachine.getLastAppliedTermIndex().getIndex(),
                       pacing,
-                      requests))
+                      requests,
+ this::hasMember))
               .setStateMachineRegistry(_ -> {
                 RatisSettings.betweenServerAndGroup(properties, options.timing());
                 return stateMachine;
               })
               .build();
       division = server.getDivision(group);
+      ListenerSupport.install(division);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot initialize Ratis in " + options.raftDirectory(), e);
     }
@@ -144,6 +147,7 @@ public final class RaftNode implements AutoCloseable {
   public void start() {
     try {
       server.start();
+      ListenerSupport.afterStart(division);
       requests.watch(division);
       RatisMeters.onSync(division.getRaftLog(), syncs);
     } catch (IOException e) {
@@ -233,6 +237,10 @@ public final class RaftNode implements AutoCloseable {
     return now.getCurrentPeers().size() == 1
         && now.getAllPeers(RaftPeerRole.LISTENER).isEmpty()
         && now.getPreviousPeers().isEmpty();
+  }
+
+  private boolean hasMember(String id) {
+    return others().contains(id);
   }
 
   /// Returns the peer IDs of all other members.

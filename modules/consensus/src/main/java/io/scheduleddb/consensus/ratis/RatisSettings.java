@@ -1,5 +1,6 @@
 package io.scheduleddb.consensus.ratis;
 
+import java.util.function.Predicate;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.logfile.GroupDirectory;
 import java.net.InetAddress;
@@ -152,7 +153,7 @@ public final class RatisSettings {
   /// @param applied supplies this node's applied index
   /// @param requests runs the incoming requests
   static Parameters parameters(
-      ConsensusOptions options, LongSupplier applied, PromptGrpc.Pacing pacing, Executor requests) {
+      ConsensusOptions options, LongSupplier applied, PromptGrpc.Pacing pacing, Executor requests, Predicate<String> isMember) {
     String self = options.self().id();
     Parameters parameters = new Parameters();
     parameters.put(PromptGrpc.PACING, pacing, PromptGrpc.Pacing.class);
@@ -168,6 +169,7 @@ public final class RatisSettings {
                     .executor(requests)
                     .intercept(new SnapshotNotificationFilter(applied))
                     .intercept(new LostReplyFilter())
+.intercept(new ShutdownReplyFilter(isMember))
                     .intercept(
                         new CatchUpSpaceFilter(
                             options.raftDirectory().toFile()::getUsableSpace, applied))

@@ -138,9 +138,6 @@ public final class RatisStateMachine extends BaseStateMachine {
   public void notifyConfigurationChanged(
       long term, long index, RaftConfigurationProto newConfiguration) {
     configuration = TermIndex.valueOf(term, index);
-    if (newConfiguration.getListenersCount() > 0) {
-      ListenerRole.reconcile(division(), failure);
-    }
   }
 
   /// Handles an entry that Ratis logged itself. For an election or a configuration change, the

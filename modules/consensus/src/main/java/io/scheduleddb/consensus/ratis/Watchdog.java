@@ -1,5 +1,6 @@
 package io.scheduleddb.consensus.ratis;
 
+import org.apache.ratis.server.impl.ListenerSupport;
 import io.scheduleddb.consensus.replication.FatalErrors;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +80,7 @@ public final class Watchdog implements AutoCloseable {
       failure.fail(
           "Ratis is deadlocked", new IllegalStateException("its lock was held for a minute"));
     }
-    ListenerRole.reconcile(division, failure);
+    ListenerSupport.finishStarting(division);
     otherChecks.run();
   }
 
