@@ -206,7 +206,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Only the module descriptor is compiled here. -->
+          <!-- Only the module descriptor and the support for listeners are compiled here. -->
           <compilerArgs combine.self="override"/>
           <annotationProcessorPaths combine.self="override"/>
           <showWarnings>false</showWarnings>

@@ -1,25 +1,22 @@
 package io.scheduleddb.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.time.Duration;
-import java.util.function.BiConsumer;
-import java.util.concurrent.CompletableFuture;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.Membership;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
-import java.util.Map;
+import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -39,7 +36,11 @@ class RoleChangeFailoverTest {
   private static final String FOURTH = "n4~a";
 
   /// The last entry of the change that a node accepts.
-  enum Accepts { NONE, JOINT, FINAL }
+  enum Accepts {
+    NONE,
+    JOINT,
+    FINAL
+  }
 
   @TempDir Path directory;
   private final Set<String> refusing = ConcurrentHashMap.newKeySet();
@@ -50,24 +51,37 @@ class RoleChangeFailoverTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"demote,JOINT,FINAL", "demote,NONE,FINAL", "promote,JOINT,JOINT", "promote,FINAL,NONE"})
+  @CsvSource({
+    "demote,JOINT,FINAL",
+    "demote,NONE,FINAL",
+    "promote,JOINT,JOINT",
+    "promote,FINAL,NONE"
+  })
   void theOthersElectALeader(String change, Accepts followers, Accepts fourth) throws Exception {
     try (TestCluster cluster = fourNodes(change.equals("demote"))) {
       TestCluster.Node leader = cluster.leader();
       Membership membership = leader.replicator().membership();
       refuse(followers, fourth);
-      BiConsumer<String, Duration> action = change.equals("demote") ? membership::demote : membership::promote;
-      var changed = CompletableFuture.runAsync(() -> action.accept(FOURTH, TestCluster.WAIT_TIMEOUT), Thread::startVirtualThread);
+      BiConsumer<String, Duration> action =
+          change.equals("demote") ? membership::demote : membership::promote;
+      var changed =
+          CompletableFuture.runAsync(
+              () -> action.accept(FOURTH, TestCluster.WAIT_TIMEOUT), Thread::startVirtualThread);
       if (followers == Accepts.FINAL) {
         changed.join();
       } else {
-        Await.SHORT.until("both followers refuse an entry", () -> refusing.stream().filter(id -> !id.equals(FOURTH)).count() >= 2);
+        Await.SHORT.until(
+            "both followers refuse an entry",
+            () -> refusing.stream().filter(id -> !id.equals(FOURTH)).count() >= 2);
       }
       leader.crash();
       removeTheFault();
       cluster.write(0, 3);
       cluster.awaitWritten(FOURTH, 3);
-      Await.SHORT.until("the change has ended", () -> cluster.leader().replicator().division().getRaftConf().getPreviousPeers().isEmpty());
+      Await.SHORT.until(
+          "the change has ended",
+          () ->
+              cluster.leader().replicator().division().getRaftConf().getPreviousPeers().isEmpty());
       assertEquals(4, cluster.members().size());
       assertFalse(cluster.node(FOURTH).failed.isDone() || cluster.node(FOURTH).removed.isDone());
     }
@@ -84,7 +98,9 @@ class RoleChangeFailoverTest {
       RaftServer.Division fourth = cluster.node(FOURTH).replicator().division();
       var request =
           RequestVoteRequestProto.newBuilder()
-              .setServerRequest(ClientProtoUtils.toRaftRpcRequestProtoBuilder(fourth.getMemberId(), RaftPeerId.valueOf(leader.self.id())))
+              .setServerRequest(
+                  ClientProtoUtils.toRaftRpcRequestProtoBuilder(
+                      fourth.getMemberId(), RaftPeerId.valueOf(leader.self.id())))
               .setPreVote(true)
               .setCandidateLastEntry(TermIndex.valueOf(1, 1).toProto())
               .build();
@@ -97,7 +113,11 @@ class RoleChangeFailoverTest {
     cluster.form("n1~a", "n2~a", "n3~a");
     TestCluster.Node fourth = cluster.node(FOURTH);
     fourth.start(false);
-    cluster.leader().replicator().membership().add(fourth.self, fourthVotes, null, TestCluster.WAIT_TIMEOUT);
+    cluster
+        .leader()
+        .replicator()
+        .membership()
+        .add(fourth.self, fourthVotes, null, TestCluster.WAIT_TIMEOUT);
     cluster.write(0, 1);
     cluster.nodes.keySet().forEach(id -> cluster.awaitWritten(id, 1));
     return cluster;
@@ -110,7 +130,8 @@ class RoleChangeFailoverTest {
           Accepts limit = local.toString().equals(FOURTH) ? fourth : followers;
           for (LogEntryProto entry : ((AppendEntriesRequestProto) arguments[1]).getEntriesList()) {
             boolean joint = entry.getConfigurationEntry().getOldPeersCount() > 0;
-            if (entry.hasConfigurationEntry() && limit.compareTo(joint ? Accepts.JOINT : Accepts.FINAL) < 0) {
+            if (entry.hasConfigurationEntry()
+                && limit.compareTo(joint ? Accepts.JOINT : Accepts.FINAL) < 0) {
               refusing.add(local.toString());
               throw new IllegalStateException("the test drops this entry");
             }

@@ -38,6 +38,7 @@ public final class MembershipController {
   private final MemberAdmission admission;
   private final ClusterOptions options;
   private final MembershipQueue requests;
+  private final JoinOrder joinOrder = new JoinOrder();
   private final Map<String, Debouncer<String>> gone = new HashMap<>();
   private final LinkedHashSet<String> removed = new LinkedHashSet<>();
 
@@ -79,7 +80,7 @@ public final class MembershipController {
       return;
     }
     for (MembershipQueue.Pending each = requests.next(); each != null; each = requests.next()) {
-      run(each);
+      run(each, now);
     }
     try {
       reconcile(replicator.view(), now);
@@ -89,8 +90,11 @@ public final class MembershipController {
     }
   }
 
-  private void run(MembershipQueue.Pending pending) {
+  private void run(MembershipQueue.Pending pending, Instant now) {
     try {
+      if (pending.request() instanceof MembershipRequest.Add add) {
+        joinOrder.requireTurn(replicator.view(), add.request().peer().node(), now);
+      }
       perform(pending.request());
       pending.done().complete(null);
     } catch (RuntimeException e) {
@@ -140,6 +144,11 @@ public final class MembershipController {
   private void remove(String idOrNode) {
     ClusterView view = replicator.view();
     Member member = MemberLookup.find(view, idOrNode);
+    String substitute = voterRules(view, gone.keySet()).substituteFor(member);
+    if (substitute != null) {
+      promote(substitute);
+      view = replicator.view();
+    }
     boolean last = view.voters() == 1;
     if (!last && member.votes() && !quorum(view).hasMajorityWithout(member.id())) {
       throw new ProblemException(

@@ -2,10 +2,8 @@ package io.scheduleddb.cluster.membership;
 
 import io.scheduleddb.api.log.ClusterView.Member;
 import java.util.Comparator;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /// Interprets node names like those of a StatefulSet's pods, such as `db-0`.
 final class Ordinals {
@@ -17,14 +15,13 @@ final class Ordinals {
 
   private Ordinals() {}
 
-  /// Returns whether the members have one name, numbered from 0 without gaps.
-  static boolean areConsecutive(List<Member> members) {
-    List<String> names = members.stream().map(Member::node).toList();
-    String prefix = ORDINAL.matcher(names.getFirst()).replaceFirst("");
-    return IntStream.range(0, names.size()).allMatch(i -> names.contains(prefix + "-" + i));
+  /// Returns the name of the pod with `ordinal` in the StatefulSet of `node`.
+  static String sibling(String node, int ordinal) {
+    return ORDINAL.matcher(node).replaceFirst("-" + ordinal);
   }
 
-  private static int of(String node) {
+  /// Returns the ordinal of `node`, or -1 if it has none.
+  static int of(String node) {
     Matcher matcher = ORDINAL.matcher(node);
     return matcher.find() ? Integer.parseInt(matcher.group(1)) : -1;
   }

@@ -13,19 +13,20 @@ import org.jspecify.annotations.Nullable;
 /// them share one of three zones. The number passes through four only between two moves.
 ///
 /// Nodes don't know their zones, so the rules assume that the first nodes were spread best. Voters
-/// therefore keep their votes, even while unreachable. The exception is a StatefulSet, whose pods
-/// are placed in order but join in any order: its lowest ordinals vote.
+/// therefore keep their votes, even while unreachable. [JoinOrder] admits a StatefulSet's pods in
+/// order.
 final class VoterRules {
-  private static final int MAX_VOTERS = 5;
+  static final int MAX_VOTERS = 5;
 
   /// The lag up to which a listener can be promoted. Commits may have to wait for a new voter.
   private static final long MAX_LAG_ENTRIES = 1_000;
 
   private final ClusterView view;
-  private final boolean settled;
   private final Predicate<String> canListen;
   private final List<Member> voters;
   private final List<Member> candidates;
+  private final List<Member> availableVoters;
+  private final long stayingVoters;
 
   /// @param gone the names of the nodes that the platform reports as gone
   /// @param canListen whether the node at an HTTP address can become a listener while it runs
@@ -38,7 +39,8 @@ final class VoterRules {
     Predicate<Member> available =
         each ->
             quorum.reaches(each) && each.matchIndex() >= minIndex && !gone.contains(each.node());
-    settled = voters.stream().allMatch(available);
+    availableVoters = voters.stream().filter(available).toList();
+    stayingVoters = voters.stream().filter(each -> !gone.contains(each.node())).count();
     candidates =
         view.members().stream()
             .filter(each -> !each.votes() && available.test(each))
@@ -56,38 +58,37 @@ final class VoterRules {
   boolean joinsAsVoter(String address, @Nullable String replaced) {
     long others = voters.stream().filter(each -> !each.id().equals(replaced)).count();
     return others < votersAmong(others + candidates.size() + 1)
-        || others < MAX_VOTERS && !canListen.test(address);
+        || others < MAX_VOTERS && !(canListen.test(address) && areVotersUpgraded());
   }
 
   /// Returns the next move, or null if none is needed or currently safe.
   @Nullable MembershipMove next() {
-    long wanted = votersAmong((long) voters.size() + candidates.size());
-    if (voters.size() < wanted) {
-      return promotion();
+    if (voters.size() < MAX_VOTERS
+        && !candidates.isEmpty()
+        && stayingVoters < votersAmong(stayingVoters + candidates.size())) {
+      return new MembershipMove.Promote(candidates.getFirst().id());
     }
-    boolean surplus = voters.size() > wanted;
-    if (!settled || !(surplus || hasLowerListener())) {
+    if (voters.size() != 4 || availableVoters.size() != 4 || !areVotersUpgraded()) {
       return null;
     }
-    // Any voter may have to finish the change as the next leader.
-    if (!voters.stream().map(Member::httpAddress).allMatch(it -> it != null && canListen.test(it))) {
-      return null;
-    }
-    Member last = voters.getLast();
-    if (last.id().equals(view.peer())) {
-      return new MembershipMove.HandOver(voters.getFirst().id());
-    }
-    // An exchange of roles passes through four voters, and the next move completes it.
-    return voters.size() > 3 ? new MembershipMove.Demote(last.id()) : promotion();
+    String last = voters.getLast().id();
+    return last.equals(view.peer())
+        ? new MembershipMove.HandOver(voters.getFirst().id())
+        : new MembershipMove.Demote(last);
   }
 
-  private MembershipMove promotion() {
-    return new MembershipMove.Promote(candidates.getFirst().id());
+  /// Returns the listener to promote before `member` is removed, so that three working voters don't
+  /// become two, or null. A leader's removal is left to its successor.
+  @Nullable String substituteFor(Member member) {
+    boolean needed =
+        voters.size() == 3 && availableVoters.contains(member) && !member.id().equals(view.peer());
+    return needed && !candidates.isEmpty() ? candidates.getFirst().id() : null;
   }
 
-  private boolean hasLowerListener() {
-    return !candidates.isEmpty()
-        && Ordinals.LOWEST_FIRST.compare(candidates.getFirst(), voters.getLast()) < 0
-        && Ordinals.areConsecutive(view.members());
+  /// Any voter may have to finish a change of role as the next leader.
+  private boolean areVotersUpgraded() {
+    return availableVoters.stream()
+        .map(Member::httpAddress)
+        .allMatch(address -> address != null && canListen.test(address));
   }
 }

@@ -1,6 +1,7 @@
 package io.scheduleddb.cluster.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.cluster.PeerLink.JoinRequest;
@@ -64,16 +65,18 @@ class VoterRulesTest {
               new MembershipController(replica, replica, network, network, ClusterOptions.DEFAULT));
     }
 
-    void join(String id) {
-      join(id, LogFormat.NEWEST);
+    boolean join(String id) {
+      return join(id, LogFormat.NEWEST);
     }
 
-    void join(String id, int format) {
+    boolean join(String id, int format) {
       start(id, format);
       var request =
           new JoinRequest(
               FoundingNodes.identity(id).peer(), FoundingNodes.CLUSTER, ID, FoundingNodes.GAP);
-      leader().perform(new MembershipRequest.Add(request));
+      var done = leader().submit(new MembershipRequest.Add(request));
+      leader().step(now);
+      return !done.isCompletedExceptionally();
     }
 
     void pass(int seconds) {
@@ -166,6 +169,40 @@ class VoterRulesTest {
     assertEquals(List.of("transfer to a", "demote d"), cluster.log.changes);
   }
 
+  @Test
+  void aFourthNodeVotesWhileAnotherVoterRunsAnOlderRelease() {
+    Cluster cluster = new Cluster("a", "b", "c");
+    cluster.start("b", LogFormat.VERSION_1_3);
+    cluster.join("d");
+    assertEquals(4, cluster.settle().size());
+  }
+
+  @Test
+  void aListenerIsPromotedBeforeAWorkingVoterIsRemoved() {
+    Cluster cluster = new Cluster("a", "b", "c");
+    cluster.join("d");
+    cluster.leader().perform(new MembershipRequest.Remove("c"));
+    assertEquals(List.of("add d", "promote d", "remove c"), cluster.log.changes);
+  }
+
+  @Test
+  void aScaleDownCanLeaveOnlyAFormerListener() {
+    Cluster cluster = new Cluster("s-1", "s-2", "s-3");
+    cluster.join("s-0");
+    cluster.network.gone = Set.of("s-1", "s-2", "s-3");
+    assertEquals(List.of("s-0"), cluster.settle());
+  }
+
+  @Test
+  void aPodWaitsOnlyAMinuteForALowerOne() {
+    Cluster cluster = new Cluster("s-0", "s-1");
+    for (int second = 0; second < 60; second++) {
+      assertFalse(cluster.join("s-3"));
+      cluster.pass(1);
+    }
+    assertTrue(cluster.join("s-3"));
+  }
+
   /// Pod `n` is in zone `n % 3`, and pods join in any order.
   @Test
   void anyZoneCanFailAfterAnySequenceOfReplicaCounts() {
@@ -182,8 +219,11 @@ class VoterRulesTest {
                 IntStream.range(replicas, cluster.log.ids().size())
                     .mapToObj(n -> "s-" + n)
                     .toList());
-        for (int pod : added) {
-          cluster.join("s-" + pod + "~" + round);
+        while (!added.isEmpty()) {
+          int pod = added.removeFirst();
+          if (!cluster.join("s-" + pod + "~" + round)) {
+            added.add(pod);
+          }
           cluster.pass(random.nextInt(3));
         }
         List<String> voters = cluster.settle();

@@ -21,15 +21,20 @@ record ListenerPacing(RaftServer.Division leader, RaftPeerId follower) {
     return !applies() || index <= limit();
   }
 
-  /// Returns `request` without the entries that must wait.
+  /// Returns `request` without the entries that must wait. It is marked as initializing, so that a
+  /// joining listener doesn't start its election timer before its configuration lists it.
   AppendEntriesRequestProto trim(AppendEntriesRequestProto request) {
     if (!applies() && !makesListener(request)) {
-      return request;
+      RaftConfiguration now = leader.getRaftConf();
+      boolean unaware =
+          ListenerSupport.listens(now, follower)
+              && request.getPreviousLog().getIndex() < now.getLogEntryIndex();
+      return unaware ? request.toBuilder().setInitializing(true).build() : request;
     }
     long limit = limit();
     List<LogEntryProto> allowed =
         request.getEntriesList().stream().filter(entry -> entry.getIndex() <= limit).toList();
-    return request.toBuilder().clearEntries().addAllEntries(allowed).build();
+    return request.toBuilder().setInitializing(true).clearEntries().addAllEntries(allowed).build();
   }
 
   private boolean applies() {

@@ -1,6 +1,5 @@
 package io.scheduleddb.consensus.ratis;
 
-import org.apache.ratis.server.impl.ListenerSupport;
 import io.scheduleddb.consensus.leadership.CommitDelay;
 import io.scheduleddb.consensus.leadership.CommitNotifier;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ListenerSupport;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -122,8 +122,8 @@ final class PromptLogAppender extends GrpcLogAppender implements CommitNotifier.
       ListenerSupport.markCaughtUp(getServer(), getFollower());
     }
     if (request != null) {
- request = pacing.trim(request);
- }
+      request = pacing.trim(request);
+    }
     if (request == null || !request.hasPreviousLog()) {
       return request;
     }

@@ -1,6 +1,5 @@
 package io.scheduleddb.consensus.ratis;
 
-import org.apache.ratis.server.impl.ListenerSupport;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.consensus.codec.EntryCodec;
@@ -44,6 +43,7 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.server.impl.ListenerSupport;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
@@ -115,7 +115,7 @@ public final class RaftNode implements AutoCloseable {
                       () -> stateMachine.getLastAppliedTermIndex().getIndex(),
                       pacing,
                       requests,
- this::hasMember))
+                      this::hasMember))
               .setStateMachineRegistry(_ -> {
                 RatisSettings.betweenServerAndGroup(properties, options.timing());
                 return stateMachine;

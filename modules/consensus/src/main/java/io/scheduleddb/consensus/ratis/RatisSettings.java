@@ -1,6 +1,5 @@
 package io.scheduleddb.consensus.ratis;
 
-import java.util.function.Predicate;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.logfile.GroupDirectory;
 import java.net.InetAddress;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -153,7 +153,11 @@ public final class RatisSettings {
   /// @param applied supplies this node's applied index
   /// @param requests runs the incoming requests
   static Parameters parameters(
-      ConsensusOptions options, LongSupplier applied, PromptGrpc.Pacing pacing, Executor requests, Predicate<String> isMember) {
+      ConsensusOptions options,
+      LongSupplier applied,
+      PromptGrpc.Pacing pacing,
+      Executor requests,
+      Predicate<String> isMember) {
     String self = options.self().id();
     Parameters parameters = new Parameters();
     parameters.put(PromptGrpc.PACING, pacing, PromptGrpc.Pacing.class);
@@ -169,7 +173,7 @@ public final class RatisSettings {
                     .executor(requests)
                     .intercept(new SnapshotNotificationFilter(applied))
                     .intercept(new LostReplyFilter())
-.intercept(new ShutdownReplyFilter(isMember))
+                    .intercept(new ShutdownReplyFilter(isMember))
                     .intercept(
                         new CatchUpSpaceFilter(
                             options.raftDirectory().toFile()::getUsableSpace, applied))

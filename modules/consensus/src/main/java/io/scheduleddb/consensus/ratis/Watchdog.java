@@ -1,6 +1,5 @@
 package io.scheduleddb.consensus.ratis;
 
-import org.apache.ratis.server.impl.ListenerSupport;
 import io.scheduleddb.consensus.replication.FatalErrors;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -8,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ListenerSupport;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 

@@ -37,7 +37,8 @@ final class JointLeaderStart extends RoleInfo {
     }
   }
 
-  private static PeerConfiguration withoutVotingListeners(PeerConfiguration half, RaftConfigurationImpl joint) {
+  private static PeerConfiguration withoutVotingListeners(
+      PeerConfiguration half, RaftConfigurationImpl joint) {
     List<RaftPeer> listeners =
         half.getPeers(RaftPeerRole.LISTENER).stream()
             .filter(peer -> joint.getPeer(peer.getId(), RaftPeerRole.FOLLOWER) == null)

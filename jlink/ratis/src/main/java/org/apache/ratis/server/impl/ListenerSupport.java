@@ -1,6 +1,5 @@
 package org.apache.ratis.server.impl;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
