@@ -138,10 +138,6 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
   }
 
   private @Nullable String leader(ClusterView view) {
-    if (view.role() == ClusterView.Role.LISTENER && !view.hasLeaderContact()) {
-      // A listener has no election timeout, so it remembers a dead leader.
-      return null;
-    }
     return view.leads() ? self.peer().httpAddress() : view.leaderAddress();
   }
 

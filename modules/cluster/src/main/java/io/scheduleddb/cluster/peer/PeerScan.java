@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.scheduleddb.api.cluster.PeerLink.JoinRequest;
 import io.scheduleddb.api.cluster.PeerStatus;
 import io.scheduleddb.api.cluster.PeerStatus.Stage;
+import io.scheduleddb.api.log.Peer;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -46,6 +47,15 @@ public final class PeerScan {
 
   /// Explains why [#joinAddress] is null.
   public String noJoinAddressReason() {
+    for (PeerObservation.Response each : PeerObservation.responses(observations)) {
+      PeerStatus other = each.status();
+      if (!cluster.equals(other.cluster()) && other.peer().httpAddress().equals(other.leader())) {
+        return ("cluster %s has no leader%s, but %s leads cluster %s. If you have recovered or restored"
+                + " that node, stop %s and move its data aside, so that it joins. Keep that data until"
+                + " you have checked the jobs")
+            .formatted(cluster, this, other.peer().node(), other.cluster(), Peer.nodeOf(self));
+      }
+    }
     if (members.isEmpty()) {
       return "no member of cluster %s has responded yet%s".formatted(cluster, this);
     }

@@ -174,6 +174,21 @@ class ClusterJoinerTest {
   }
 
   @Test
+  void namesASurvivorThatHasBeenRecovered() throws InterruptedException {
+    network.add(
+        FoundingNodes.status(
+            FoundingNodes.identity("n3~c"),
+            MembershipState.alone(new UUID(7, 7)),
+            "n3:8080",
+            Set.of("n3~c")));
+    ClusterJoiner joining = joining("n1~new", new MemoryStore(JOINING));
+    joining.step(now);
+    String advice = String.valueOf(joining.waitingFor());
+    assertTrue(advice.contains("n3 leads cluster"), advice);
+    assertTrue(advice.contains("stop n1 and move its data aside"), advice);
+  }
+
+  @Test
   void aListenerLearnsOfARemovalThatItMissed() throws InterruptedException {
     log.with(Role.FOLLOWER, "n1~a").with(Role.LISTENER, "n2~b");
     network.add(leader("n1~a", Set.of("n1~a")));

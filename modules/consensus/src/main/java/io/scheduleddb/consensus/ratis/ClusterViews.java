@@ -62,8 +62,9 @@ public final class ClusterViews {
   public ClusterView now() {
     RaftServer.Division division = raft.division();
     DivisionInfo info = division.getInfo();
-    RaftPeerId leader = info.getLeaderId();
     String noContact = contact.trouble();
+    // A listener has no election timeout, so Ratis remembers a dead leader.
+    RaftPeerId leader = info.isListener() && noContact != null ? null : info.getLeaderId();
     return new ClusterView(
         node,
         division.getId().toString(),
