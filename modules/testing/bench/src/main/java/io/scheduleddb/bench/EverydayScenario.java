@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Measures what a job costs when jobs arrive one at a time or a worker has few slots, so that few
 /// of them share a log entry, and in a burst. All systems start once and take turns with each
@@ -36,6 +37,8 @@ final class EverydayScenario {
   /// The value of each round, by row and by the name of the system.
   private final Map<String, Map<String, List<Double>>> samples = new LinkedHashMap<>();
 
+  private @Nullable BenchArchiver archiver;
+
   EverydayScenario(BenchOptions options) {
     this.options = options.or("nodes", 3).or("image", "target/scheduled-db");
     nodes = this.options.number("nodes", 0);
@@ -56,7 +59,7 @@ final class EverydayScenario {
         }
         System.err.printf("round %d took %.0f s%n", round, (System.nanoTime() - start) / 1e9);
       }
-      return table();
+      return table() + (archiver == null ? "" : archiver.replay());
     } finally {
       cleanups.forEach(Runnable::run);
     }
@@ -65,6 +68,10 @@ final class EverydayScenario {
   private void startImages() throws IOException, InterruptedException {
     BenchCluster ours = start(options.text("image", ""));
     add(EverydaySystem.of("this image", ours, SDK, EverydayWorkload.values()));
+    if (options.has("archived")) {
+      archiver = new BenchArchiver(ours);
+      cleanups.push(archiver::close);
+    }
     String otherSdk = options.text("sdk", SDK);
     if (options.has("with")) {
       String image = options.text("with", "");
