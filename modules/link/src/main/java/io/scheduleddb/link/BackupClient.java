@@ -58,7 +58,10 @@ public final class BackupClient implements AutoCloseable {
 
   /// @param timeout how long the node may take to create the backup
   public Received download(URI address, Duration timeout, WritableByteChannel out) {
-    HttpRequest request = NodeRequests.get(address, "/backup", options.token()).header("User-Agent", BackupLabel.CONFIRMING_AGENT).build();
+    HttpRequest request =
+        NodeRequests.get(address, "/backup", options.token())
+            .header("User-Agent", BackupLabel.CONFIRMING_AGENT)
+            .build();
     Deadline deadline = new Deadline(timeout);
     Duration idleTimeout = options.limits().silence();
     BytesSubscriber body = new BytesSubscriber(out, () -> deadline.extend(idleTimeout));

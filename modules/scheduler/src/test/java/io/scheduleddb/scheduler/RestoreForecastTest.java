@@ -1,19 +1,19 @@
 package io.scheduleddb.scheduler;
 
-import io.scheduleddb.api.schema.JobDraft;
-import io.scheduleddb.api.schema.JobValues;
-import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.api.NamespaceName;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.scheduler.restore.BackupRestorer;
 import io.scheduleddb.scheduler.restore.RestoreForecast;
 import io.scheduleddb.scheduler.restore.RestoreForecast.Group;
@@ -47,10 +47,15 @@ class RestoreForecastTest {
   void theDependentsOfRepeatedWorkAreNamed() {
     try (Simulation old = new Simulation(directory, 1)) {
       old.apply(JobSamples.once("dump", in(30)));
-      JobValues load = new JobValues().set(JobSchema.ID, "load").set(JobSchema.WEBHOOK_URL, "http://receiver.test/").set(JobSchema.AFTER, List.of("dump"));
+      JobValues load =
+          new JobValues()
+              .set(JobSchema.ID, "load")
+              .set(JobSchema.WEBHOOK_URL, "http://receiver.test/")
+              .set(JobSchema.AFTER, List.of("dump"));
       old.ask(jobs -> jobs.create(new JobDraft(load, null, null, NamespaceName.DEFAULT)));
 
-      assertEquals(group(1, "load"), RestoreForecast.of(old.store(), GAP, NOW).group(Kind.DOWNSTREAM));
+      assertEquals(
+          group(1, "load"), RestoreForecast.of(old.store(), GAP, NOW).group(Kind.DOWNSTREAM));
     }
   }
 

@@ -15,9 +15,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// Finds the jobs that the cluster of a backup may have unblocked since it was made:
-/// those that depend, directly or indirectly, on a job that may have run, and whose earliest start
-/// has passed.
+/// Finds the jobs that the cluster of a backup may have unblocked since it was made: those that
+/// depend, directly or indirectly, on a job that may have run, and whose earliest start has passed.
 final class RestoredDependents {
   private final JobStore.Reader reader;
   private final Set<Long> visited = new HashSet<>();
@@ -50,8 +49,7 @@ final class RestoredDependents {
         if (visited.add(edge.job())) {
           unread.add(edge.job());
           Job dependent = Objects.requireNonNull(reader.job(edge.job()));
-          if (!(dependent.spec().target() instanceof Target.None)
-              && mayHaveStarted(dependent)) {
+          if (!(dependent.spec().target() instanceof Target.None) && mayHaveStarted(dependent)) {
             found.add(dependent.bare());
           }
         }

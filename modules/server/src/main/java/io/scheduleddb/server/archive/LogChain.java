@@ -1,6 +1,5 @@
 package io.scheduleddb.server.archive;
 
-import java.util.Objects;
 import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.storage.BackupFormat;
@@ -9,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A verified base, and the log files that continue it without a gap. This is the only definition
@@ -75,7 +75,8 @@ final class LogChain {
       return;
     }
     if (file.after() > position.index()) {
-      String gap = "the archive has a gap: the entries %d to %d are missing before %s"
+      String gap =
+          "the archive has a gap: the entries %d to %d are missing before %s"
               .formatted(position.index() + 1, file.after(), file.path());
       throw new UnusableFileException(Objects.requireNonNullElse(defect, gap));
     }

@@ -41,7 +41,7 @@ final class ForecastReport {
     } else if (forecast.group(Kind.UNKNOWN).count() > 0) {
       text.append(
           "To list the unknown ones, run this for each namespace:\n"
- + "  scheduled-db failures list --status unknown --error ran-until -n NAMESPACE\n");
+              + "  scheduled-db failures list --status unknown --error ran-until -n NAMESPACE\n");
     }
     return text
         + "Jobs that were cancelled, deleted or changed after the backup run as backed up.\n";
@@ -57,9 +57,11 @@ final class ForecastReport {
           case FIRE_ALL -> "executions of recurring jobs with fire_all";
           case FIRE_LAST -> "executions of recurring jobs with fire_last";
           case OPEN -> "in flight, retrying or queued";
-          case DOWNSTREAM -> "also their dependent jobs, of which one-time jobs get a new webhook-id";
+          case DOWNSTREAM ->
+              "also their dependent jobs, of which one-time jobs get a new webhook-id";
           case UNKNOWN -> "executions that may have run, recorded as unknown";
-          case SKIPPED -> "executions of their dependents, skipped until a redelivery (which gives one-time jobs a new webhook-id)";
+          case SKIPPED ->
+              "executions of their dependents, skipped until a redelivery (which gives one-time jobs a new webhook-id)";
           case MISSED -> "jobs whose misfire policy records them as missed";
           case AT_MOST_ONCE -> "at_most_once, recorded as unknown";
           case DEPENDENT -> "at_most_once dependent jobs, recorded as unknown if they may have run";

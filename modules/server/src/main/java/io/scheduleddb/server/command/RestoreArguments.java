@@ -52,7 +52,8 @@ record RestoreArguments(
       throw new InvalidSettingException(OUTPUT + ": \"" + output + "\" must be the name of a file");
     }
     if (output != null && Files.exists(Path.of(output))) {
-      throw new InvalidSettingException(OUTPUT + ": \"" + output + "\" exists, but must be a new file");
+      throw new InvalidSettingException(
+          OUTPUT + ": \"" + output + "\" exists, but must be a new file");
     }
     return new RestoreArguments(
         source,

@@ -1,11 +1,12 @@
 package io.scheduleddb.server.data;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.nio.file.Files;
 import java.util.stream.Stream;
-import java.io.IOException;
+
 /// Finds the nodes on this machine by the locks on their data directories. It works only on Linux,
 /// and sees only the processes that this user may inspect.
 final class RunningNodes {

@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,17 +36,26 @@ public final class ToolSpace {
   ///
   /// @param advice what the operator can do about a lack of space
   public static ToolSpace of(Path folder, Configuration configuration, String advice) {
-    Stream<Path> nodes = Stream.concat(Stream.of(configuration.dataDirectory()), RunningNodes.directories());
-    return new ToolSpace(folder, configuration.limits().storage(), nodeBeside(folder, nodes), advice);
+    Stream<Path> nodes =
+        Stream.concat(Stream.of(configuration.dataDirectory()), RunningNodes.directories());
+    return new ToolSpace(
+        folder, configuration.limits().storage(), nodeBeside(folder, nodes), advice);
   }
 
   /// Guards a data directory that the command has locked, so that no node runs in it.
   public static ToolSpace ofLocked(Path folder) {
-    return new ToolSpace(folder, StorageLimit.DEFAULT, nodeBeside(folder, RunningNodes.directories()), "Use a DATA_DIR on a disk with more room");
+    return new ToolSpace(
+        folder,
+        StorageLimit.DEFAULT,
+        nodeBeside(folder, RunningNodes.directories()),
+        "Use a DATA_DIR on a disk with more room");
   }
 
   private static @Nullable Path nodeBeside(Path folder, Stream<Path> directories) {
-    return directories.filter(each -> shareDisk(each.resolve(DataDirectory.FILE), folder)).findFirst().orElse(null);
+    return directories
+        .filter(each -> shareDisk(each.resolve(DataDirectory.FILE), folder))
+        .findFirst()
+        .orElse(null);
   }
 
   /// Two mounts of one file system are different file stores, but have the same device.

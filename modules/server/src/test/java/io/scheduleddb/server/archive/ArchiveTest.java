@@ -1,6 +1,5 @@
 package io.scheduleddb.server.archive;
 
-import io.scheduleddb.api.log.LogPosition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -10,6 +9,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.data.ToolSpace;
 import io.scheduleddb.server.process.CommandFailedException;

@@ -50,7 +50,7 @@ class LeaderLossIT {
         }
         cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
         assertShort(Clusters.assertGuaranteesHeld(trial).gaps(), kills);
-        archiver.assertReplaysToTheDigestOf(cluster.nodes());
+        archiver.assertReplaysToTheLiveDigest();
       }
       assertLeaderChangesAreLogged(cluster, kills);
     }

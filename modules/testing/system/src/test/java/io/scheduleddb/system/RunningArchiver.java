@@ -1,6 +1,5 @@
 package io.scheduleddb.system;
 
-import static io.scheduleddb.system.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.log.FrozenState;
@@ -10,15 +9,12 @@ import io.scheduleddb.storage.BackupFormat;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.cluster.Await;
-import io.scheduleddb.testkit.cluster.NodeStatus;
-import io.scheduleddb.testkit.cluster.Operator;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
@@ -57,27 +53,34 @@ final class RunningArchiver implements AutoCloseable {
         });
   }
 
-  /// Stops archiving, and asserts that a replay gives the same digest as the live nodes.
-  void assertReplaysToTheDigestOf(List<ServerProcess> nodes) throws Exception {
-    Set<String> live = new Operator(node.api()).contentHashes(nodes, WAIT_TIMEOUT);
-    long index = NodeStatus.of(node.api()).contentIndex();
+  /// Stops archiving, and asserts that a replay gives the same digest as a copy of the live store.
+  void assertReplaysToTheLiveDigest() throws Exception {
+    Path live = archive.resolveSibling("live.db");
+    run("backup", "--output", live.toString());
+    long index = BackupFormat.verify(live).position().index();
     Await.LONG.until(
-        "the checked entry is archived", () -> read(logFiles().getLast()).last().index() >= index);
+        "the last entry of the copy is archived",
+        () -> read(logFiles().getLast()).last().index() >= index);
     process.destroy();
     assertEquals(0, process.waitFor());
     cutAfter(index);
 
     Path replayed = archive.resolveSibling("replayed.db");
-    Process restore =
-        node.spawn(log, "restore", archive.toString(), "--output", replayed.toString());
-    assertEquals(0, restore.waitFor(), Files.readString(log));
+    run("restore", archive.toString(), "--output", replayed.toString());
     assertEquals(index, BackupFormat.verify(replayed).position().index());
-    BackupFormat.unlabel(replayed);
+    assertEquals(digest(live), digest(replayed));
+  }
+
+  private void run(String... arguments) throws Exception {
+    assertEquals(0, node.spawn(log, arguments).waitFor(), Files.readString(log));
+  }
+
+  private static String digest(Path backup) {
+    BackupFormat.unlabel(backup);
     try (SqliteJobStore store =
-            SqliteJobStore.open(
-                StorageOptions.of(replayed), Assertions::fail, Telemetry.Store.NONE);
+            SqliteJobStore.open(StorageOptions.of(backup), Assertions::fail, Telemetry.Store.NONE);
         FrozenState state = store.freeze()) {
-      assertEquals(live, Set.of(state.hash()));
+      return state.hash();
     }
   }
 

@@ -29,7 +29,11 @@ class ToolSpaceIT {
       Path beside = Files.createDirectory(disk.path().resolve("tmp"));
       assertEquals(
           0, node.run(WAIT_TIMEOUT, "backup", "--output", backup.toString()), node::lastOutput);
-      assertTrue(test.api.get("/metrics").body().matches("(?s).*\\nscheduled_db_backup_age_seconds\\S* \\d\\d?\\.0\\n.*"));
+      assertTrue(
+          test.api
+              .get("/metrics")
+              .body()
+              .matches("(?s).*\\nscheduled_db_backup_age_seconds\\S* \\d\\d?\\.0\\n.*"));
       node.set("TMPDIR", beside.toString());
       assertEquals(
           0, node.pipe(WAIT_TIMEOUT, backup, report, "restore", "--check", "-"), node::lastOutput);
@@ -42,7 +46,8 @@ class ToolSpaceIT {
       assertEquals(0, node.run(WAIT_TIMEOUT, "restore", "--check", backup.toString()));
       assertTrue(node.lastOutput().contains("warning: the file is intact"), node::lastOutput);
       String side = disk.path().resolve("side").toString();
-      assertEquals(NO_SPACE, node.run(WAIT_TIMEOUT, "restore", backup.toString(), "--data-dir", side));
+      assertEquals(
+          NO_SPACE, node.run(WAIT_TIMEOUT, "restore", backup.toString(), "--data-dir", side));
       assertEquals(List.of(), List.of(beside.toFile().list()));
     }
   }
