@@ -4,11 +4,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// What the archiver's two threads share: the [LogFollower] reports breaks in the log, and the
-/// [BaseKeeper] mends each with a new base. Thread-safe.
+/// [BaseKeeper] fixes each with a new base. Thread-safe.
 final class ArchiveState {
   private @Nullable UUID cluster;
   private long breaks;
-  private long mendedBreaks;
+  private long fixedBreaks;
   private boolean isFollowing;
   private boolean hasChain;
   private long logBytes;
@@ -22,7 +22,7 @@ final class ArchiveState {
     cluster = id;
   }
 
-  /// Records that the log starts anew, so that no existing base leads to it.
+  /// Records that the log starts again, so that no existing base leads to it.
   synchronized void restart(UUID id) {
     cluster = id;
     isFollowing = true;
@@ -34,7 +34,7 @@ final class ArchiveState {
   }
 
   synchronized boolean isBroken() {
-    return mendedBreaks < breaks;
+    return fixedBreaks < breaks;
   }
 
   synchronized void chainLost() {
@@ -46,7 +46,7 @@ final class ArchiveState {
   synchronized void baseTaken(UUID id, long knownBreaks) {
     if (!isFollowing || id.equals(cluster)) {
       cluster = id;
-      mendedBreaks = knownBreaks;
+      fixedBreaks = knownBreaks;
     }
   }
 

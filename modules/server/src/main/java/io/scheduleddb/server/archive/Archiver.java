@@ -47,7 +47,7 @@ public final class Archiver {
     keeper = new BaseKeeper(options, source, state, clock);
   }
 
-  /// Archives until the process is told to stop.
+  /// Archives until the process gets a signal.
   public static void run(ArchiveOptions options, ArchiveSource source) throws IOException {
     Path folder = options.folder();
     try (FileChannel lock =

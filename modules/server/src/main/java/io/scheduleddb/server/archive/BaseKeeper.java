@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Takes base backups, verifies the newest chain, and deletes what has expired.
+/// Takes base backups, verifies the newest chain, and deletes expired files.
 final class BaseKeeper {
   private static final Duration MAX_BASE_AGE = Duration.ofDays(1);
   private static final Duration VERIFY_PERIOD = Duration.ofHours(1);
@@ -41,7 +41,7 @@ final class BaseKeeper {
     this.clock = clock;
   }
 
-  /// Does whatever is due.
+  /// Runs the tasks that are due.
   void maintain() throws IOException {
     if (!clock.instant().isBefore(nextVerification)) {
       verifyAndPrune();

@@ -111,7 +111,7 @@ final class LogFollower {
     writeIfDue();
   }
 
-  /// Writes what has been fetched.
+  /// Writes the fetched entries.
   void flush() throws IOException {
     isWriteDue |=
         pending != null && (!pending.entries().isEmpty() || pending.time().isAfter(written));
