@@ -100,7 +100,7 @@ class RestoreSoak {
       awaitUpload(pod);
       for (int kill = 1; kill <= KILLS; kill++) {
         pod.kill();
-        if (kill == KILLS / 2) {
+        if (kill == (KILLS + 1) / 2) {
           // A rescheduled pod loses its spool.
           Files.move(folder.resolve("work"), folder.resolve("lost-work"));
         }
@@ -115,11 +115,15 @@ class RestoreSoak {
       Instant wake = startSleeping(leader.api());
       Await.pause(LAST_PHASE);
       pod.kill();
+      // Waiting for one node's exit would let the others acknowledge more writes.
       for (ServerProcess node : cluster.nodes()) {
-        node.kill();
+        ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroyForcibly);
       }
       Instant at = Instant.now();
-      cluster.nodes().forEach(ServerProcess::wipe);
+      for (ServerProcess node : cluster.nodes()) {
+        node.kill();
+        node.wipe();
+      }
       return new Loss(at, load.acknowledged(), callsSince(Instant.EPOCH), wake);
     }
   }
