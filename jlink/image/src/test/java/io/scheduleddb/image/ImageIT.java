@@ -116,7 +116,7 @@ class ImageIT {
   }
 
   @Test
-  void theBillOfMaterialsHasTheShadedLibrariesAndTheRuntime() throws IOException {
+  void theBillOfMaterialsHasTheShadedLibrariesAndTheRuntime() throws Exception {
     String bill = Files.readString(IMAGE.resolveSibling("scheduled-db.cdx.json"));
     for (String name :
         List.of("grpc-netty", "protobuf-java", "guava", "gson", "jctools-core", "sqlite")) {
