@@ -3,7 +3,7 @@
 # The container image to build, push and deploy, as registry/name. TAG is appended unless IMAGE has a tag or digest.
 IMAGE ?= scheduled-db
 TAG ?= $(shell scripts/container version)
-REFERENCE = $(if $(findstring :,$(notdir $(IMAGE))),$(IMAGE),$(IMAGE):$(TAG))
+REFERENCE = $(if $(findstring :,$(notdir $(IMAGE))),$(CHECK_TAG)$(IMAGE),$(IMAGE):$(TAG))
 # The overlay in k8s/overlays, and the Kubernetes namespace to deploy it to, by default the overlay's.
 OVERLAY ?= production
 NAMESPACE ?=
@@ -20,7 +20,22 @@ is_set = $(filter-out file,$(origin $1))
 OVERLAY_IMAGE = $(or $(word 3,$(INSTALLATION)),scheduled-db)
 NEEDS_TAG = $(or $(call is_set,TAG),$(filter scheduled-db scheduled-db:%latest,$(OVERLAY_IMAGE)))
 RETAGGED = $(shell echo $(OVERLAY_IMAGE) | sed 's/@.*//; s/:[^/]*$$//'):$(TAG)
-DEPLOYMENT = $(strip $(OVERLAY) $(NAMESPACE) $(if $(call is_set,IMAGE),$(REFERENCE),$(if $(NEEDS_TAG),$(RETAGGED))))
+REQUESTED = $(if $(call is_set,IMAGE),$(REFERENCE),$(if $(NEEDS_TAG),$(RETAGGED)))
+DEPLOYMENT = $(strip $(OVERLAY) $(NAMESPACE) $(REQUESTED))
+export DEPLOY_TAG_ONLY := $(if $(call is_set,IMAGE),,yes)
+
+# TAG must agree with a tag in IMAGE. An IMAGE on the command line overrides a TAG from the environment.
+TAG_APPLIES = $(and $(call is_set,TAG),$(TAG),$(filter command $(origin IMAGE),$(origin TAG)))
+CHECK_TAG = $(if $(TAG_APPLIES),$(if $(findstring :$(TAG)@,$(IMAGE)@),,$(error \
+  TAG is $(TAG), but IMAGE is $(IMAGE), which has another tag or a digest. Omit one of them)))
+
+# A run that builds or pushes an image must deploy that image.
+ifneq ($(and $(filter docker-build docker-push,$(MAKECMDGOALS)),$(filter k8s-deploy,$(MAKECMDGOALS))),)
+  DEPLOYED := $(or $(REQUESTED),$(OVERLAY_IMAGE))
+  ifneq ($(REFERENCE),$(DEPLOYED))
+    $(error This would build or push $(REFERENCE), but deploy $(DEPLOYED). Set IMAGE to the one that you mean)
+  endif
+endif
 
 .DEFAULT_GOAL := help
 .PHONY: help build test test-all test-quick check run cluster docker-build docker-test docker-push k8s-deploy k8s-status logs delete

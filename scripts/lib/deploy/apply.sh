@@ -3,20 +3,25 @@
 
 apply_overlay() {
   require_namespace
+  for set in $sets; do check_owner; done
   keep_replicas
   for set in $sets; do check_installation; done
   for set in $sets; do generate_secrets; done
   for set in $autoscaled_sets; do release_replicas; done
   echo "Deploying $image to the namespace $namespace."
   kubectl apply --filename "$manifests"
+  for set in $sets; do
+    resume
+    record_protections
+  done
   while read -r set _; do await_rollout </dev/null; done <"$folder/replicas"
-  for set in $sets; do record_protections; done
 }
 
 # Leaves out the volumes, their claims, and the namespace, whose deletion would include the claims.
 delete_overlay() {
   for set in $sets; do
     [ -n "$requested_namespace" ] || check_namespace
+    check_owner
     record_protections
   done
   cat >>"$folder/kustomization.yaml" <<'EOF'
@@ -26,6 +31,12 @@ patches:
 EOF
   render
   kubectl delete --ignore-not-found --filename "$manifests"
+}
+
+check_owner() {
+  release=$(installed '.metadata.annotations.meta\.helm\.sh/release-name')
+  [ -z "$release" ] ||
+    fail "$set in $namespace belongs to the Helm release $release, so nothing was changed. Use helm upgrade or helm uninstall"
 }
 
 # Reports a missing namespace once instead of once per object. Skips the check if the user can't read namespaces.
@@ -53,6 +64,10 @@ keep_replicas() {
       continue
     fi
     [ -n "$running" ] || running=$(count_orphans)
+    [ "$running" -gt 0 ] || running=$(stopped_replicas)
+    if [ "$running" -eq 0 ] && [ "$wanted" -gt 0 ] && claims 2>/dev/null | grep -qx "data-$set-$wanted"; then
+      echo "$set starts with $wanted replicas, but has more volumes. If it had more nodes when it stopped, scale it up."
+    fi
     if [ "$running" -gt "$wanted" ]; then
       echo "Keeping the $running replicas of $set."
       counts="$counts{name: $set, count: $running},"
@@ -99,15 +114,17 @@ namespaces_of_set() {
 }
 
 # An installation whose image was an argument must not return to the overlay's because that argument was forgotten.
-# Releases up to 1.3 set no annotation, so another repository counts too.
+# Releases up to 1.3 set no annotation, so another repository counts too. The Makefile sets DEPLOY_TAG_ONLY if it took the
+# image's repository from the overlay.
 check_image() {
-  [ -z "$requested_image" ] || return 0
+  [ -z "$requested_image" ] || [ -n "${DEPLOY_TAG_ONLY:-}" ] || return 0
   field='.spec.template.spec.containers[?(@.name=="scheduled-db")].image'
   current=$(installed "$field")
   wanted=$(query "$folder/set.yaml" "jsonpath={$field}")
   [ "${current:-$wanted}" != "$wanted" ] || return 0
-  image_source=$(installed .metadata.annotations.scheduled-db/image-source)
+  image_source=
+  [ -n "$requested_image" ] || image_source=$(installed .metadata.annotations.scheduled-db/image-source)
   if [ -n "$image_source" ] || [ "$(echo "$current" | repositories)" != "$(echo "$wanted" | repositories)" ]; then
-    fail "$set runs $current, but $overlay names $wanted. Give the IMAGE that you mean"
+    fail "$set runs $current, but $overlay would deploy $wanted. Give the IMAGE that you mean"
   fi
 }

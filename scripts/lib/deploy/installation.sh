@@ -1,6 +1,8 @@
 # Sourced by scripts/deploy: reads and changes the installed StatefulSet $set in $namespace.
 # shellcheck shell=sh disable=SC2154 # scripts/deploy sets the variables
 
+STOPPED_REPLICAS=scheduled-db/stopped-replicas
+
 kube() {
   kubectl --namespace "$namespace" "$@"
 }
@@ -40,4 +42,39 @@ release_replicas() {
   if previous=$(kube apply view-last-applied statefulset "$set" 2>/dev/null); then
     printf '%s\n' "$previous" | sed '/^  replicas:/d' | kube apply set-last-applied --filename - >/dev/null
   fi
+}
+
+# Scales to zero, and records the number of replicas, which Kubernetes doesn't keep.
+stop() {
+  running=$(installed .spec.replicas)
+  [ -n "$running" ] || fail "the namespace $namespace has no StatefulSet $set"
+  if [ "$running" -gt 0 ]; then
+    kube patch statefulset "$set" --patch "{\"metadata\":{\"annotations\":{\"$STOPPED_REPLICAS\":\"$running\"}}}" >/dev/null
+    kube scale statefulset "$set" --current-replicas "$running" --replicas 0
+  fi
+  await_stopped
+  count=$(stopped_replicas)
+  [ "$count" -eq 0 ] ||
+    echo "To start the nodes, deploy the overlay, or run: kubectl --namespace $namespace scale statefulset $set --replicas $count"
+}
+
+await_stopped() {
+  pods=$(kube get pod --output name)
+  for pod in $(echo "$pods" | grep -x "pod/$set-[0-9]*"); do
+    kube wait "$pod" --for delete --timeout 10m >/dev/null || fail "$pod hasn't stopped; check its machine"
+  done
+}
+
+stopped_replicas() {
+  count=$(installed ".metadata.annotations.$STOPPED_REPLICAS") || return
+  echo "${count:-0}"
+}
+
+# Ends a stop. The apply has already started the nodes, unless the overlay has no number of replicas.
+resume() {
+  count=$(stopped_replicas)
+  [ "$count" -gt 0 ] || return 0
+  running=$(installed .spec.replicas)
+  [ "$running" -gt 0 ] || kube scale statefulset "$set" --replicas "$count"
+  kube annotate statefulset "$set" "$STOPPED_REPLICAS-" >/dev/null
 }

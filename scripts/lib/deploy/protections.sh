@@ -14,6 +14,14 @@ check_protections() {
   done
   [ -z "$refused" ] || fail "$overlay would remove these security settings from $set in $namespace: $removed
 Nothing was changed. Deploy the overlay that has them or, to remove them, set DEPLOY_ALLOW_REMOVING=$removed"
+  running=$(installed .spec.replicas)
+  [ "${running:-0}" -le 1 ] || [ "$(node_tls "$current")" = "$(node_tls "$wanted")" ] ||
+    fail "$overlay turns node TLS $(node_tls "$wanted"), but nodes with and without it can't communicate. First run: scripts/deploy stop $set $namespace"
+}
+
+# Prints whether the protections $1 include TLS between the nodes.
+node_tls() {
+  case " $1 " in *' TLS_CA_FILE '*) echo on ;; *) echo off ;; esac
 }
 
 # Reads the StatefulSet or, if it was deleted, what remains of it.
@@ -25,15 +33,19 @@ installed_protections() {
       return
     fi
   done
-  kube get pvc "data-$set-0" --ignore-not-found --output 'jsonpath={.metadata.annotations.scheduled-db/protections}' ||
-    echo "deploy: the security settings of an earlier installation of $set couldn't be checked" >&2
+  # The record counts unless the volumes are known to be gone.
+  if names=$(claims 2>/dev/null) && [ -z "$names" ]; then return; fi
+  kube get configmap "$set-protections" --ignore-not-found --output 'jsonpath={.data.settings}'
 }
 
-# Stores the protections on the first claim, because the data outlives the StatefulSet. A user who may deploy doesn't
-# need the permission to change claims.
+# Stores the protections outside the overlay, because the data outlives the StatefulSet. The chart uses the same record.
 record_protections() {
   current=$(installed_protections)
-  kube annotate pvc "data-$set-0" --overwrite "scheduled-db/protections=$current" >/dev/null 2>&1 || true
+  if kube get configmap "$set-protections" >/dev/null 2>&1; then
+    kube patch configmap "$set-protections" --patch "{\"data\":{\"settings\":\"$current\"}}" >/dev/null
+  elif [ -n "$current" ]; then
+    kube create configmap "$set-protections" "--from-literal=settings=$current" >/dev/null
+  fi
 }
 
 live() {

@@ -112,6 +112,7 @@ verify_backup() {
   print_report
   # The margin is for the write-ahead log.
   needed=$(($(run_in "$trial" 'du -sm /data /restore | sort -n | tail -n 1 | cut -f 1') * 9 / 8 + 16))
+  [ "$replicas" -gt 0 ] || replicas=$(stopped_replicas)
   [ "$replicas" -gt 0 ] || replicas=$(run_in "$trial" 'echo "$BOOTSTRAP_EXPECT"')
   for ordinal in $(seq 0 $((replicas - 1))); do
     require_room "$set-$ordinal" || echo "$set-$ordinal isn't running, so the size of its volume isn't verified yet."
@@ -141,9 +142,7 @@ stop_nodes() {
   record_progress "$replicas" "$stopped"
   kube scale statefulset "$set" --replicas 0
   kube delete pod --selector "scheduled-db/volume=$set" >/dev/null
-  for pod in $(kube get pod --output name | grep -x "pod/$set-[0-9]*"); do
-    kube wait "$pod" --for delete --timeout 10m >/dev/null || fail "$pod hasn't stopped; check its machine"
-  done
+  await_stopped
   [ -n "$stopped" ] || stopped=$(cluster_time)
   record_progress "$replicas" "$stopped"
   [ "$(nodes_with_volumes | grep -cvFx "$nodes")" -eq 0 ] || fail "a node was added after the confirmation"
@@ -184,7 +183,7 @@ start_nodes() {
     >/dev/null || fail "$set-0 isn't ready; check its log"
   kube delete pod --selector "scheduled-db/volume=$set" >/dev/null
   # This change also makes Kubernetes create the other pods without a backoff.
-  kube annotate statefulset "$set" "$PROGRESS-" >/dev/null
+  kube annotate statefulset "$set" "$PROGRESS-" "$STOPPED_REPLICAS-" >/dev/null
   outcome="the data is restored, deliveries are paused, and the other nodes are still joining"
   await_rollout
 }

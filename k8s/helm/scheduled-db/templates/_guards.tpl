@@ -1,5 +1,10 @@
 {{/* Checks that fail before Helm changes any object. Without cluster access, `lookup` finds nothing. */}}
 
+{{/* Prints "true", or nothing. With cluster access, even an empty list has fields. */}}
+{{- define "scheduled-db.hasClusterAccess" -}}
+{{- if lookup "apps/v1" "StatefulSet" .Release.Namespace "" }}true{{ end -}}
+{{- end }}
+
 {{/* Rejects two aliases with the same name or selector. .Release is the only map that subcharts share. */}}
 {{- define "scheduled-db.checkAliases" -}}
 {{- $identity := set (include "scheduled-db.environment" . | fromYaml) "fullnameOverride" (include "scheduled-db.name" .) -}}
@@ -10,6 +15,28 @@
 {{- fail (printf "%s and %s both use %q; give each its own %s" (dir $owner) (dir $.Template.BasePath) (get $identity $field) $field) -}}
 {{- end -}}
 {{- $_ := set $.Release $key $owner -}}
+{{- end -}}
+{{- end }}
+
+{{/* Prints "true" if an object belongs to this release. The argument is a list of the root context and the object. */}}
+{{- define "scheduled-db.owns" -}}
+{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" (last .)) (first .).Release.Name }}true{{ end -}}
+{{- end }}
+
+{{/* Prints the chart's path within its parent chart, or nothing. It distinguishes the clusters of one release. */}}
+{{- define "scheduled-db.subchart" -}}
+{{- dir .Template.BasePath | splitList "/charts/" | rest | join "/" -}}
+{{- end }}
+
+{{/* Rejects another name, with which Helm would replace the cluster with an empty one. */}}
+{{- define "scheduled-db.checkName" -}}
+{{- $name := include "scheduled-db.name" . -}}
+{{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items -}}
+{{- $isCluster := and (include "scheduled-db.owns" (list $ .)) (eq (dig "metadata" "labels" "app" "" .) "scheduled-db") -}}
+{{- $subchart := dig "metadata" "annotations" "scheduled-db/subchart" "" . -}}
+{{- if and $.Release.IsUpgrade $isCluster (eq $subchart (include "scheduled-db.subchart" $)) (ne .metadata.name $name) -}}
+{{- fail (printf "these values would replace the StatefulSet %s with an empty cluster named %s; keep the installation's values, or set fullnameOverride=%[1]s" .metadata.name $name) -}}
+{{- end -}}
 {{- end -}}
 {{- end }}
 

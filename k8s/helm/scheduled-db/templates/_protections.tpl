@@ -23,27 +23,61 @@ follow the same rules in scripts/lib/deploy/protections.sh.
 {{- if and .Release.IsUpgrade (not $pod) }}{{ $pod = lookup "v1" "Pod" .Release.Namespace (print $name "-0") }}{{ end -}}
 {{- $variables := list -}}
 {{- range dig "spec" "containers" list $pod }}{{ if eq .name "scheduled-db" }}{{ $variables = .env }}{{ end }}{{ end -}}
-{{- /* After `helm uninstall`, the generated Secret shows that the remaining volumes had keys. */ -}}
-{{- if not $pod -}}
-{{- if dig "metadata" "annotations" "helm.sh/hook" "" (lookup "v1" "Secret" .Release.Namespace (print $name "-secrets")) -}}
-{{- if lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $name) -}}
-{{- $variables = list (dict "name" "ADMIN_KEY_FILE" "value" "reference") (dict "name" "CLUSTER_TOKEN" "value" "reference") -}}
-{{- end -}}
-{{- end -}}
-{{- end -}}
+{{- if $pod -}}
 {{- include "scheduled-db.protections" (list (lookup "v1" "ConfigMap" .Release.Namespace (print $name "-config")).data $variables) -}}
+{{- else -}}
+{{- $recorded := dig "data" "settings" "" (lookup "v1" "ConfigMap" .Release.Namespace (print $name "-protections")) -}}
+{{- $found := list -}}
+{{- if $recorded -}}
+{{- range (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "").items -}}
+{{- if regexMatch (printf "^data-%s-[0-9]+$" $name) .metadata.name }}{{ $found = splitList " " $recorded }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- toJson $found -}}
+{{- end -}}
+{{- end }}
+
+{{- define "scheduled-db.wantedProtections" -}}
+{{- $variables := concat (include "scheduled-db.nodeVariables" . | fromYamlArray) (.Values.env | default list) -}}
+{{- include "scheduled-db.protections" (list (include "scheduled-db.settings" . | fromJson) $variables) -}}
+{{- end }}
+
+{{/* Prints the values for the network policy and the backups that an upgrade would turn off, separated by spaces. */}}
+{{- define "scheduled-db.removedValues" -}}
+{{- if .Release.IsUpgrade -}}
+{{- $name := include "scheduled-db.name" . -}}
+{{- $policy := lookup "networking.k8s.io/v1" "NetworkPolicy" .Release.Namespace (print $name "-netpol") -}}
+{{- if and (include "scheduled-db.owns" (list . $policy)) (not .Values.networkPolicy) }} networkPolicy{{ end -}}
+{{- $deployment := lookup "apps/v1" "Deployment" .Release.Namespace (print $name "-backup") -}}
+{{- if include "scheduled-db.owns" (list . $deployment) -}}
+{{- if not .Values.backups.enabled }} backups.enabled{{ else -}}
+{{- $container := first $deployment.spec.template.spec.containers -}}
+{{- if and $container.envFrom (not .Values.backups.secretName) }} backups.secretName{{ end -}}
+{{- range $container.env -}}
+{{- if and (eq .name "BACKUP_ARCHIVE_DAYS") (not $.Values.backups.archiveDays) }} backups.archiveDays{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
 {{- end }}
 
 {{- define "scheduled-db.checkProtections" -}}
-{{- $variables := concat (include "scheduled-db.nodeVariables" . | fromYamlArray) (.Values.env | default list) -}}
-{{- $wanted := include "scheduled-db.protections" (list (include "scheduled-db.settings" . | fromJson) $variables) | fromJsonArray -}}
+{{- $installed := include "scheduled-db.installedProtections" . | fromJsonArray -}}
+{{- $wanted := include "scheduled-db.wantedProtections" . | fromJsonArray -}}
 {{- $removed := list -}}
-{{- range include "scheduled-db.installedProtections" . | fromJsonArray -}}
-{{- if not (has . $wanted) }}{{ $removed = append $removed . }}{{ end -}}
-{{- end -}}
+{{- range $installed }}{{ if not (has . $wanted) }}{{ $removed = append $removed . }}{{ end }}{{ end -}}
+{{- $removed = concat $removed (include "scheduled-db.removedValues" . | splitList " " | compact) -}}
 {{- range $removed -}}
 {{- if not (has . ($.Values.allowRemoving | default list)) -}}
-{{- fail (printf "these values would remove the security settings %s. Keep the installation's values, as --reset-then-reuse-values does or, to remove the settings, add --set 'allowRemoving={%[1]s}'" (join "," $removed)) -}}
+{{- $advice := ternary "Keep the installation's values, as --reset-then-reuse-values does" "Its volumes still exist, so use the earlier installation's values" $.Release.IsUpgrade -}}
+{{- fail (printf "these values would remove %s from %s. %s or, to remove the settings, add --set 'allowRemoving={%[1]s}'" (join "," $removed) (include "scheduled-db.name" $) $advice) -}}
+{{- end -}}
+{{- end -}}
+
+{{- if and (ne (has "TLS_CA_FILE" $installed) (has "TLS_CA_FILE" $wanted)) (not .Values.maintenance) -}}
+{{- $name := include "scheduled-db.name" . -}}
+{{- if gt (dig "spec" "replicas" 0 (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) | int) 1 -}}
+{{- fail (printf "these values turn node TLS on or off, but nodes with and without it can't communicate. Scale %s to zero first; see \"Stopping all nodes\" in k8s/operating.md" $name) -}}
 {{- end -}}
 {{- end -}}
 {{- end }}

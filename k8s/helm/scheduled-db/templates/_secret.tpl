@@ -26,8 +26,7 @@ A node's minimum length also excludes your-secret-key, the placeholder in publis
 
 {{/* Rejects a new token that the running nodes wouldn't accept, or that the next rendering would replace. */}}
 {{- define "scheduled-db.checkNewSecret" -}}
-{{- /* With cluster access, even an empty list has fields. */ -}}
-{{- if not (lookup "apps/v1" "StatefulSet" .Release.Namespace "") -}}
+{{- if not (include "scheduled-db.hasClusterAccess" .) -}}
 {{- fail "apiKeys is true, so secretName must name a Secret with ADMIN_KEY and CLUSTER_TOKEN. The chart generates one only with cluster access, which Argo CD lacks; for a preview, add --dry-run=server" -}}
 {{- end -}}
 {{- $name := include "scheduled-db.name" . -}}

@@ -3,6 +3,7 @@
 {{- $account := include "scheduled-db.nodeAccount" . | fromJson }}
 {{- $files := include "scheduled-db.files" . | fromJson }}
 {{- include "scheduled-db.checkAliases" . }}
+{{- include "scheduled-db.checkName" . }}
 {{- include "scheduled-db.checkProtections" . }}
 {{- include "scheduled-db.checkOrphans" . }}
 {{- include "scheduled-db.checkUpgrade" . }}
@@ -11,6 +12,9 @@ kind: StatefulSet
 {{ include "scheduled-db.metadata" (list . "") }}
   annotations:
     scheduled-db/autoscaled: {{ quote .Values.autoscaling.enabled }}
+    {{- with and (include "scheduled-db.hasClusterAccess" .) (include "scheduled-db.subchart" .) }}
+    scheduled-db/subchart: {{ quote . }}
+    {{- end }}
 spec:
   serviceName: {{ $name }}
   {{- if not .Values.autoscaling.enabled }}

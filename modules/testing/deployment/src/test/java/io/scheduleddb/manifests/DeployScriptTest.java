@@ -82,6 +82,7 @@ class DeployScriptTest {
     "k8s-deploy, apply team",
     "k8s-deploy TAG=2, apply team registry:5000/jobs:2",
     "k8s-deploy NAMESPACE=other IMAGE=db:3, apply team other db:3",
+    "docker-build k8s-deploy IMAGE=db:3 TAG=3, apply team db:3",
     "k8s-status, '--namespace team --selector app=scheduled-db,environment=team'",
   })
   void makeOverridesTheOverlayOnlyWithVariablesThatAreSet(String arguments, String expected) {
@@ -89,6 +90,19 @@ class DeployScriptTest {
     Assumptions.assumeTrue(missing == null, missing);
     String command = run("make --silent --dry-run OVERLAY=team " + arguments);
     assertTrue(command.strip().endsWith(expected), command);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "k8s-deploy IMAGE=db:1 TAG=2, which has another tag",
+    "docker-build k8s-deploy TAG=2, but deploy registry:5000/jobs:2",
+  })
+  void makeRejectsConflictingImages(String arguments, String expected) {
+    String missing = ExternalProgram.missing(ExternalProgram.MAKE);
+    Assumptions.assumeTrue(missing == null, missing);
+    var failure =
+        assertThrows(IllegalStateException.class, () -> run("make -n OVERLAY=team " + arguments));
+    assertTrue(failure.getMessage().contains(expected), failure.getMessage());
   }
 
   private static List<String> texts(Rendering rendering, String path) {
