@@ -125,6 +125,9 @@ fetch() {
   names=$(list)
   name=$1
   if [ "$name" = latest ]; then name=$(echo "$names" | tail -n 1); fi
+  if [ -z "$names" ] && [ "$BACKUP_ARCHIVE_DAYS" -gt 0 ]; then
+    fail "$folder has an archive instead of backup files. Make a file with \"backups.sh now\", or run: scripts/deploy restore $STATEFULSET $POD_NAMESPACE archive"
+  fi
   if [ -z "$name" ] || ! echo "$names" | grep -Fqx -- "$name"; then fail "$folder has no backup \"$1\""; fi
   rclone cat "$folder/$name"
 }

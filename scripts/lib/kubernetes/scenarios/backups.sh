@@ -84,9 +84,9 @@ export SURVIVOR="$SET-1"
 kubectl delete pvc "data-$SET-0" "data-$SET-2" --wait=false
 kubectl delete pod "$SET-0" "$SET-2"
 add_components "$OVERLAY" maintenance
-documented backups.md '--replicas=0'
+documented backups.md 'deploy stop'
 documented backups.md 'scheduled-db recover'
 remove_component "$OVERLAY" maintenance
-documented backups.md '--replicas=0'
+documented backups.md 'deploy stop'
 await_members 3
 expect_nothing_lost

@@ -40,7 +40,7 @@ expect "the status of the metrics" "$(ingress_status /metrics --oauth2-bearer "$
 await 120 "Prometheus to scrape all nodes" prints 3 prometheus "sum(up{job=\"$SET\"})"
 await 90 "the first scheduled backup" prints 1 prometheus 'scheduled_db_backup_last_success_timestamp_seconds > bool 0'
 documented backups.md 'backups.sh now'
-scripts/deploy restore "$SET" "$NAMESPACE" backup-20260101.db --check
+scripts/deploy restore "$SET" "$NAMESPACE" fetched-*.db --check
 
 kubectl rollout restart "statefulset/$SET"
 await_rollout

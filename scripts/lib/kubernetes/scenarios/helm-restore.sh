@@ -26,16 +26,18 @@ expect_signed_call kept
 pods=$(node_uids)
 start_load
 documented backups.md 'backup --output -'
+BACKUP=$(echo backup-*.db)
+export BACKUP
 restore archive --check
 documented backups.md 'backups.sh now'
 in_pod jobs create lost --in 24h
 check_load
 
-expect_failure 'the answer is ""' restore backup-20260101.db
-head -c 8192 backup-20260101.db >truncated.db
+expect_failure 'the answer is ""' restore "$BACKUP"
+head -c 8192 "$BACKUP" >truncated.db
 expect_failure 'exit code 65' restore truncated.db
 set_data "configmap/$SET-config" SLOT_GAP 5s
-expect_failure SLOT_GAP restore backup-20260101.db
+expect_failure SLOT_GAP restore "$BACKUP"
 set_data "configmap/$SET-config" SLOT_GAP 10s
 expect "the list of pods after the rejected restores" "$(node_uids)" "$pods"
 expect_nothing_lost
@@ -44,11 +46,11 @@ expect_nothing_lost
 kubectl scale statefulset "$SET" --replicas 0
 key=$(field secret/scheduled-db-files '.data.secrets\.key')
 set_data secret/scheduled-db-files secrets.key "$(openssl rand -hex 32 | base64 -w 0)"
-expect_failure SECRETS_KEY_FILE restore backup-20260101.db
+expect_failure SECRETS_KEY_FILE restore "$BACKUP"
 set_data secret/scheduled-db-files secrets.key "$key"
 kubectl delete pvc "data-$SET-0"
 confirm_next
-documented backups.md '.db --ran-until now'
+documented backups.md 'BACKUP" --ran-until now'
 expect_restored 3
 fill_volumes
 documented backups.md 'deliveries resume'
@@ -59,7 +61,7 @@ export SURVIVOR="$SET-1"
 kubectl delete pvc "data-$SET-0" "data-$SET-2" --wait=false
 kubectl delete pod "$SET-0" "$SET-2"
 documented helm.md 'maintenance=true'
-documented helm.md 'scheduled-db recover'
+documented backups.md 'scheduled-db recover'
 documented helm.md 'maintenance=false'
 await_members 3
 expect "the status of the job from before the loss" "$(status_of /jobs/restored)" 200

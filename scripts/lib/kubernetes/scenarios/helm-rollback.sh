@@ -37,6 +37,8 @@ expect_no_restarts
 members=$(peer_ids)
 in_pod jobs create kept --in 24h
 documented backups.md 'backup --output -'
+BACKUP=$(echo backup-*.db)
+export BACKUP
 documented helm.md '--set image.tag='
 in_pod jobs create lost --in 24h
 check_load

@@ -48,6 +48,12 @@ class ArchiveScriptTest {
   }
 
   @Test
+  void fetchingAFileExplainsHowToUseTheArchive() {
+    var failure = assertThrows(IllegalStateException.class, () -> pod.run("fetch latest"));
+    assertTrue(failure.getMessage().contains("scripts/deploy restore"), failure.getMessage());
+  }
+
+  @Test
   void logFilesAfterAGapCountOnlyOnceTheirBaseIsStored() throws IOException {
     create(pod.spool(), BASE_1, LOST + "/.partial.db");
     pod.run("upload db");
