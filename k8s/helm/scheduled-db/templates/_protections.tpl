@@ -66,7 +66,6 @@ follow the same rules in scripts/lib/deploy/protections.sh.
 {{- $wanted := include "scheduled-db.wantedProtections" . | fromJsonArray -}}
 {{- $removed := list -}}
 {{- range $installed }}{{ if not (has . $wanted) }}{{ $removed = append $removed . }}{{ end }}{{ end -}}
-{{- $removed = concat $removed (include "scheduled-db.removedValues" . | splitList " " | compact) -}}
 {{- range $removed -}}
 {{- if not (has . ($.Values.allowRemoving | default list)) -}}
 {{- $advice := ternary "Keep the installation's values, as --reset-then-reuse-values does" "Its volumes still exist, so use the earlier installation's values" $.Release.IsUpgrade -}}
