@@ -69,7 +69,7 @@ apiKeys: false
 # The name of a Secret with tls.crt, tls.key and ca.crt. Enables TLS for clients and between nodes.
 certificatesSecretName: ""
 
-# What an upgrade may remove, such as [TLS_CLIENT_AUTH, networkPolicy, backups.enabled]. Empty it again afterward.
+# The security settings that an upgrade may remove, such as [TLS_CLIENT_AUTH]. Empty it again afterward.
 allowRemoving: []
 
 # Admits only the nodes, Prometheus, and pods or namespaces with the label scheduled-db-client.
