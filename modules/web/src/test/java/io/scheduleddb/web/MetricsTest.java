@@ -165,6 +165,8 @@ final class MetricsTest {
     served.keySet().removeIf(name -> name.contains("http_request") || name.startsWith(SILENCE));
     first.keySet().removeIf(name -> name.contains("http_request"));
     assertEquals(served.keySet(), first.keySet());
+    // An age of 0 would report a fresh backup whenever a node starts.
+    assertTrue(first.remove("scheduled_db_backup_age_seconds") > 1e9);
     first.forEach((series, value) -> {
       boolean ours = series.startsWith("scheduled_db_") && !series.contains("_info{");
       assertTrue(!ours || value == 0, series + " is " + value);
