@@ -40,8 +40,10 @@ final class ForecastReport {
           "To record what the old cluster may have run as unknown instead, add --ran-until TIME.\n");
     } else if (forecast.group(Kind.UNKNOWN).count() > 0) {
       text.append(
-          "To list the unknown ones, run this for each namespace:\n"
-              + "  scheduled-db failures list --status unknown --error ran-until -n NAMESPACE\n");
+          """
+          To list the unknown ones, run this for each namespace:
+            scheduled-db failures list --status unknown --error ran-until -n NAMESPACE
+          """);
     }
     return text
         + "Jobs that were cancelled, deleted or changed after the backup run as backed up.\n";
