@@ -134,6 +134,17 @@ confirm_restore() {
   [ "$answer" = "$set" ] || fail "the answer is \"$answer\", but must be \"$set\""
 }
 
+# Takes further selectors. kubectl's own wait can hang if the StatefulSet reuses a pod's name at once.
+delete_volume_pods() {
+  kube delete pod --selector "scheduled-db/volume=$set" "$@" --wait=false >/dev/null
+  for _ in $(seq 600); do
+    remaining=$(kube get pod --selector "scheduled-db/volume=$set" "$@" --output name)
+    [ -n "$remaining" ] || return 0
+    sleep 1
+  done
+  fail "$remaining hasn't stopped; check its machine"
+}
+
 record_progress() {
   kube annotate statefulset "$set" --overwrite "$PROGRESS=$*" >/dev/null
 }
@@ -141,7 +152,7 @@ record_progress() {
 stop_nodes() {
   record_progress "$replicas" "$stopped"
   kube scale statefulset "$set" --replicas 0
-  kube delete pod --selector "scheduled-db/volume=$set" >/dev/null
+  delete_volume_pods
   await_stopped
   [ -n "$stopped" ] || stopped=$(cluster_time)
   record_progress "$replicas" "$stopped"
@@ -176,12 +187,12 @@ start_nodes() {
     [ "$ordinal" -eq 0 ] || [ -n "$(kube get pod "$set-$ordinal" --ignore-not-found --output name)" ] ||
       create_pod "$set-$ordinal" volume '"emptyDir": {}'
   done
-  kube delete pod --selector "scheduled-db/volume=$set" --field-selector "metadata.name=$set-0" >/dev/null
+  delete_volume_pods --field-selector "metadata.name=$set-0"
   kube scale statefulset "$set" --replicas "$replicas"
   # kubectl wait takes a negative timeout for "no limit".
   kube wait "statefulset/$set" --for 'jsonpath={.status.readyReplicas}' --timeout "$(echo "$timeout" | sed 's/^0$/-1s/')" \
     >/dev/null || fail "$set-0 isn't ready; check its log"
-  kube delete pod --selector "scheduled-db/volume=$set" >/dev/null
+  delete_volume_pods
   # This change also makes Kubernetes create the other pods without a backoff.
   kube annotate statefulset "$set" "$PROGRESS-" "$STOPPED_REPLICAS-" >/dev/null
   outcome="the data is restored, deliveries are paused, and the other nodes are still joining"
