@@ -57,10 +57,12 @@ class MembersIT {
     Await.within(WAIT_TIMEOUT)
         .until(
             "there are " + count + " voters",
-            () ->
-                NodeStatus.of(cluster.node(1).api()) instanceof NodeStatus status
-                    && status.members().stream().filter(it -> !it.role().equals("listener")).count()
-                        == count,
+            () -> {
+              NodeStatus status = NodeStatus.of(cluster.node(1).api());
+              return status != null
+                  && status.members().stream().filter(it -> !it.role().equals("listener")).count()
+                      == count;
+            },
             cluster::describe);
   }
 
