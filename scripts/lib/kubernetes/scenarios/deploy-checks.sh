@@ -77,7 +77,7 @@ expect_failure 'the Helm release prod' scripts/deploy delete minimal
 expect_failure 'the Helm release prod' scripts/deploy apply minimal
 expect_failure "fullnameOverride=$SET" upgrade fullnameOverride=other
 helm upgrade prod $chart --set apiKeys=true,secretName=own --dry-run=server | grep 'turns off networkPolicy backups.enabled'
-upgrade backups.secretName=,backups.archiveDays=0 | grep 'turns off backups.secretName backups.archiveDays'
+upgrade backups.secretName=,backups.archiveDays=0 --dry-run=server | grep 'turns off backups.secretName backups.archiveDays'
 kubectl scale statefulset "$SET" --replicas 3
 expect_failure "can't communicate" upgrade certificatesSecretName=certificates
 documented operating.md 'deploy stop'
