@@ -234,9 +234,12 @@ final class LongPollTest {
     Socket socket = RawHttp.connect(server.rest.port());
     sockets.add(socket);
     try (var _ = server.scheduler.rows.stall()) {
+      // A poll starts before it reads the store, so another request holds it up until the close.
+      RawHttp.send(socket, "GET /jobs HTTP/1.1\r\nHost: h\r\n\r\n");
       RawHttp.send(socket, request(POLL, BODY.replace("}", ending)));
       socket.shutdownOutput();
     }
+    assertTrue(body(socket).contains("\"total\":1"));
     assertEquals(EMPTY, body(socket));
     assertEquals(index, server.scheduler.logIndex());
     assertTrue(server.post(POLL, BODY).body().contains("\"attempt\":1"));
