@@ -97,7 +97,7 @@ final class Deliveries {
               && stored.handler().equals(row.job().string("handler"));
       own.receipt = new Receipt(stored.id(), isDuplicate, isDuplicate && !isSameKind);
       own.sent.countDown();
-    } else if (isOtherJob) {
+    } else if (isOtherJob && !row.isFromSql()) {
       foreignSinceNanos.putIfAbsent(row.key(), System.nanoTime());
       trim(foreignSinceNanos);
     }

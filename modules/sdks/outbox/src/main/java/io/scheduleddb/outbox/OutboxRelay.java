@@ -117,12 +117,14 @@ final class OutboxRelay {
       if (candidates.isEmpty()) {
         return false;
       }
-      lastId = candidates.get(candidates.size() - 1).id();
-      previousJobs = candidates.stream().map(OutboxTable.Position::jobId).distinct().toList();
+      OutboxTable.Locked locked = table.lock(connection, candidates);
+      List<OutboxTable.Position> page = candidates.subList(0, locked.positions());
+      lastId = page.get(page.size() - 1).id();
+      previousJobs = page.stream().map(OutboxTable.Position::jobId).distinct().toList();
       List<OutboxRow> independent = new ArrayList<>();
       List<OutboxRow> unique = new ArrayList<>();
       List<OutboxRow> dependent = new ArrayList<>();
-      for (OutboxRow row : table.lock(connection, candidates)) {
+      for (OutboxRow row : locked.rows()) {
         try {
           FieldRules.check("id", row.jobId());
           (row.takesUniqueKey() ? unique : row.predecessors().isEmpty() ? independent : dependent)
@@ -138,7 +140,7 @@ final class OutboxRelay {
           send(connection, List.of(row));
         }
       }
-      return candidates.size() == PAGE_ROWS && !isUnreachable;
+      return (candidates.size() == PAGE_ROWS || page.size() < candidates.size()) && !isUnreachable;
     });
   }
 

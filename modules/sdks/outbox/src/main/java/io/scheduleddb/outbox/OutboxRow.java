@@ -34,6 +34,11 @@ record OutboxRow(
     return operation().job(body);
   }
 
+  /** Returns whether an SQL function has written the row, so that no handle awaits its result. */
+  boolean isFromSql() {
+    return body != null && body.startsWith("\n");
+  }
+
   boolean takesUniqueKey() {
     return operation() != Operation.CANCEL
         && !isCancelledLater

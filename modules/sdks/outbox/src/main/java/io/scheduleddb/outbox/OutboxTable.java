@@ -33,6 +33,7 @@ final class OutboxTable {
   static final String DEFAULT_NAME = "scheduled_db_outbox";
 
   private static final int MAX_PROBLEM_LENGTH = 2000;
+  private static final int MAX_PAGE_BYTES = 512 << 10;
   private static final int MAX_SUPERSEDED_ROWS = 10_000;
 
   private static final String HIDDEN_OPERATIONS =
@@ -167,12 +168,30 @@ final class OutboxTable {
     return new Position(row.getLong(1), row.getString(2));
   }
 
-  /** Locks and reads the rows that are next in line for their job, unless they are locked. */
-  List<OutboxRow> lock(Connection connection, List<Position> page) throws SQLException {
+  /** The rows that were locked among the first {@code positions} of a page. */
+  record Locked(List<OutboxRow> rows, int positions) {}
+
+  /**
+   * Locks and reads the rows that are next in line for their job, unless they are locked. It stops
+   * early if they are large.
+   */
+  Locked lock(Connection connection, List<Position> page) throws SQLException {
     Map<Long, Line> lines =
         lines(connection, page.stream().map(Position::jobId).distinct().toList());
-    List<Long> locked =
-        tryLock(connection, page.stream().map(Position::id).filter(lines::containsKey).toList());
+    List<Long> ids = new ArrayList<>();
+    int positions = 0;
+    for (long bytes = 0; positions < page.size() && bytes < MAX_PAGE_BYTES; positions++) {
+      Line line = lines.get(page.get(positions).id());
+      if (line != null) {
+        ids.add(line.first());
+        bytes += line.maxBodyBytes();
+      }
+    }
+    return new Locked(read(connection, tryLock(connection, ids), lines), positions);
+  }
+
+  private List<OutboxRow> read(Connection connection, List<Long> locked, Map<Long, Line> lines)
+      throws SQLException {
     if (locked.isEmpty()) {
       return List.of();
     }
@@ -185,15 +204,17 @@ final class OutboxTable {
   }
 
   /** The IDs of some pending rows of one job, or 0 where it has no such row. */
-  private record Line(long first, long lastCancel, long lastReplace) {}
+  private record Line(long first, long lastCancel, long lastReplace, long maxBodyBytes) {}
 
   /** Returns the line of each job by the ID of its first row. */
   private Map<Long, Line> lines(Connection connection, List<String> jobIds) throws SQLException {
     String sql =
         "SELECT MIN(id), MAX(CASE WHEN operation = 'cancel' THEN id END),"
-            + " MAX(CASE WHEN operation = 'replace' THEN id END) FROM {table} WHERE job_id IN "
+            + " MAX(CASE WHEN operation = 'replace' THEN id END), MAX(OCTET_LENGTH(body))"
+            + " FROM {table} WHERE job_id IN "
             + (list(jobIds) + " AND " + IS_PENDING + " GROUP BY job_id");
-    RowReader<Line> reader = row -> new Line(row.getLong(1), row.getLong(2), row.getLong(3));
+    RowReader<Line> reader =
+        row -> new Line(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4));
     return query(connection, reader, sql, jobIds.toArray()).stream()
         .collect(Collectors.toMap(Line::first, line -> line));
   }

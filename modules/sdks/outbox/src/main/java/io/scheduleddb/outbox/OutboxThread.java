@@ -14,6 +14,8 @@ final class OutboxThread {
   /** How long closing waits for requests in flight. Their rows stay in the table afterward. */
   private static final long CLOSE_TIMEOUT_MS = 2000;
 
+  private static final long MIN_RETRY_PAUSE_MS = 1000;
+
   private final Flush flush;
   private final Duration interval;
   private final Semaphore wakeUps = new Semaphore(0);
@@ -77,7 +79,8 @@ final class OutboxThread {
     try {
       do {
         flushOnce();
-        boolean unused = wakeUps.tryAcquire(interval.toMillis(), TimeUnit.MILLISECONDS);
+        long pauseMs = Math.max(interval.toMillis(), failure == null ? 0 : MIN_RETRY_PAUSE_MS);
+        boolean unused = wakeUps.tryAcquire(pauseMs, TimeUnit.MILLISECONDS);
       } while (!isClosed);
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
