@@ -20,9 +20,11 @@
     <module>jlink/ratis</module>
     <module>jlink/jgroups</module>
     <module>jlink/opentelemetry</module>
+    <module>jlink/postgresql</module>
     <module>modules/api</module>
     <module>modules/sdks/client</module>
     <module>modules/sdks/junit</module>
+    <module>modules/sdks/outbox</module>
     <module>modules/schedule</module>
     <module>modules/scheduler</module>
     <module>modules/storage</module>
@@ -88,7 +90,7 @@
     <!-- Matches the version that the JSON schema validator uses. -->
     <jackson.version>3.1.8</jackson.version>
     <sqlite.version>3.55.0.0</sqlite.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <postgresql.version>42.7.14</postgresql.version>
     <slf4j.version>2.0.17</slf4j.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
@@ -689,7 +691,6 @@
         </property>
       </activation>
       <modules>
-        <module>modules/sdks/outbox</module>
         <module>modules/sdks/spring</module>
         <module>modules/testing/public-api</module>
         <module>modules/testing/sdk</module>

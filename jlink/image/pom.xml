@@ -177,6 +177,13 @@
                   <outputDirectory>${project.build.directory}/legal/org.jgroups</outputDirectory>
                 </artifactItem>
                 <artifactItem>
+                  <groupId>org.postgresql</groupId>
+                  <artifactId>postgresql</artifactId>
+                  <version>${postgresql.version}</version>
+                  <includes>**/LICENSE</includes>
+                  <outputDirectory>${project.build.directory}/legal/org.postgresql.jdbc</outputDirectory>
+                </artifactItem>
+                <artifactItem>
                   <groupId>org.xerial</groupId>
                   <artifactId>sqlite-jdbc</artifactId>
                   <outputDirectory>${project.build.directory}/legal/org.xerial.sqlitejdbc</outputDirectory>

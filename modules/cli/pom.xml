@@ -26,6 +26,16 @@
       <artifactId>client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.scheduleddb</groupId>
+      <artifactId>outbox</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.scheduleddb</groupId>
+      <artifactId>scheduled-db-postgresql</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>jakarta.json</groupId>
       <artifactId>jakarta.json-api</artifactId>
     </dependency>

@@ -170,30 +170,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Only the programs of the upgrade tests use these, and builds of the image alone lack the outbox module. -->
-      <id>upgrade</id>
-      <activation>
-        <property>
-          <name>soak.released</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.scheduleddb</groupId>
-          <artifactId>outbox</artifactId>
-          <version>${project.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.postgresql</groupId>
-          <artifactId>postgresql</artifactId>
-          <version>${postgresql.version}</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

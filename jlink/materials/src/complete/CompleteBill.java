@@ -42,6 +42,10 @@ final class CompleteBill {
           "(io\\.netty|io\\.dropwizard\\.metrics|org\\.slf4j|org\\.jspecify):.*"
               + "|.*(annotations|jsr305|listenablefuture|protobuf-java-util|common-protos):.*");
 
+  /// The PostgreSQL driver names the libraries that it shades only in these directories.
+  private static final Pattern LICENSE =
+      Pattern.compile("META-INF/licenses/([^/]+)/([^/]+)-([\\d.]+)/");
+
   private final Map<String, JsonObject> components = new LinkedHashMap<>();
   private final Map<String, Set<String>> dependencies = new TreeMap<>();
 
@@ -103,7 +107,10 @@ final class CompleteBill {
 
   private void addDescribed(JsonObject library, ZipFile jar) throws IOException {
     for (ZipEntry entry : Collections.list(jar.entries())) {
-      if (entry.getName().matches("META-INF/maven/.*/pom\\.properties")) {
+      Matcher license = LICENSE.matcher(entry.getName());
+      if (license.matches()) {
+        add(library, shaded(license.group(1), license.group(2), license.group(3)));
+      } else if (entry.getName().matches("META-INF/maven/.*/pom\\.properties")) {
         Properties pom = new Properties();
         pom.load(jar.getInputStream(entry));
         String name = pom.getProperty("artifactId");

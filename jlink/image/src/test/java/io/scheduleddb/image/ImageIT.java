@@ -36,7 +36,7 @@ class ImageIT {
 
   /// Libraries whose jars are repackaged into our modules.
   private static final Set<String> UNPACKED =
-      Set.of("org.apache.ratis", "io.netty", "org.jgroups", "io.opentelemetry");
+      Set.of("org.apache.ratis", "io.netty", "org.jgroups", "io.opentelemetry", "org.postgresql");
 
   private static final Pattern COMPONENT =
       Pattern.compile("\"purl\": \"pkg:maven/([^/]+)/([^@]+)@([^?\"]+)\\?type=jar\"");
@@ -90,6 +90,7 @@ class ImageIT {
             "NOTICE",
             "legal/java.base/LICENSE",
             "legal/org.jgroups/LICENSE",
+            "legal/org.postgresql.jdbc/META-INF/LICENSE",
             "legal/org.mvnpm.htm/LICENSE.preact");
     for (String file : files) {
       assertTrue(Files.isRegularFile(IMAGE.resolve(file)), file);
@@ -119,7 +120,14 @@ class ImageIT {
   void theBillOfMaterialsHasTheShadedLibrariesAndTheRuntime() throws Exception {
     String bill = Files.readString(IMAGE.resolveSibling("scheduled-db.cdx.json"));
     for (String name :
-        List.of("grpc-netty", "protobuf-java", "guava", "gson", "jctools-core", "sqlite")) {
+        List.of(
+            "grpc-netty",
+            "protobuf-java",
+            "guava",
+            "gson",
+            "jctools-core",
+            "scram-client",
+            "sqlite")) {
       assertTrue(bill.contains("/" + name + "@"), name);
     }
     String version = run("bin/java", "--version").getFirst().replaceAll("^\\S+ (\\S+).*", "$1");

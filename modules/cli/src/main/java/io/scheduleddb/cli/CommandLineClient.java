@@ -8,6 +8,7 @@ import io.scheduleddb.cli.invocation.Action;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.invocation.TimeArgument;
 import io.scheduleddb.cli.receiver.RunCommandsCommand;
+import io.scheduleddb.cli.relay.RelayCommands;
 import io.scheduleddb.cli.terminal.BlockedOutputException;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.ClientVariables;
@@ -65,6 +66,7 @@ public final class CommandLineClient {
     commands.put("apply", ApplyCommand::command);
     commands.put("import", ImportCommands::command);
     commands.put("work", WorkCommand::command);
+    commands.put("relay", RelayCommands::command);
     commands.put("run-commands", RunCommandsCommand::command);
     commands.put("completion", Completion::script);
   }

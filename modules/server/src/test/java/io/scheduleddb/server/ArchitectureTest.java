@@ -53,6 +53,7 @@ class ArchitectureTest {
             "client",
             "cluster",
             "link",
+            "outbox",
             "tracing",
             "web",
             "server"),
@@ -105,7 +106,7 @@ class ArchitectureTest {
   }
 
   /// Two exceptions: the scheduler depends on the schedule module, which is pure logic and not an
-  /// adapter, and the CLI is built on the Java client.
+  /// adapter, and the CLI is built on the Java client and its outbox.
   @Test
   void modulesOtherThanTheServerDependOnlyOnTheApi() {
     assertAll(
@@ -115,20 +116,28 @@ class ArchitectureTest {
             .filter(arrow -> arrow.getValue().startsWith(OURS))
             .filter(arrow -> !arrow.equals(Map.entry(OURS + "scheduler", OURS + "schedule")))
             .filter(arrow -> !arrow.equals(Map.entry(OURS + "cli", OURS + "client")))
+            .filter(arrow -> !arrow.equals(Map.entry(OURS + "cli", OURS + "outbox")))
+            .filter(arrow -> !arrow.equals(Map.entry(OURS + "outbox", OURS + "client")))
             .map(arrow -> () -> assertEquals(OURS + "api", arrow.getValue(), arrow.getKey())));
   }
 
   @Test
-  void onlyTheCliUsesTheClientWhichNeedsOnlyTheJdk() {
-    assertEquals(Set.of(OURS + "cli"), ownersOf(r -> r.equals(OURS + "client")));
+  void onlyTheCliAndItsOutboxUseTheClientWhichNeedsOnlyTheJdk() {
+    assertEquals(Set.of(OURS + "cli", OURS + "outbox"), ownersOf(r -> r.equals(OURS + "client")));
     assertEquals(Set.of("java.base", "java.net.http"), requiredBy(ALL.get(OURS + "client")));
   }
 
   @Test
-  void onlyStorageKnowsSql() {
-    assertEquals(
-        Set.of(OURS + "storage"),
-        ownersOf(r -> r.equals("java.sql") || r.equals("org.xerial.sqlitejdbc")));
+  void onlyStorageAndTheRelayKnowSql() {
+    assertEquals(Set.of(OURS + "storage", OURS + "outbox"), ownersOf(r -> r.equals("java.sql")));
+    assertEquals(Set.of(OURS + "storage"), ownersOf(r -> r.equals("org.xerial.sqlitejdbc")));
+    assertEquals(Set.of(OURS + "cli"), ownersOf(r -> r.equals("org.postgresql.jdbc")));
+  }
+
+  /// `DriverManager` would load a provided driver in every node.
+  @Test
+  void theRelaysDriverProvidesNoService() {
+    assertEquals(Set.of(), ALL.get("org.postgresql.jdbc").provides());
   }
 
   @Test

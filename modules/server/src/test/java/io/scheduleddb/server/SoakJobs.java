@@ -7,7 +7,6 @@ import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.AsyncJobs;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
-import io.scheduleddb.client.RequestOption;
 import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -81,23 +79,6 @@ final class SoakJobs implements AutoCloseable {
         .mapToObj(i -> request.apply(node.client.jobs().async(), i))
         .toList()
         .forEach(CompletableFuture::join);
-  }
-
-  /// Makes the requests of an outbox.
-  void relay(int count) {
-    List<String> keys =
-        IntStream.range(0, count)
-            .mapToObj(_ ->
-                "sdb-outbox.%011x0000000%s"
-                    .formatted(
-                        node.now().toEpochMilli(), UUID.randomUUID().toString().substring(29)))
-            .toList();
-    send(
-        count,
-        (jobs, i) ->
-            jobs.create(
-                job().id(UUID.randomUUID().toString()), RequestOption.idempotencyKey(keys.get(i))));
-    node.client.send(ApiRequest.post("/jobs/confirm").field("idempotency_keys", keys));
   }
 
   void callWebhooks(int count) {

@@ -28,8 +28,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SoakNode implements AutoCloseable {
   static final long VOLUME_BYTES = Long.getLong("soak.volume.mb", 128) << 20;
 
-  private static final String KEY = "the-key-of-the-administrator-of-this-soak";
+  static final String KEY = "the-key-of-the-administrator-of-this-soak";
 
+  final String url;
   final ScheduledDbClient client;
 
   private final Instant start = Instant.now();
@@ -66,11 +67,8 @@ final class SoakNode implements AutoCloseable {
       unmount();
       throw e;
     }
-    client =
-        ScheduledDbClient.builder("http://127.0.0.1:" + port)
-            .apiKey(KEY)
-            .timeLimit(Duration.ofSeconds(30))
-            .build();
+    url = "http://127.0.0.1:" + port;
+    client = ScheduledDbClient.builder(url).apiKey(KEY).timeLimit(Duration.ofSeconds(30)).build();
   }
 
   Instant now() {

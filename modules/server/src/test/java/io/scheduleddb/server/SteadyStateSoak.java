@@ -102,17 +102,19 @@ class SteadyStateSoak {
   /// Runs an outbox for 30 hours at a low rate. What remains per row and day gives the highest
   /// rate.
   @Test
-  void anOutboxLeavesOnlyTheKeysOfOneDay() {
+  void anOutboxLeavesOnlyTheKeysOfOneDay() throws Exception {
     int hours = 30;
     int rows = SAMPLE / 2;
     node.fillAuditLog();
     long recordsBefore = node.rows("audit");
     node.client.send(ApiRequest.put("/queues/" + SoakJobs.QUEUE).field("keep_completed", "1m"));
-    for (int hour = 0; hour < hours; hour++) {
-      Instant end = node.now().plus(Duration.ofHours(1));
-      jobs.relay(rows);
-      jobs.complete(rows, "");
-      node.skipTo(end.plusSeconds(1));
+    try (SoakOutbox outbox = new SoakOutbox(node)) {
+      for (int hour = 0; hour < hours; hour++) {
+        Instant end = node.now().plus(Duration.ofHours(1));
+        outbox.send(rows);
+        jobs.complete(rows, "");
+        node.skipTo(end.plusSeconds(1));
+      }
     }
     Await.LONG.untilEquals("the jobs", 0L, () -> node.rows("job"));
     Await.LONG.until("the keys of one day", () -> node.rows("idempotency_key") <= 24L * rows);

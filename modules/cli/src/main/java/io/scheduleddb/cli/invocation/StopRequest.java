@@ -1,16 +1,16 @@
-package io.scheduleddb.cli.work;
+package io.scheduleddb.cli.invocation;
 
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the thread that created it when to stop the worker: after SIGTERM or Ctrl-C, when the
-/// thread is interrupted, or when the server rejects the worker.
-final class StopRequest implements AutoCloseable {
+/// Tells the thread that created it when to stop the command: after SIGTERM or Ctrl-C, when the
+/// thread is interrupted, or when the server rejects the command.
+public final class StopRequest implements AutoCloseable {
   private final CountDownLatch requested = new CountDownLatch(1);
   private final Thread hook;
   private volatile @Nullable String refusal;
 
-  StopRequest() {
+  public StopRequest() {
     Thread owner = Thread.currentThread();
     hook = new Thread(() -> delayExit(owner), "stop");
     Runtime.getRuntime().addShutdownHook(hook);
@@ -26,13 +26,13 @@ final class StopRequest implements AutoCloseable {
     }
   }
 
-  void refuse(String reason) {
+  public void refuse(String reason) {
     refusal = reason;
     requested.countDown();
   }
 
-  /// Waits for the request, and returns the reason if the server has rejected the worker.
-  @Nullable String await() {
+  /// Waits for the request, and returns the reason if the server has rejected the command.
+  public @Nullable String await() {
     try {
       requested.await();
     } catch (InterruptedException e) {

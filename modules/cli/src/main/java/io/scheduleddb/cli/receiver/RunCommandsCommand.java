@@ -2,6 +2,7 @@ package io.scheduleddb.cli.receiver;
 
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
+import io.scheduleddb.cli.invocation.ListenAddress;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.CountText;
 import io.scheduleddb.cli.terminal.DocumentFile;
@@ -11,7 +12,6 @@ import io.scheduleddb.cli.terminal.TextFile;
 import io.scheduleddb.client.signature.SignatureCheck;
 import io.scheduleddb.client.signature.SignatureKey;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -47,7 +47,8 @@ public final class RunCommandsCommand {
         ListedCommand.read(DocumentFile.parse(config, terminal), config);
     SignatureCheck signatureCheck = signatureCheck(invocation.required("--secret-file"), terminal);
     String address = invocation.option("--listen", "127.0.0.1:" + DEFAULT_PORT);
-    try (var receiver = new CommandReceiver(address(address), commands, signatureCheck, terminal)) {
+    try (var receiver =
+        new CommandReceiver(ListenAddress.parse(address), commands, signatureCheck, terminal)) {
       terminal.say(CountText.of(commands.size(), "command") + ", on port " + receiver.port());
       // Block until the process is terminated.
       new CountDownLatch(1).await();
@@ -76,18 +77,5 @@ public final class RunCommandsCommand {
               + SignatureKey.SECRET_PREFIX
               + " followed by base64");
     }
-  }
-
-  private static InetSocketAddress address(String text) {
-    int colon = text.lastIndexOf(':');
-    String port = text.substring(colon + 1);
-    if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535) {
-      throw CliException.usage(
-          "--listen: \"" + text + "\" must be an address such as 127.0.0.1:9100");
-    }
-    String host = colon < 1 ? "" : text.substring(0, colon).replaceAll("[\\[\\]]", "");
-    return host.isEmpty()
-        ? new InetSocketAddress(Integer.parseInt(port))
-        : new InetSocketAddress(host, Integer.parseInt(port));
   }
 }

@@ -14,10 +14,23 @@ public final class ClientVariables {
   public static final String NAMESPACE = "SCHEDULED_DB_NAMESPACE";
   public static final String CONTEXT = "SCHEDULED_DB_CONTEXT";
   public static final String CONFIG = "SCHEDULED_DB_CONFIG";
+  public static final String OUTBOX_URL = "SCHEDULED_DB_OUTBOX_URL";
+  public static final String OUTBOX_URL_FILE = "SCHEDULED_DB_OUTBOX_URL_FILE";
 
   public static final Set<String> ALL =
       Set.of(
-          URL, KEY, KEY_FILE, CA_FILE, PROXY, CLIENT_CERT, CLIENT_KEY, NAMESPACE, CONTEXT, CONFIG);
+          URL,
+          KEY,
+          KEY_FILE,
+          CA_FILE,
+          PROXY,
+          CLIENT_CERT,
+          CLIENT_KEY,
+          NAMESPACE,
+          CONTEXT,
+          CONFIG,
+          OUTBOX_URL,
+          OUTBOX_URL_FILE);
 
   private ClientVariables() {}
 }

@@ -3,6 +3,7 @@ package io.scheduleddb.cli.work;
 import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
+import io.scheduleddb.cli.invocation.StopRequest;
 import io.scheduleddb.cli.terminal.BlockedOutputException;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.CountText;

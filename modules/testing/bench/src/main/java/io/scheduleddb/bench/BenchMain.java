@@ -44,6 +44,7 @@ public final class BenchMain {
               ? new WorkerCapacityScenario(options).measure()
               : new VersusScenario(options).javaAndBullMq();
       case "everyday" -> new EverydayScenario(options).measure();
+      case "relay" -> new RelayScenario(options).measure();
       case "order" -> new FairQueueScenario(options).measure();
       case "dependencies" -> new DependenciesScenario(options).measure();
       case "batches" -> scenarios.batches().toString();

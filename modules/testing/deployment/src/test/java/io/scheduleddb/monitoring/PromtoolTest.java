@@ -39,6 +39,11 @@ class PromtoolTest {
   }
 
   @Test
+  void theRelaysAlertsFireForEachBrokenTable() throws Exception {
+    accepts(Path.of("src/test/relay"), "test", "rules", "alerts.yaml");
+  }
+
+  @Test
   void acceptsTheConfigurationWithItsRules() throws Exception {
     Path config =
         new PrometheusTestConfig(SHIPPED, Duration.ofSeconds(1), Map.of())

@@ -86,7 +86,6 @@ final class ReleasedClients implements AutoCloseable {
         PostgresServer.start(
             Objects.requireNonNull(PostgresServer.programs(), "PostgreSQL is not installed"));
     String url = database.url();
-    // Only the Maven profile "upgrade" has these two libraries.
     Path driver = location(Class.forName("org.postgresql.Driver"));
     Path outbox = location(Class.forName("io.scheduleddb.outbox.Outbox"));
     start("old-worker", java("WorkerLoad", release.javaClient(), release.outbox(), driver), url);
