@@ -107,8 +107,8 @@ class RelayIT extends RelayTestBase {
     String payload = "{\"zz\":\"'); --\\u0000 \\\\u0000 \uD83D\uDE00\",\"a\":[1.0,1E+20,null]}";
     String id = call("enqueue(?)", "{\"payload\":" + payload + "} \n");
     jdbc.execute(
-        "SELECT scheduled_db_enqueue(json_build_object('payload', repeat('x', 250000))) FROM generate_series(1, 100)");
-    environment.put("SCHEDULED_DB_JVM_OPTIONS", "-Xmx48m");
+        "SELECT scheduled_db_enqueue(json_build_object('payload', repeat('x', 250000))) FROM generate_series(1, 40)");
+    environment.put("SCHEDULED_DB_JVM_OPTIONS", "-Xmx32m");
     relay(0, "--once");
     String stored = NODE.client().jobs().get(id).json().toString();
     assertTrue(stored.contains(payload), stored);
