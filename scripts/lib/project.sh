@@ -1,5 +1,19 @@
-# Sourced by the scripts: changes to the project root and defines shared functions.
+# Sourced by the scripts: handles --help, changes to the project root and defines shared functions.
 # shellcheck shell=sh
+
+script_path=$(cd "$(dirname "$0")" && pwd)/${0##*/}
+
+# Prints the comment at the top of the script.
+print_usage() {
+  sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//;p;}' "$script_path"
+}
+
+# A script sets has_own_help if it passes the flag on to another program.
+if [ -z "${has_own_help:-}" ]; then
+  for argument; do
+    case $argument in -h | --help) print_usage && exit ;; esac
+  done
+fi
 
 cd "$(dirname "$0")/.." || exit 1
 
