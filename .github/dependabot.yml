@@ -17,6 +17,7 @@ updates:
       - /
       - /modules/testing/bench/node
       - /modules/testing/installation/nestjs
+      - /site
     schedule:
       interval: weekly
     groups:

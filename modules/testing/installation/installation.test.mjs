@@ -5,11 +5,13 @@ import { mavenTests } from './maven.mjs';
 import { npmTests } from './npm.mjs';
 import { pythonTests } from './python.mjs';
 import { releaseTests } from './release.mjs';
+import { siteTests } from './site.mjs';
 import { cleanUp } from './support.mjs';
 
 describe('installation', { concurrency: true }, () => {
   after(cleanUp);
   describe('the staged release', { concurrency: 1 }, releaseTests);
+  describe('the site', { concurrency: 1 }, siteTests);
   describe('the portable jar', { concurrency: 1 }, jarTests);
   describe('the Maven repository', { concurrency: 1 }, mavenTests);
   describe('the npm package', { concurrency: 1 }, npmTests);

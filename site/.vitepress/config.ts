@@ -1,0 +1,60 @@
+// The site of the manual. scripts/docs builds it, and describes the variables.
+
+import { writeFileSync } from 'node:fs';
+import { defineConfig } from 'vitepress';
+import { llmsText, readContents, sidebar } from './contents';
+import { markdownOptions } from './markdown';
+import { findFiles, ROOT, read, stage } from './pages';
+
+const SUMMARY = 'A replicated scheduler and job queue for work that must start on time and must never be lost.';
+/** The libraries whose code the site contains. */
+const LIBRARIES = ['vitepress', 'vue', '@vueuse/core', 'minisearch', 'mark.js', 'focus-trap', 'tabbable'];
+/** Design notes, the changelog and pages that only point to another would displace the manual's search results. */
+const UNSEARCHED = /^(modules\/|jlink\/|CHANGELOG|docs\/(index|disk|integrity|metrics|typescript)\.md)/;
+
+const siteUrl = (process.env.DOCS_URL ?? '').replace(/\/?$/, '/');
+const base = new URL(siteUrl, 'http://localhost').pathname;
+const { version } = JSON.parse(read('package.json')) as { version: string };
+const files = findFiles();
+const contents = readContents(files);
+stage(files, `${ROOT}/site/target/pages`);
+
+export default defineConfig({
+  title: 'Scheduled-DB',
+  description: SUMMARY,
+  base,
+  srcDir: 'target/pages',
+  srcExclude: ['public/**'],
+  cacheDir: 'target/cache',
+  outDir: '../target/site',
+  head: [['link', { rel: 'icon', href: 'data:,' }]],
+  metaChunk: true,
+  ignoreDeadLinks: 'localhostLinks',
+  markdown: markdownOptions(process.env.DOCS_SOURCE_URL),
+  // The search index is one large file, which is loaded only for a search.
+  vite: { build: { chunkSizeWarningLimit: 2000, reportCompressedSize: false } },
+  themeConfig: {
+    nav: [
+      { text: 'Tutorial', link: '/docs/getting-started/tutorial' },
+      { text: 'All pages', link: '/docs/' },
+      { text: version, link: '/CHANGELOG' },
+    ],
+    sidebar: sidebar(contents),
+    outline: [2, 3],
+    search: {
+      provider: 'local',
+      options: {
+        detailedView: true,
+        miniSearch: { searchOptions: { combineWith: 'AND' } },
+        _render: (text, env, markdown) => (UNSEARCHED.test(env.relativePath) ? '' : markdown.render(text, env)),
+      },
+    },
+  },
+  buildEnd({ outDir }) {
+    writeFileSync(`${outDir}/llms.txt`, llmsText(contents, SUMMARY, siteUrl));
+    const licenses = LIBRARIES.map(
+      (name) => `${name}\n\n${read(`site/node_modules/${name}/LICENSE${name === 'minisearch' ? '.txt' : ''}`)}`,
+    );
+    writeFileSync(`${outDir}/licenses.txt`, [read('LICENSE'), ...licenses].join('\n\n'));
+  },
+});
