@@ -19,7 +19,13 @@ const SANDBOX_GUIDES = [
   'unique-jobs',
   'relative-schedules',
 ];
-const REAL_TIME_PAGES = ['README.md', 'modules/sdks/typescript/README.md', 'docs/getting-started/tutorial.md'];
+const REAL_TIME_PAGES = [
+  'README.md',
+  'modules/sdks/typescript/README.md',
+  'docs/getting-started/tutorial.md',
+  'docs/guides/recipes.md',
+  'docs/guides/resumable-jobs.md',
+];
 
 describe('the manual', { skip: missingTools('curl', 'python3') }, () => {
   let node: TestNode;

@@ -93,9 +93,8 @@ describe('the package', () => {
 
   it('has types with which the examples compile in strict mode', async () => {
     symlinkSync(`${PACKAGE}../../../node_modules/@types`, join(project, 'node_modules/@types'));
-    blocks('ts', page + read('sdks/observing-handlers') + read('guides/resumable-jobs')).forEach((code, index) =>
-      write(`example-${index}.ts`, code),
-    );
+    const guides = ['sdks/observing-handlers', 'guides/resumable-jobs', 'guides/resumable-patterns'].map(read);
+    blocks('ts', page + guides.join('')).forEach((code, index) => write(`example-${index}.ts`, code));
     const compilerOptions = { strict: true, module: 'nodenext', types: ['node'], checkJs: true, noEmit: true };
     write('tsconfig.json', JSON.stringify({ compilerOptions }));
     await run(`${PACKAGE}../../../node_modules/.bin/tsc`);
