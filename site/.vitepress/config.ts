@@ -5,12 +5,11 @@ import { defineConfig } from 'vitepress';
 import { llmsText, readContents, sidebar } from './contents';
 import { markdownOptions } from './markdown';
 import { findFiles, ROOT, read, stage } from './pages';
+import { searchOptions } from './search';
 
 const SUMMARY = 'A replicated scheduler and job queue for work that must start on time and must never be lost.';
 /** The libraries whose code the site contains. */
 const LIBRARIES = ['vitepress', 'vue', '@vueuse/core', 'minisearch', 'mark.js', 'focus-trap', 'tabbable'];
-/** Design notes, the changelog and pages that only point to another would displace the manual's search results. */
-const UNSEARCHED = /^(modules\/|jlink\/|CHANGELOG|docs\/(index|disk|integrity|metrics|typescript)\.md)/;
 
 const siteUrl = (process.env.DOCS_URL ?? '').replace(/\/?$/, '/');
 const base = new URL(siteUrl, 'http://localhost').pathname;
@@ -41,14 +40,7 @@ export default defineConfig({
     ],
     sidebar: sidebar(contents),
     outline: [2, 3],
-    search: {
-      provider: 'local',
-      options: {
-        detailedView: true,
-        miniSearch: { searchOptions: { combineWith: 'AND' } },
-        _render: (text, env, markdown) => (UNSEARCHED.test(env.relativePath) ? '' : markdown.render(text, env)),
-      },
-    },
+    search: { provider: 'local', options: searchOptions },
   },
   buildEnd({ outDir }) {
     writeFileSync(`${outDir}/llms.txt`, llmsText(contents, SUMMARY, siteUrl));

@@ -16,7 +16,7 @@ interface Section {
   entries: Entry[];
 }
 
-/** Reads the sections. An entry's subpages are its further links and, for a README, the other pages beside or below it. */
+/** Reads the sections. An entry's subpages are its further links and, for a README, the other pages in its directory. */
 export function readContents(files: string[]): Section[] {
   const [, ...sections] = read('docs/README.md').split(/^## /m);
   return sections.map((section) => ({

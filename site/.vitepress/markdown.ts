@@ -54,7 +54,7 @@ function drawDiagrams(markdown: MarkdownRenderer): void {
       const svg = renderMermaidSVG(token.content, { muted: '#3c3c43' }).replace(/@import url\(.*?\);/g, '');
       const source = `data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')}`;
       token.type = 'html_block';
-      token.content = `<p><img class="diagram" src="${source}" alt="${markdown.utils.escapeHtml(token.content)}"></p>`;
+      token.content = `<p class="diagram"><img src="${source}" alt="${markdown.utils.escapeHtml(token.content)}"></p>`;
     }
   });
 }
