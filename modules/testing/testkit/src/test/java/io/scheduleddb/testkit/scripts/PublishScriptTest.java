@@ -98,7 +98,8 @@ class PublishScriptTest {
         """,
         project.run(0, "cd target/publish && sha256sum --check --quiet SHA256SUMS && LC_ALL=C ls"));
     assertEquals(
-        Files.readString(VALUES).replace("repository: scheduled-db", "repository: ghcr.io/acme/jobs"),
+        Files.readString(VALUES)
+            .replace("repository: scheduled-db", "repository: ghcr.io/acme/jobs"),
         project.run(0, "tar -xOzf target/publish/*-chart.tgz"));
   }
 
