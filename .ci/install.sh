@@ -29,8 +29,15 @@ install_node() {
 }
 
 install_python_tools() {
-  if [ ! -x "$PYTHON_TOOLS/bin/python" ] && command -v micromamba >/dev/null; then
-    micromamba create -q -y -p "$PYTHON_TOOLS" -f modules/sdks/python/environment.yml
+  packages=modules/sdks/python/environment.yml
+  # The copy shows which list an environment has. A virtual environment is left alone.
+  if command -v micromamba >/dev/null && ! cmp -s $packages "$PYTHON_TOOLS/environment.yml"; then
+    if [ ! -x "$PYTHON_TOOLS/bin/python" ]; then
+      micromamba create -q -y -p "$PYTHON_TOOLS" -f $packages || return
+    elif [ -d "$PYTHON_TOOLS/conda-meta" ]; then
+      micromamba install -q -y -p "$PYTHON_TOOLS" -f $packages || return
+    fi
+    if [ -d "$PYTHON_TOOLS/conda-meta" ]; then cp $packages "$PYTHON_TOOLS/environment.yml"; fi
   fi
   for version in $OTHER_PYTHON_VERSIONS; do
     if [ ! -x "$PYTHON_TOOLS-$version/bin/python" ] && command -v micromamba >/dev/null; then
