@@ -1,8 +1,9 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { ScheduledDb } from './client.js';
-import { ApiError, ScheduledDbError } from './errors/errors.js';
+import { ApiError, ScheduledDbError, UnavailableError } from './errors/errors.js';
 import type { HandlerMethods, TaskHandler } from './tasks/handlers.js';
 import type { Handler } from './tasks/leased-job.js';
 import { findJava } from './test-node/java-finder.js';
@@ -12,6 +13,9 @@ import type { Worker, WorkerOptions } from './worker/worker.js';
 const START_TIMEOUT_MS = 60_000;
 const ADVANCE_TIMEOUT_MS = 600_000;
 const KEPT_LOG_CHARACTERS = 4000;
+const REMEDY =
+  'install it, or set SCHEDULED_DB to the executable, the portable jar or the URL of a test node, as in: ' +
+  'export SCHEDULED_DB=/path/to/release/scheduled-db-VERSION.jar';
 
 export interface TestNodeOptions {
   /** The initial time of the clock. Default: the current time. */
@@ -68,6 +72,9 @@ export class TestNode {
       }
       return TestNode.connect(location, { now });
     }
+    if (location.endsWith('.jar') && !existsSync(location)) {
+      throw new ScheduledDbError(`${location} doesn't exist; ${REMEDY}`);
+    }
     const flags = { port: 0, ...(now && { now: typeof now === 'string' ? now : now.toISOString() }), ...settings };
     const args = Object.entries(flags).flatMap(([name, value]) => [`--${name}`, String(value)]);
     const child = location.endsWith('.jar')
@@ -93,6 +100,9 @@ export class TestNode {
     const node = new TestNode(url, async () => {});
     node.#start = now ?? new Date(new Date().setUTCMilliseconds(0));
     await node.reset().catch((error) => {
+      if (error instanceof UnavailableError) {
+        throw new ScheduledDbError(`No test node answers at ${url}; start one with scheduled-db dev`, { cause: error });
+      }
       throw error instanceof ApiError && [401, 404].includes(error.status)
         ? new ScheduledDbError(`${url} is not a test node; start one with scheduled-db dev`, { cause: error })
         : error;
@@ -168,9 +178,7 @@ function ready(child: ChildProcessWithoutNullStreams, program: string): Promise<
       reject(new ScheduledDbError(`${program} dev ${reason}\n${log}`.trim()));
     };
     const timer = setTimeout(() => fail(`wasn't ready after ${START_TIMEOUT_MS / 1000} s`), START_TIMEOUT_MS);
-    child.once('error', ({ message }) =>
-      fail(`can't be started (${message}); install it, or set SCHEDULED_DB to the portable jar`),
-    );
+    child.once('error', ({ message }) => fail(`can't be started (${message}); ${REMEDY}`));
     child.once('close', (status) => fail(`exited with status ${status}`));
     createInterface(child.stdout).on('line', (line) => {
       const url = /^\{"url":"([^"]+)"/.exec(line)?.[1];

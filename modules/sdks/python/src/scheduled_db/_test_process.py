@@ -15,6 +15,10 @@ from pathlib import Path
 from ._errors import ScheduledDbError
 
 _START_SECONDS = 120
+_REMEDY = (
+    "install it, or set SCHEDULED_DB to the executable, the portable jar or the URL of a test node, as in: "
+    "export SCHEDULED_DB=/path/to/release/scheduled-db-VERSION.jar"
+)
 _JDK_HOMES = (
     "/usr/lib/jvm/*",
     "~/.sdkman/candidates/java/*",
@@ -51,6 +55,8 @@ def running_node(program: str | None = None) -> Iterator[str]:
     if re.match("https?://", program):
         yield program
         return
+    if program.endswith(".jar") and not os.path.isfile(program):
+        raise ScheduledDbError(f"{program} doesn't exist; {_REMEDY}")
     command = [_find_java(), "-XX:TieredStopAtLevel=1", "-jar", program] if program.endswith(".jar") else [program]
     with tempfile.TemporaryFile() as log:
         try:
@@ -61,10 +67,7 @@ def running_node(program: str | None = None) -> Iterator[str]:
                 stderr=log,
             )
         except OSError as error:
-            raise ScheduledDbError(
-                f"{program} can't be started ({error.strerror}); install it, or set SCHEDULED_DB to the executable, "
-                "the portable jar or the URL of a test node"
-            ) from None
+            raise ScheduledDbError(f"{program} can't be started ({error.strerror}); {_REMEDY}") from None
         with node:
             timer = threading.Timer(_START_SECONDS, node.kill)
             timer.start()

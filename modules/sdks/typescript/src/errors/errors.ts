@@ -126,7 +126,10 @@ export class UnavailableError extends ScheduledDbError {
   ) {
     const failures = Object.entries(nodes).map(([url, reason]) => `${url}: ${reason}`);
     const effect = mayHaveBeenApplied ? '. The request may still have been applied' : '';
-    super(`No node served the request (${failures.join('; ')})${effect}`);
+    const remedy = /^http:\/\/(localhost|127\.0\.0\.1):8080\/?: .*ECONNREFUSED.*$/.test(failures.join('\n'))
+      ? '. To start a node, run "scheduled-db"; to use another one, set SCHEDULED_DB_URL'
+      : '';
+    super(`No node served the request (${failures.join('; ')})${effect}${remedy}`);
   }
 }
 

@@ -1,6 +1,7 @@
 package io.scheduleddb.client;
 
 import io.scheduleddb.client.http.HttpResult;
+import java.net.ConnectException;
 import java.net.URI;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NoAnswerException extends RuntimeException {
   private static final long serialVersionUID = 1L;
+  private static final String DEFAULT_URL = "http://(localhost|127\\.0\\.0\\.1):8080/?";
 
   private final LinkedHashMap<URI, String> nodes;
   private final boolean mayHaveBeenDone;
@@ -38,14 +40,23 @@ public final class NoAnswerException extends RuntimeException {
             .map(each -> each.node() + ": " + each.reason())
             .collect(Collectors.joining("; "));
     String message =
-        "no response to %s after %d %s (%s)%s"
+        "no response to %s after %d %s (%s)%s%s"
             .formatted(
                 request,
                 silence.tries(),
                 silence.tries() == 1 ? "attempt" : "attempts",
                 nodes,
-                mayHaveSucceeded ? ". It may have succeeded" : "");
+                mayHaveSucceeded ? ". It may have succeeded" : "",
+                remedy(silence));
     return new NoAnswerException(message, silence.failures(), mayHaveSucceeded, silence.cause());
+  }
+
+  private static String remedy(HttpResult.Silence silence) {
+    boolean isLocalNodeMissing =
+        silence.cause() instanceof ConnectException
+            && silence.failures().size() == 1
+            && silence.failures().get(0).node().toString().matches(DEFAULT_URL);
+    return isLocalNodeMissing ? ". To start a node, run \"scheduled-db\"" : "";
   }
 
   static NoAnswerException interrupted(InterruptedException cause) {

@@ -23,6 +23,7 @@ final class ProgramFinder {
   /** The portable jar in the artifact {@code scheduled-db-test}. */
   private static final String BUNDLED = "META-INF/scheduled-db/scheduled-db.jar";
 
+  private static final String EXAMPLE = ", as in: export SCHEDULED_DB=/path/to/release/scheduled-db-VERSION.jar";
   private static final String NAME = "scheduled-db";
   private static final Path PACKAGE_LOCATION = Path.of("/usr/bin", NAME);
 
@@ -77,7 +78,7 @@ final class ProgramFinder {
     }
     if (!(isJar(program) ? Files.isRegularFile(program) : Files.isExecutable(program))) {
       throw new IllegalStateException(
-          source + " names \"" + location + "\", which is not an executable or a jar");
+          source + " names \"" + location + "\", which is not an executable or a jar; remove that setting to use the dependency io.scheduleddb:scheduled-db-test, or replace it" + EXAMPLE);
     }
     return program;
   }
@@ -89,6 +90,6 @@ final class ProgramFinder {
         + PROPERTY
         + " or in the environment variable "
         + VARIABLE
-        + ", such as /opt/scheduled-db/bin/scheduled-db";
+        + EXAMPLE;
   }
 }

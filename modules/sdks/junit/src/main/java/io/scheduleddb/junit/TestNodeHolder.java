@@ -2,6 +2,7 @@ package io.scheduleddb.junit;
 
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.ApiRequest;
+import io.scheduleddb.client.NoAnswerException;
 import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.client.ScheduledDbClient;
 import java.net.URI;
@@ -57,6 +58,12 @@ final class TestNodeHolder {
       }
       try {
         client.send(start == null ? request : request.field("now", start.toString()));
+      } catch (NoAnswerException e) {
+        if (process != null) {
+          throw e;
+        }
+        throw new IllegalStateException(
+            "no test node answers at " + url + "; start one with scheduled-db dev", e);
       } catch (ApiException e) {
         if (e.status() == 404 || e.status() == 401) {
           throw new IllegalStateException(

@@ -57,5 +57,6 @@ class NodeProcessTest {
                 () -> ProgramFinder.find("/nowhere/scheduled-db", onPath::get))
             .getMessage();
     assertTrue(wrong.contains("scheduled-db.program names \"/nowhere/scheduled-db\""), wrong);
+    assertTrue(wrong.contains("export SCHEDULED_DB="), wrong);
   }
 }

@@ -59,7 +59,7 @@ final class DevelopmentNode implements AutoCloseable {
     URL jar = loader.getResource(JAR);
     if (jar == null) {
       throw missingUrl(
-          "add the dependency io.scheduleddb:scheduled-db-dev to start a node during development");
+          "add the dependency io.scheduleddb:scheduled-db-dev to start a node during development, or run \"scheduled-db\". Tests get a node from io.scheduleddb:scheduled-db-test");
     }
     DeploymentCheck.evidence(environment, loader)
         .ifPresent(evidence -> {
