@@ -27,7 +27,10 @@ def read_result(holder: Json, hint: Any) -> Any:
         error = holder.get("error") or (outcome != "cancelled" and _last_error(holder)) or holder.get("reason")
         raise JobFailedError(job_id, outcome, error)
     if holder.get("result_truncated") or holder.get("result_omitted"):
-        raise ResultTooLargeError(f'the result of the job "{job_id}" is too large; return a reference to the data')
+        raise ResultTooLargeError(
+            f'the job "{job_id}" has completed, but its result is too large or has no JSON form; '
+            "return a reference to the data, or add a return type hint"
+        )
     return decode_stored(holder.get("result"), hint, f'the result of the job "{job_id}"')
 
 

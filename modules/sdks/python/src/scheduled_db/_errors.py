@@ -61,7 +61,7 @@ class JobFailedError(ScheduledDbError):
 
 
 class ResultTooLargeError(ScheduledDbError):
-    """A job has completed, but its result was too large to store."""
+    """A job has completed, but its result wasn't stored, because it was too large or had no JSON form."""
 
 
 class WaitTimeoutError(ScheduledDbError, TimeoutError):

@@ -55,8 +55,15 @@ class Parameters:
             if name in self._all and name != self._kwargs:
                 raise ConversionError(f"{self._task}: the keyword {name!r} is also a positional parameter's name")
             arguments[name] = value
-        write = partial(encode, reader_has_defaults=is_own, omits_defaults=is_own)
+        write = partial(encode, tags=is_own, reader_has_defaults=is_own, omits_defaults=is_own)
         fields = {name: self._convert(write, name, value) for name, value in arguments.items()}
+        if self._whole and fields.get(self._whole, ...) is None:
+            parameter = self._all[self._whole]
+            if parameter.default is not None and parameter.default is not parameter.empty:
+                raise ConversionError(
+                    f"{self._task}: the argument {self._whole} is None, which would arrive as its default, because it "
+                    "is the whole payload; make None the default, or remove the / from the signature"
+                )
         return fields.get(self._whole) if self._whole else fields
 
     def arguments(self, payload: Any) -> tuple[list[Any], dict[str, Any]]:

@@ -22,7 +22,7 @@ from .._lease import Lease
 from .._logs import warn_once
 from .._task import MAX_VALUE_BYTES
 from .._wire import Json, dumps, present
-from . import step_values, stored_errors
+from . import step_values, stored_errors, unstored_value
 from .calls import Call, Scope, running_step, stored_name
 from .journal import MAX_STEPS, NESTING, Journal, Key, rank_of
 from .marks import id_of
@@ -277,9 +277,11 @@ class HandlerPass:
             )
         subject = f'the value of the step "{call.key[0]}"'
         try:
-            data = step_values.stored(value, call.hint, subject)
+            data = step_values.stored(value, call.hint, subject, self.lease.app)
         except ConversionError as error:
-            raise self.reject(str(error)) from None
+            if not unstored_value.can_replace(value):
+                raise self.reject(str(error)) from None
+            return unstored_value.record_of(value, str(error))
         if (size := len(dumps(data))) > MAX_VALUE_BYTES:
             raise self.reject(
                 f"{subject} has {size} bytes; the limit is {MAX_VALUE_BYTES}, so return a reference to it"
@@ -298,6 +300,8 @@ class HandlerPass:
         entry = self.journal.entries[call.key]
         if entry["kind"] == "failure":
             raise self.note_failure(call, stored_errors.recreated(entry["result"]))
+        if unstored_value.is_record(entry.get("result")):
+            return unstored_value.UnstoredValue(entry["result"], self.reject)
         try:
             return step_values.restored(
                 entry.get("result"), call.hint, f'the stored value of the step "{call.key[0]}"', self.lease.app

@@ -1,7 +1,7 @@
 """Converts the values of steps.
 
 Many functions that suit a step have no return hint at run time: `uuid4`, `datetime.now`, and every lambda. Their values
-are stored with a tag from a fixed list of standard types, so the data still can't choose any other class.
+are stored with tags, which name a standard type or an enum that is already loaded.
 """
 
 import asyncio
@@ -9,6 +9,8 @@ import functools
 import zlib
 from collections import Counter
 from collections.abc import Callable
+from contextlib import suppress
+from enum import Enum
 from types import FunctionType, MethodType
 from typing import Any, TypeVar, get_args, get_origin
 from uuid import UUID
@@ -16,19 +18,13 @@ from uuid import UUID
 from .._enqueued_job import EnqueuedJob
 from .._errors import ConversionError
 from .._handle import JobHandle
-from .._sets import builtin_type, stable_frozenset, stable_set
 from .._task import TaskApp
-from .._values import TEXT_FORMS, decode, decode_stored, encode, result_hint
-
-_TAG = "$type"
-_SCALARS = {kind.__name__: kind for kind in TEXT_FORMS}
-_CONTAINERS: dict[str, Any] = {
-    "tuple": tuple,
-    "set": stable_set,
-    "frozenset": stable_frozenset,
-    "dict": dict,
-    "Counter": Counter,
-}
+from .._values import decode, decode_stored, encode, result_hint
+from .._values.scalars import mismatch
+from .._values.untyped import Untyped
+from .._wire import Json
+from .stored_errors import loaded_classes, path_of
+from .unstored_value import UnstoredValue
 
 
 def hint_of(work: Callable[..., Any]) -> Any:
@@ -69,6 +65,8 @@ def digest_of(work: functools.partial[Any]) -> str | None:
 
 
 def _identifiers(value: object) -> list[object]:
+    if type(value) is UnstoredValue:
+        return []
     parts: Any = value[:8] if isinstance(value, tuple) else [value]
     if fields := value if isinstance(value, dict) else getattr(value, "__dict__", None):
         parts = [fields.get(name) for name in ("id", "key", "email")]
@@ -79,62 +77,76 @@ def _identifiers(value: object) -> list[object]:
     ]
 
 
-def stored(value: object, hint: Any, subject: str) -> Any:
+def stored(value: object, hint: Any, subject: str, app: TaskApp) -> Any:
     if hint is type(None):
         return None
+    if hint is not Any:
+        return encode(value, hint, subject, tags=True, reader_has_defaults=True)
     try:
-        return _tagged(value, subject) if hint is Any else encode(value, hint, subject, reader_has_defaults=True)
+        return _UntypedStep(app).write(value, subject, keeps_tuples=True)
     except RecursionError:
         raise ConversionError(f"{subject} contains itself, or is nested too deeply") from None
 
 
 def restored(data: Any, hint: Any, subject: str, app: TaskApp) -> Any:
     if hint is Any:
-        return _untagged(data, subject, app)
+        return _UntypedStep(app).read(data, subject)
     try:
         return decode_stored(data, hint, subject)
     except ConversionError:
         # The function may have gained its hint since the value was stored.
-        return decode(encode(_untagged(data, subject, app), hint, subject), hint, subject)
+        with suppress(ConversionError):
+            return decode(encode(_UntypedStep(app).read(data, subject), hint, subject, tags=True), hint, subject)
+        raise
 
 
-def _tagged(value: Any, subject: str) -> Any:
-    if value is None or isinstance(value, str | int | float):
-        return encode(value, Any, subject)
-    if isinstance(value, list):
-        return [_tagged(item, subject) for item in value]
-    if isinstance(value, Counter):
-        return {_TAG: "Counter", "value": _tagged(dict(value), subject)}
-    if isinstance(value, dict):
-        if all(isinstance(key, str) and key != _TAG for key in value):
-            return {key: _tagged(item, subject) for key, item in value.items()}
-        return {_TAG: "dict", "value": _tagged([list(pair) for pair in value.items()], subject)}
-    if builtin_type(value) in (tuple, set, frozenset):
-        return {_TAG: builtin_type(value).__name__, "value": _tagged(list(value), subject)}
-    if isinstance(value, JobHandle):
-        return {_TAG: "job", "value": [value.id, value._job.handler, value.duplicate]}
-    for name, kind in _SCALARS.items():
-        if isinstance(value, kind):
-            return {_TAG: name, "value": encode(value, kind, subject)}
-    raise ConversionError(
-        f"{subject} contains a {type(value).__name__}; return only what later code needs, such as an ID, "
-        "or use a function whose return hint names a dataclass or a Pydantic model"
-    )
+class _UntypedStep(Untyped):
+    """Also preserves counters, job handles and enums.
 
+    Release 1.3 would take an unknown tag for a dictionary. An enum is therefore stored as invalid `bytes`, for which it
+    fails the attempt.
+    """
 
-def _untagged(data: Any, subject: str, app: TaskApp) -> Any:
-    if isinstance(data, list):
-        return [_untagged(item, subject, app) for item in data]
-    if not isinstance(data, dict):
-        return data
-    tag = str(data.get(_TAG))
-    if tag in _SCALARS:
-        return decode(data["value"], _SCALARS[tag], subject)
-    if tag in _CONTAINERS:
-        return _CONTAINERS[tag](_untagged(data["value"], subject, app))
-    if tag == "job":
-        job_id, handler, is_duplicate = data["value"]
-        task = app._defined.get(handler)
-        hint = task._parameters.result if task else Any
-        return JobHandle(EnqueuedJob(app, {"id": job_id, "duplicate": is_duplicate}, handler, hint))
-    return {key: _untagged(item, subject, app) for key, item in data.items()}
+    key = "$type"
+    expected = "only what later code needs, such as an ID, or a return hint that names a dataclass or a Pydantic model"
+
+    def __init__(self, app: TaskApp) -> None:
+        super().__init__(tags=True)
+        self._app = app
+
+    @functools.cached_property
+    def _enums(self) -> dict[str, Any]:
+        return loaded_classes(Enum)
+
+    def write(self, value: Any, path: str, keeps_tuples: bool = False) -> Any:
+        if isinstance(value, Enum) and self._enums.get(name := path_of(type(value))) is type(value):
+            content = {"enum": name, "value": self.write(value.value, path, True), "equal": value == value.value}
+            return {self.key: "bytes", "value": content}
+        if isinstance(value, Counter):
+            return {self.key: "Counter", "value": self.write(dict(value), path, True)}
+        if isinstance(value, JobHandle):
+            return {self.key: "job", "value": [value.id, value._job.handler, value.duplicate]}
+        return super().write(value, path, keeps_tuples)
+
+    def _read_tagged(self, data: Json, path: str) -> Any:
+        match data.get(self.key), data["value"]:
+            case "bytes", {"enum": name, "value": content, "equal": equals_its_value}:
+                return self._member(name, self.read(content, path), equals_its_value, path)
+            case "Counter", counts:
+                return Counter(self.read(counts, path))
+            case "job", [job_id, handler, is_duplicate]:
+                task = self._app._defined.get(handler)
+                hint = task._parameters.result if task else Any
+                return JobHandle(EnqueuedJob(self._app, {"id": job_id, "duplicate": is_duplicate}, handler, hint))
+        return super()._read_tagged(data, path)
+
+    def _member(self, name: str, value: object, equals_its_value: bool, path: str) -> object:
+        kinds = [self._enums[name]] if name in self._enums else []
+        # A deployment may have moved the class to another module.
+        kinds = kinds or [kind for kind in self._enums.values() if name.endswith(f".{kind.__qualname__}")]
+        if len(kinds) == 1:
+            with suppress(ValueError):
+                return kinds[0](value)
+        if equals_its_value:
+            return value
+        raise mismatch(value, f"a member of {name}, which must be imported before the step", path)

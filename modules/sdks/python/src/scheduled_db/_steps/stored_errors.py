@@ -25,15 +25,15 @@ _TYPES: dict[str, type] = {kind.__name__: kind for kind in (*TEXT_FORMS, list, t
 _CREDENTIAL = re.compile("auth|cookie|credential|header|passw|secret|token|api_?key|url", re.IGNORECASE)
 
 
-def _path_of(kind: type) -> str:
+def path_of(kind: type) -> str:
     return f"{kind.__module__}.{kind.__qualname__}"
 
 
-def _loaded(base: type) -> dict[str, Any]:
+def loaded_classes(base: type) -> dict[str, Any]:
     classes = [base]
     for kind in classes:
         classes += [each for each in type.__subclasses__(kind) if "_is_replayed" not in vars(each)]
-    return {_path_of(kind): kind for kind in classes}
+    return {path_of(kind): kind for kind in classes}
 
 
 def _is_storable(name: str, value: object, limit: int = _MAX_FIELD_BYTES) -> bool:
@@ -60,14 +60,14 @@ def _exact(value: Any) -> Any:
     if value is None or kind in (str, int, float, bool):
         return value
     if isinstance(value, Enum):
-        return [_path_of(kind), _exact(value.value)]
+        return [path_of(kind), _exact(value.value)]
     if kind is dict and any(_CREDENTIAL.search(str(key)) for key in value):
         raise ValueError
     if kind in (list, tuple, set, frozenset, dict) and len(value) < _MAX_FIELD_BYTES:
         return [kind.__name__, [_exact(each) for each in (value.items() if kind is dict else value)]]
-    if _path_of(kind) == "httpx.Request":
+    if path_of(kind) == "httpx.Request":
         return ["httpx.Request", [value.method, f"{value.url.scheme}://{value.url.netloc.decode()}"]]
-    if _path_of(kind) == "httpx.Response" and not re.search(
+    if path_of(kind) == "httpx.Response" and not re.search(
         rf'({_CREDENTIAL.pattern})\w*("\s*:|=)', value.text[:_MAX_RESPONSE_BYTES], re.I
     ):
         headers = {
@@ -91,7 +91,7 @@ def _from_exact(data: Any) -> Any:
         case [name, content] if kind := _TYPES.get(name):
             return decode(content, kind, name) if kind in TEXT_FORMS else kind(map(_from_exact, content))
         case [path, content]:
-            return _loaded(Enum)[path](_from_exact(content))
+            return loaded_classes(Enum)[path](_from_exact(content))
     return data
 
 
@@ -112,7 +112,7 @@ def stored(error: BaseException, depth: int = _MAX_DEPTH) -> Json:
     record: Json = {
         "name": type(error).__name__,
         "message": message,
-        "classes": [_path_of(kind) for kind in type(error).__mro__ if issubclass(kind, Exception)],
+        "classes": [path_of(kind) for kind in type(error).__mro__ if issubclass(kind, Exception)],
         "args": error.args if _is_storable("args", error.args) else [message],
         "fields": dict(fields[:_MAX_ITEMS]),
         "summaries": dict(summaries[:_MAX_SUMMARIES]),
@@ -166,7 +166,7 @@ def _differences(error: BaseException, copy: BaseException | None, depth: int) -
 
 def recreated(record: Json) -> Exception:
     """Rebuild an exception from a class that is already loaded. Nothing is imported, and no constructor of it runs."""
-    loaded = _loaded(Exception)
+    loaded = loaded_classes(Exception)
     for path in record.get("classes", ()):
         with suppress(Exception):
             error = _instance(loaded[path], record)

@@ -8,7 +8,7 @@ from typing import Any
 from .._errors import ApiError, ConversionError, WaitTimeoutError
 from .._resources import new_job
 from .._task import NewJob
-from .._values import decode
+from .._values import decode_stored
 from .._wire import Duration, Json, delay_text, dumps, present, route, time_text
 from .calls import MAX_NAME_LENGTH, Call
 from .groups import ChildGroup, ChildJobs
@@ -71,7 +71,7 @@ class Event(Wait):
         if entry.get("timed_out"):
             raise handler_pass.settled(WaitTimeoutError(f'the event "{self.name}" did not arrive before its timeout'))
         try:
-            return decode(entry.get("result"), self._hint, f'the value of the event "{self.name}"')
+            return decode_stored(entry.get("result"), self._hint, f'the value of the event "{self.name}"')
         except ConversionError as error:
             raise handler_pass.settled(error) from None
 

@@ -49,6 +49,7 @@ class Invocation:
         self.is_async = isinstance(self._task, AsyncTask)
         self._middleware = [*_hooks.framework.middleware(self.is_async), *middleware]
         self._result: Any = None
+        self._is_result_dropped = False
 
     def run(self, run_async: RunAsync) -> None:
         running_job.set(self._job)
@@ -130,11 +131,12 @@ class Invocation:
             raise JobFailure("the handler returned a coroutine; await it, and make its decorators async", final=True)
         try:
             if not self._job.suspended:
-                self._result = encode(value, self._result_hint, "the result")
+                self._result = encode(value, self._result_hint, "the result", tags=True)
         except ConversionError as error:
             # The work is done, so a retry would only repeat it.
             if self._result_hint not in (Any, type(None)):
                 raise JobFailure(str(error), final=True) from None
+            self._is_result_dropped = self._result_hint is Any
             self.lease.log(f"The result was not stored: {error}")
             warn_once(f"A result of {self._job.handler} was not stored, because it needs a matching return type hint")
 
@@ -157,7 +159,7 @@ class Invocation:
             outcomes.before_completion(handler_pass)
         if error is not None:
             return self._failure(error)
-        if self._result is not None and len(dumps(self._result)) > _MAX_RESULT_BYTES:
+        if self._is_result_dropped or (self._result is not None and not _fits(self._result)):
             return {"action": "complete", "result_truncated": True}
         return present(action="complete", result=self._result)
 
@@ -177,6 +179,13 @@ class Invocation:
             if _hooks.fixture:
                 _hooks.fixture._record(error)
         return report
+
+
+def _fits(result: object) -> bool:
+    try:
+        return len(dumps(result)) <= _MAX_RESULT_BYTES
+    except ValueError:  # Python limits the digits of an integer.
+        return False
 
 
 def _retry_fields(failure: JobFailure) -> Json:
