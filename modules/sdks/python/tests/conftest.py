@@ -1,6 +1,7 @@
 import inspect
 
 import pytest
+from postgres import postgres_server, postgres_url  # noqa: F401
 from support import python
 
 from scheduled_db import App, current_job
