@@ -22,7 +22,7 @@ FILE_TIME = 315_619_200
 
 
 def _sources(base: Path) -> dict[str, bytes]:
-    files = sorted(file for file in (ROOT / "src").rglob("*") if file.suffix in (".py", ".typed"))
+    files = sorted(file for file in (ROOT / "src").rglob("*") if file.suffix in (".py", ".sql", ".typed"))
     return {file.relative_to(base).as_posix(): file.read_bytes() for file in files}
 
 

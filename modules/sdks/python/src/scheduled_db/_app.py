@@ -6,11 +6,13 @@ import weakref
 from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from typing import Any, ParamSpec, TypeVar, Unpack, cast, overload
 
-from . import _hooks
+from . import _hooks, _open_writes
+from ._backlog import Backlog
 from ._creates import Creator
 from ._handle import JobHandle
 from ._options import RECURRENCES, ScheduleOptions, TaskOptions, checked_name, fields_of
-from ._resources import Executions, Jobs, Submission
+from ._resources import Executions, Jobs
+from ._submission import Submission
 from ._task import AsyncTask, BaseTask, NewJob, Task, TaskDecorator
 from ._threads import REQUESTS
 from ._transport import Settings, Transport
@@ -37,6 +39,8 @@ class App:
         namespace: Default: `SCHEDULED_DB_NAMESPACE`.
         timeout: The time limit of a request, including its retries.
         ca_file: A PEM file with the certificates to trust instead of the system's.
+        outbox: Whether to write jobs to PostgreSQL, in the transaction of Django or of their `session`.
+            `scheduled-db relay` sends them from there.
     """
 
     def __init__(
@@ -48,7 +52,14 @@ class App:
         namespace: str | None = None,
         timeout: Duration = 10,
         ca_file: str | os.PathLike[str] | None = None,
+        outbox: bool = False,
     ) -> None:
+        if not isinstance(outbox, bool):
+            raise TypeError(f"outbox is {outbox!r}; expected True or False")
+        if outbox:
+            _hooks.framework.check_outbox()
+        _open_writes.listen()
+        self._has_outbox = outbox
         self.queue = checked_name("queue", queue)
         self.jobs = Jobs(self)
         self.executions = Executions(self)
@@ -59,7 +70,7 @@ class App:
         if self._timeout <= 0:
             raise ValueError(f"timeout is {timeout!r}; expected a positive duration")
         self._ca_file = os.fspath(ca_file) if ca_file else None
-        self._creators: dict[str | None, Creator] = {}
+        self._backlogs: dict[str | None, Backlog] = {}
         self._tasks: dict[str, BaseTask[..., Any]] = {}
         # Also has the external tasks.
         self._defined: dict[str, BaseTask[..., Any]] = {}
@@ -72,12 +83,16 @@ class App:
         instances.add(self)
 
     @property
-    def _creator(self) -> Creator:
+    def _backlog(self) -> Backlog:
         test_url = _hooks.fixture.url if _hooks.fixture else None
-        if test_url not in self._creators:
+        if test_url not in self._backlogs:
             settings = Settings(test_url) if test_url else self._settings()
-            self._creators.setdefault(test_url, Creator(Transport(settings)))
-        return self._creators[test_url]
+            self._backlogs.setdefault(test_url, Backlog(Creator(Transport(settings))))
+        return self._backlogs[test_url]
+
+    @property
+    def _creator(self) -> Creator:
+        return self._backlog.creator
 
     @property
     def _transport(self) -> Transport:
@@ -108,6 +123,7 @@ class App:
             self, function, name, {"queue": self.queue} | fields
         )
         self._defined[task.name] = task
+        _open_writes.listen()  # The modules of tasks may be the first to import SQLAlchemy.
         return task
 
     def _register(self, task: BaseTask[..., Any]) -> BaseTask[..., Any]:

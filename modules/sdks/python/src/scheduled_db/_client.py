@@ -2,6 +2,7 @@
 
 from typing import Protocol
 
+from ._backlog import Backlog
 from ._creates import Creator
 from ._transport import Transport
 from ._wire import Json
@@ -10,13 +11,18 @@ from ._wire import Json
 class JobControl(Protocol):
     """The operations of `app.jobs` that a handle uses."""
 
-    def cancel(self, job_id: str, reason: str | None) -> Json: ...
+    def _cancel_directly(self, job_id: str, reason: str | None) -> Json: ...
 
-    def send_event(self, job_id: str, name: str, value: object) -> bool: ...
+    def _send_event_directly(self, job_id: str, name: str, value: object) -> bool: ...
 
 
 class Client(Protocol):
     """An application's connection. It opens on first use, and the test fixture can replace it."""
+
+    _has_outbox: bool
+
+    @property
+    def _backlog(self) -> Backlog: ...
 
     @property
     def jobs(self) -> JobControl: ...

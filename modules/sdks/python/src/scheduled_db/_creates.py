@@ -12,7 +12,6 @@ from concurrent.futures import Future
 from . import _hooks
 from ._dry_runs import DryRuns
 from ._errors import ApiError, UnavailableError, is_temporary
-from ._logs import logger
 from ._threads import PerProcess, Threads
 from ._transport import Transport
 from ._wire import Json, dumps, route
@@ -24,24 +23,37 @@ _MAX_BATCH_BYTES = 512 << 10
 _SHORTEST_RETENTION_SECONDS = 60
 
 
-def _new_id() -> str:
-    """Return a version 7 UUID (RFC 9562). These increase, so the server appends them to its index."""
+def _new_id(version: int) -> str:
+    """Return a time-ordered UUID (RFC 9562). These increase, so the server appends them to its index."""
     millis, nanos = divmod(time.time_ns(), 1_000_000)
-    high = millis << 16 | 0x7000 | nanos * 4096 // 1_000_000
+    high = millis << 16 | version << 12 | nanos * 4096 // 1_000_000
     return str(uuid.UUID(int=high << 64 | 1 << 63 | int.from_bytes(os.urandom(8)) >> 2))
+
+
+def id_key(job_id: object) -> str:
+    return f"id {job_id!r}"
 
 
 class Create:
     """One job on its way to the server. Its ID or key makes it safe to repeat, alone or in any batch."""
 
-    def __init__(self, transport: Transport, fields: Json, *, replaces: bool = False) -> None:
+    def __init__(self, transport: Transport, fields: Json, *, replaces: bool = False, is_row: bool = False) -> None:
         self.replaces = replaces
         self.is_unique = "unique_key" in fields
         self.is_ordered = "concurrency_key" in fields
         needs_key = "id" in fields or self.is_unique or 3 * transport.settings.timeout > _SHORTEST_RETENTION_SECONDS
         self.key = transport.retry_key() if needs_key else None
-        self.id: str = fields.get("id") or _new_id()
+        self.has_generated_id = not needs_key
+        # Version 8 tells a relay that the job may turn out to be a duplicate.
+        self.id: str = fields.get("id") or _new_id(8 if is_row and self.is_unique else 7)
         self.handler: str | None = fields.get("handler")
+        self.description = f"the job {self.id} ({self.handler})"
+        self.queue = fields.get("queue")
+        # Calls that share one of these must reach the server in their order.
+        self.order_keys = [
+            *map(id_key, (self.id, *(fields.get("after") or ()))),
+            *(f"{name} {fields[name]!r}" for name in ("unique_key", "concurrency_key") if name in fields),
+        ]
         self.body = dumps(fields | {"id": self.id})
         self.traceparent = _hooks.traceparent()
         self.receipt: Json | None = None
@@ -55,34 +67,20 @@ class Creator(PerProcess):
         self.transport = transport
         self.dry_runs = DryRuns(transport)
         self._thread = Threads("enqueue", 1)
-        self._lost_until = 0.0
         super().__init__()
 
     def _reset(self) -> None:
         self._queued: deque[tuple[Sequence[Create], Future[None]]] = deque()
         self._lock = threading.Lock()
 
-    def send(self, creates: Sequence[Create], timeout: float | None = None) -> None:
+    def send(self, creates: Sequence[Create]) -> None:
         if self._thread.unfinished and any(create.is_ordered for create in creates):
             self._submit(creates).result()
         else:
-            self._store(creates, timeout)
+            self.store(creates)
 
     async def asend(self, creates: Sequence[Create]) -> None:
         await asyncio.wrap_future(self._submit(creates))
-
-    def send_committed(self, creates: Sequence[Create]) -> None:
-        """Send jobs after a commit. Raising would skip the other commit hooks, and suggest a rollback."""
-        # In an outage, each job of a transaction would otherwise wait for the whole timeout.
-        self.send(creates, 0.5 if time.monotonic() < self._lost_until else None)
-        for create in creates:
-            if create.error:
-                if is_temporary(create.error):
-                    self._lost_until = time.monotonic() + 0.1
-                message = "The transaction has committed, but sending its job %s (%s) failed"
-                logger.error(message, create.id, create.handler, exc_info=create.error)
-                if _hooks.fixture:
-                    _hooks.fixture._record(create.error)
 
     def _submit(self, creates: Sequence[Create]) -> Future[None]:
         done: Future[None] = Future()
@@ -95,18 +93,18 @@ class Creator(PerProcess):
         with self._lock:
             queued, self._queued = self._queued, deque()
         calls = [(creates, done) for creates, done in queued if done.set_running_or_notify_cancel()]
-        self._store([create for creates, _ in calls for create in creates], None)
+        self.store([create for creates, _ in calls for create in creates])
         for _, done in calls:
             done.set_result(None)
 
-    def _store(self, creates: Sequence[Create], timeout: float | None) -> None:
+    def store(self, creates: Sequence[Create]) -> None:
         try:
             for batch in _batches(creates):
                 if len(batch) > 1:
-                    self._store_batch(batch, timeout)
+                    self._store_batch(batch)
                 for create in batch:
                     if not create.receipt and not create.error:
-                        self._store_alone(create, timeout)
+                        self._store_alone(create)
         except Exception as error:
             if isinstance(error, UnavailableError) and any(create.receipt for create in creates):
                 error.may_have_been_applied = True
@@ -114,7 +112,7 @@ class Creator(PerProcess):
                 if not create.receipt:
                     create.error = create.error or error
 
-    def _store_batch(self, batch: list[Create], timeout: float | None) -> None:
+    def _store_batch(self, batch: list[Create]) -> None:
         lines = [
             b'{%s"job":%s}' % (b'"idempotency_key":%s,' % dumps(each.key) if each.key else b"", each.body)
             for each in batch
@@ -122,14 +120,12 @@ class Creator(PerProcess):
         headers = {
             "Content-Type": "application/x-ndjson",
             "Prefer": "return=minimal",
-            "Scheduled-Db-Generated-Ids": "".join("0" if each.key else "1" for each in batch),
+            "Scheduled-Db-Generated-Ids": "".join("1" if each.has_generated_id else "0" for each in batch),
         }
         if any(each.traceparent for each in batch):
             headers["Scheduled-Traceparents"] = ",".join(each.traceparent for each in batch)
         try:
-            response = self.transport.send(
-                "POST", "/jobs/batch?separate=true", b"\n".join(lines), headers=headers, timeout=timeout
-            )
+            response = self.transport.send("POST", "/jobs/batch?separate=true", b"\n".join(lines), headers=headers)
         except ApiError as error:
             if error.status == 401:
                 raise
@@ -138,14 +134,17 @@ class Creator(PerProcess):
         for create, result in zip(batch, response["results"], strict=True):
             create.receipt = None if "problem" in result else result.get("job", result)
 
-    def _store_alone(self, create: Create, timeout: float | None) -> None:
-        headers = {"Idempotency-Key": create.key} if create.key else {"Scheduled-Db-Generated-Ids": "1"}
-        headers["Prefer"] = "return=minimal"
+    def _store_alone(self, create: Create) -> None:
+        headers = {"Prefer": "return=minimal"}
+        if create.key:
+            headers["Idempotency-Key"] = create.key
+        if create.has_generated_id:
+            headers["Scheduled-Db-Generated-Ids"] = "1"
         if create.traceparent:
             headers["traceparent"] = create.traceparent
         method, path = ("PUT", route("jobs", create.id)) if create.replaces else ("POST", "/jobs")
         try:
-            create.receipt = self.transport.send(method, path, create.body, headers=headers, timeout=timeout)
+            create.receipt = self.transport.send(method, path, create.body, headers=headers)
         except ApiError as error:
             if is_temporary(error):
                 raise

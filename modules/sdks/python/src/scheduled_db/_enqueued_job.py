@@ -7,8 +7,17 @@ from typing import Any, Generic, TypeVar, cast
 
 from . import _hooks
 from ._client import Client
-from ._creates import Create
-from ._errors import ApiError, JobFailedError, ResultTooLargeError, ScheduledDbError, WaitTimeoutError, is_temporary
+from ._creates import Create, id_key
+from ._errors import (
+    ApiError,
+    JobFailedError,
+    ResultTooLargeError,
+    ScheduledDbError,
+    UnavailableError,
+    WaitTimeoutError,
+    is_already_over,
+    is_temporary,
+)
 from ._threads import REQUESTS, Threads
 from ._transport import WAIT_SECONDS, Transport
 from ._values import decode_stored
@@ -39,6 +48,21 @@ def _last_error(execution: Json) -> str | None:
     return attempts[-1].get("error_message")
 
 
+class _Polling:
+    def __init__(self, timeout: Duration | None, error: type[ScheduledDbError] = WaitTimeoutError) -> None:
+        self.deadline = math.inf if timeout is None else time.monotonic() + seconds("timeout", timeout)
+        self._error = error
+        self._pause = 0.01
+
+    def pause(self, message: str) -> float:
+        """Return the delay before the next poll, or raise once the timeout has passed."""
+        remaining = self.deadline - time.monotonic()
+        if remaining <= 0:
+            raise self._error(message)
+        self._pause = min(1, self._pause * 2)
+        return min(remaining, self._pause)
+
+
 class EnqueuedJob(Generic[R]):
     """Implements the operations of a `JobHandle`, which documents them."""
 
@@ -47,20 +71,40 @@ class EnqueuedJob(Generic[R]):
         self._source = source
         self.handler = handler
         self._result_hint = result_hint
+        self._requested_id: str = source["id"] if isinstance(source, dict) else source.id
 
     def describe(self) -> str:
-        job_id = self._source["id"] if isinstance(self._source, dict) else self._source.id
-        return f"{job_id} of {self.handler}"
+        return f"{self._requested_id} of {self.handler}"
 
-    def _receipt(self) -> Json:
+    def _why_unsent(self) -> str | None:
+        """Return the reason if a committed operation on the job has yet to reach the cluster."""
+        return "it is retried in the background" if self._app._backlog.holds([id_key(self._requested_id)]) else None
+
+    async def _awhy_unsent(self) -> str | None:
+        return self._why_unsent()
+
+    def _receipt(self, polling: _Polling | None = None) -> Json:
+        polling = polling or _Polling(self._app._transport.settings.timeout, UnavailableError)
+        while reason := self._why_unsent():
+            time.sleep(polling.pause(f'the job "{self._requested_id}" has not been sent yet: {reason}'))
+        return self._final_receipt()
+
+    async def _areceipt(self, polling: _Polling | None = None) -> Json:
+        polling = polling or _Polling(self._app._transport.settings.timeout, UnavailableError)
+        while reason := await self._awhy_unsent():
+            await asyncio.sleep(polling.pause(f'the job "{self._requested_id}" has not been sent yet: {reason}'))
+        return self._final_receipt()
+
+    def _uncommitted(self) -> ScheduledDbError:
+        return ScheduledDbError(f"the job of {self.handler} hasn't been sent, because its transaction hasn't committed")
+
+    def _final_receipt(self) -> Json:
         if isinstance(self._source, dict):
             return self._source
         if not self._source.receipt:
             _hooks.framework.flush_test_commits()
         if not self._source.receipt:
-            raise self._source.error or ScheduledDbError(
-                f"the job of {self.handler} hasn't been sent, because its transaction hasn't committed"
-            )
+            raise self._source.error or self._uncommitted()
         return self._source.receipt
 
     @property
@@ -71,24 +115,34 @@ class EnqueuedJob(Generic[R]):
 
     @property
     def duplicate(self) -> bool:
+        if isinstance(self._source, dict):
+            return bool(self._source.get("duplicate"))
+        if self._source in self._app._backlog and not self._source.is_unique:
+            return False
         return bool(self._receipt().get("duplicate"))
 
+    @property
+    def known_duplicate(self) -> bool | None:
+        return self.duplicate
+
     def result(self, timeout: Duration | None) -> R:
-        receipt = self._receipt()
+        polling = _Polling(timeout)
+        receipt = self._receipt(polling)
         if _hooks.fixture and _hooks.fixture._runs_jobs_here():
             _hooks.fixture.advance()
-            timeout = 0
-        wait = _OutcomeWait(self._app._transport, receipt, self.handler, timeout)
+            polling = _Polling(0)
+        wait = _OutcomeWait(self._app._transport, receipt, self.handler, polling)
         while not (execution := wait.poll(WAIT_SECONDS)):
             time.sleep(wait.pause())
         return cast(R, read_result(execution, self._result_hint))
 
     async def aresult(self, timeout: Duration | None) -> R:
-        receipt = self._receipt()
+        polling = _Polling(timeout)
+        receipt = await self._areceipt(polling)
         if _hooks.fixture and _hooks.fixture._runs_jobs_here():
             await _hooks.fixture.aadvance()
-            timeout = 0
-        wait = _OutcomeWait(self._app._transport, receipt, self.handler, timeout)
+            polling = _Polling(0)
+        wait = _OutcomeWait(self._app._transport, receipt, self.handler, polling)
         while True:
             # Further callers use short polls, instead of waiting behind the long polls of slow jobs.
             threads, length = (_LONG_POLLS, WAIT_SECONDS) if _LONG_POLLS.unfinished < _MAX_LONG_POLLS else (REQUESTS, 0)
@@ -99,38 +153,39 @@ class EnqueuedJob(Generic[R]):
     def cancel(self, reason: str | None) -> bool:
         job_id = self._receipt()["id"]
         try:
-            self._app.jobs.cancel(job_id, reason)
+            self._app.jobs._cancel_directly(job_id, reason)
         except ApiError as error:
-            if error.status == 409 or error.code == "job_not_found":
+            if is_already_over(error):
                 return False
             raise
         return True
 
+    async def acancel(self, reason: str | None) -> bool:
+        return await REQUESTS.run(self.cancel, reason)
+
     def send_event(self, name: str, value: object) -> bool:
-        return self._app.jobs.send_event(self._receipt()["id"], name, value)
+        return self._app.jobs._send_event_directly(self._receipt()["id"], name, value)
+
+    async def asend_event(self, name: str, value: object) -> bool:
+        return await REQUESTS.run(self._app.jobs._send_event_directly, (await self._areceipt())["id"], name, value)
 
 
 class _OutcomeWait:
     """Follows a one-time job. Its execution can move, and doesn't exist while it waits for predecessors."""
 
-    def __init__(self, transport: Transport, receipt: Json, handler: str | None, timeout: Duration | None) -> None:
+    def __init__(self, transport: Transport, receipt: Json, handler: str | None, polling: _Polling) -> None:
         self._transport = transport
         self._id: str = receipt["id"]
         self._expected_time = receipt.get("next_due")
         self._handler = handler
-        self._deadline = math.inf if timeout is None else time.monotonic() + seconds("timeout", timeout)
-        self._pause = 0.01
+        self._polling = polling
+        self._deadline = polling.deadline
         self._problem: str | None = None
 
     def pause(self) -> float:
-        """Return the delay before the next poll, or raise once the timeout has passed."""
-        remaining = self._deadline - time.monotonic()
-        if remaining <= 0:
-            advice = "; advance the test clock past its delays" if _hooks.fixture else ", and may still run"
-            problem = f". The last error: {self._problem}" if self._problem else ""
-            raise WaitTimeoutError(f'the job "{self._id}" has no outcome yet{advice}{problem}')
-        self._pause = min(1, self._pause * 2)
-        return min(remaining, self._pause)
+        advice = "; advance the test clock past its delays" if _hooks.fixture else ", and may still run"
+        problem = f". The last error: {self._problem}" if self._problem else ""
+        return self._polling.pause(f'the job "{self._id}" has no outcome yet{advice}{problem}')
 
     def poll(self, wait: float) -> Json | None:
         try:

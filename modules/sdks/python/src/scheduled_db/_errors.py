@@ -117,6 +117,11 @@ def is_temporary(error: BaseException) -> bool:
     return isinstance(error, UnavailableError)
 
 
+def is_already_over(error: ApiError) -> bool:
+    """Return whether a cancellation has failed only because its job has ended or is gone."""
+    return error.status == 409 or error.code == "job_not_found"
+
+
 def is_lease_lost(error: object) -> bool:
     return isinstance(error, ApiError) and error.type.startswith("/problems/lease-")
 

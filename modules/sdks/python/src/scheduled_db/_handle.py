@@ -2,7 +2,6 @@
 
 from typing import Generic, Protocol, TypeVar
 
-from ._threads import REQUESTS
 from ._wire import Duration
 
 R = TypeVar("R", covariant=True)
@@ -21,6 +20,10 @@ class JobReference(Protocol[R]):
     @property
     def duplicate(self) -> bool: ...
 
+    @property
+    def known_duplicate(self) -> bool | None:
+        """Like `duplicate`, but None if the outbox leaves that unknown."""
+
     def result(self, timeout: Duration | None) -> R: ...
 
     async def aresult(self, timeout: Duration | None) -> R: ...
@@ -28,6 +31,10 @@ class JobReference(Protocol[R]):
     def cancel(self, reason: str | None) -> bool: ...
 
     def send_event(self, name: str, value: object) -> bool: ...
+
+    async def acancel(self, reason: str | None) -> bool: ...
+
+    async def asend_event(self, name: str, value: object) -> bool: ...
 
 
 class JobHandle(Generic[R]):
@@ -64,12 +71,15 @@ class JobHandle(Generic[R]):
         return await self._job.aresult(timeout)
 
     def cancel(self, reason: str | None = None) -> bool:
-        """Cancel the job, and stop its handler. Return False if it has already ended in another way, or is gone."""
+        """Cancel the job, and stop its handler. Return False if it has already ended in another way, or is gone.
+
+        With the outbox, this writes a row, and returns True.
+        """
         return self._job.cancel(reason)
 
     async def acancel(self, reason: str | None = None) -> bool:
         """Like `cancel`, without blocking the event loop."""
-        return await REQUESTS.run(self.cancel, reason)
+        return await self._job.acancel(reason)
 
     def send_event(self, name: str, value: object = None) -> bool:
         """Send the value for the handler's `wait_for_event`. Return False if the name already has a value."""
@@ -77,4 +87,4 @@ class JobHandle(Generic[R]):
 
     async def asend_event(self, name: str, value: object = None) -> bool:
         """Like `send_event`, without blocking the event loop."""
-        return await REQUESTS.run(self.send_event, name, value)
+        return await self._job.asend_event(name, value)

@@ -6,6 +6,8 @@ import sys
 from collections.abc import Callable, Coroutine, Sequence
 from typing import Any, Protocol
 
+from ._outbox.table import Database
+
 
 class Framework:
     """The behavior without a framework. `scheduled_db.django` installs a subclass."""
@@ -21,6 +23,21 @@ class Framework:
 
     def after_commit(self, send: Callable[[], None]) -> None:
         send()
+
+    def defer(self, send: Callable[[], None]) -> bool:
+        """Call `send` after the commit, or return False if there is no transaction."""
+        if self.in_transaction():
+            self.after_commit(send)
+            return True
+        self.flush_test_commits()
+        return False
+
+    def outbox(self) -> Database | None:
+        """Return the database for one call without a session."""
+        return None
+
+    def check_outbox(self) -> None:
+        """Raise an error if the databases can't have an outbox."""
 
     def flush_test_commits(self) -> None:
         """Send the jobs that only a test's own transaction holds back."""

@@ -6,7 +6,9 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any, Protocol, TypeVar
 
-from ._errors import ApiError, JobStopped, ScheduledDbError, StopReason, is_lease_lost, is_temporary
+from ._backlog import Backlog, is_unsent
+from ._creates import Create
+from ._errors import ApiError, JobStopped, ScheduledDbError, StopReason, UnavailableError, is_lease_lost, is_temporary
 from ._task import TaskApp
 from ._wire import Json, printable
 
@@ -35,6 +37,7 @@ class Lease:
         # The thread of a synchronous handler, while that runs.
         self.thread: int | None = None
         self.was_interrupted = False
+        self.sends: list[tuple[Backlog, Create]] = []
         self._is_interrupt_due = False
         self._is_over = False
         self._shields = 0
@@ -89,10 +92,20 @@ class Lease:
                 raise ApiError(result["problem"])
             return result
 
+        self.await_sends()
         result = self.persist(send)
         if "stop" in result:
             self._stopped_by_server(result["stop"])
         return result
+
+    def await_sends(self) -> None:
+        """Wait for the jobs that the handler has left in a backlog. Once its work is stored, no retry enqueues them."""
+        for backlog, create in self.sends:
+            while create in backlog:
+                self.raise_if_stopped()
+                time.sleep(0.05)
+            if is_unsent(create):
+                raise UnavailableError(f"the handler has committed, but {create.description} was not sent", True)
 
     def persist(self, request: Callable[[], T]) -> T:
         """Repeat a request during an outage, for as long as the lease lasts."""

@@ -1,93 +1,24 @@
 """The operations on stored jobs and executions. Responses are the API's JSON objects."""
 
-import functools
-import itertools
 import time
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, TypeVar, cast
 
-from . import _hooks
+from . import _hooks, _open_writes
 from ._client import Client
-from ._creates import Create
-from ._enqueued_job import EnqueuedJob
-from ._errors import BatchError, WaitTimeoutError
+from ._creates import id_key
+from ._errors import WaitTimeoutError
 from ._handle import JobHandle
-from ._options import checked_name
+from ._logs import warn_once
+from ._outbox.job import job_by_id
+from ._outbox.writer import Cancellation, database_for
+from ._submission import Submission
 from ._task import NewJob
-from ._threads import REQUESTS
 from ._transport import WAIT_SECONDS
 from ._values import encode
 from ._wire import Duration, Json, present, route, seconds
 
 R = TypeVar("R")
-
-
-class Submission:
-    """The jobs of one call. Those in a transaction are left to its commit."""
-
-    def __init__(self, app: Client, jobs: Iterable[NewJob[Any] | Mapping[str, Any]], put_id: str | None = None) -> None:
-        self._creator = app._creator
-        self._immediate: list[Create] = []
-        own = {} if put_id is None else {"id": checked_name("id", put_id)}
-        pairs = [(job, Create(app._transport, job.fields | own, replaces=bool(own))) for job in map(new_job, jobs)]
-        self._handles = {
-            create: JobHandle[Any](EnqueuedJob(app, create, create.handler, job.result_hint)) for job, create in pairs
-        }
-        self._pairs = pairs
-        self._unchecked = self._creator.dry_runs.needed(
-            job.fields | own for job, _ in pairs if job.session is not None or _hooks.framework.in_transaction()
-        )
-
-    def _divide(self) -> None:
-        for session, group in itertools.groupby(self._pairs, lambda pair: pair[0].session):
-            creates = [create for _, create in group]
-            if not self._defer(session, creates):
-                self._immediate += creates
-
-    def _defer(self, session: object, creates: list[Create]) -> bool:
-        send = functools.partial(self._creator.send_committed, creates)
-        if session is not None:
-            from . import _sqlalchemy
-
-            return _sqlalchemy.defer(session, send)
-        if _hooks.framework.in_transaction():
-            _hooks.framework.after_commit(send)
-            return True
-        _hooks.framework.flush_test_commits()
-        return False
-
-    def send(self) -> "Submission":
-        self._creator.dry_runs.run(self._unchecked)
-        self._divide()
-        self._creator.send(self._immediate)
-        return self
-
-    async def asend(self) -> "Submission":
-        if self._unchecked:
-            await REQUESTS.run(self._creator.dry_runs.run, self._unchecked)
-        self._divide()
-        if self._immediate:
-            await self._creator.asend(self._immediate)
-        return self
-
-    def one(self) -> JobHandle[Any]:
-        [(create, handle)] = self._handles.items()
-        if create.error:
-            raise create.error
-        return handle
-
-    def all(self) -> list[JobHandle[Any]]:
-        if errors := [create.error for create in self._handles if create.error]:
-            results = [create.error or handle for create, handle in self._handles.items()]
-            message = f"{len(errors)} of {len(results)} jobs were not enqueued; the first error: {errors[0]}"
-            raise BatchError(message, results) from errors[0]
-        return list(self._handles.values())
-
-
-def new_job(job: NewJob[R] | Mapping[str, Any]) -> NewJob[R]:
-    if not isinstance(job, NewJob | Mapping):
-        raise TypeError(f"a job is {job!r}; expected the result of task.job(...)")
-    return job if isinstance(job, NewJob) else NewJob(dict(job))
 
 
 class _Resource:
@@ -112,12 +43,23 @@ class _Resource:
             query = {**query, "cursor": page["next_cursor"]}
 
     def _send_event(self, path: str, name: str, value: object) -> bool:
+        _open_writes.listen()
+        if _hooks.framework.in_transaction() or _open_writes.exist():
+            warn_once(
+                "An event was sent inside a transaction, so a rollback doesn't undo it; send it after the commit, "
+                "or from a job that the transaction enqueues"
+            )
         body = {"name": name, "value": encode(value, type(value), f'the value of the event "{name}"')}
         return bool(self._send("POST", f"{path}/events", body)["applied"])
 
 
 class Jobs(_Resource):
-    """`app.jobs`. Only `create` and `put` wait for a transaction's commit."""
+    """`app.jobs`. Only `create` and `put` wait for a transaction's commit, and with the outbox, `cancel`."""
+
+    def _route(self, job_id: str, *action: str) -> str:
+        """Return a job's path, once the operations that this process has committed for it are sent."""
+        self._app._backlog.wait_behind([id_key(job_id)])
+        return route("jobs", job_id, *action)
 
     def create(self, job: NewJob[R] | Mapping[str, Any]) -> JobHandle[R]:
         """Store a task's job, or any job given by its fields, such as a webhook."""
@@ -137,7 +79,7 @@ class Jobs(_Resource):
 
     def get(self, job_id: str) -> Json:
         """Return a job, or raise an `ApiError` with the status 404."""
-        return self._send("GET", route("jobs", job_id))
+        return self._send("GET", self._route(job_id))
 
     def list(self, **filters: object) -> Iterator[Json]:
         """Iterate over all pages of the jobs that match filters such as `queue="mail"`."""
@@ -145,31 +87,46 @@ class Jobs(_Resource):
 
     def update(self, job_id: str, **fields: object) -> Json:
         """Change some fields. None resets a field."""
-        return self._send("PATCH", route("jobs", job_id), fields, once=True)
+        return self._send("PATCH", self._route(job_id), fields, once=True)
 
     def delete(self, job_id: str) -> None:
         """Delete a job with its history."""
-        self._send("DELETE", route("jobs", job_id))
+        self._send("DELETE", self._route(job_id))
 
-    def cancel(self, job_id: str, reason: str | None = None) -> Json:
-        """Cancel a job and its open executions."""
-        return self._send("POST", route("jobs", job_id, "cancel"), present(reason=reason))
+    def cancel(self, job_id: str, reason: str | None = None, *, session: object = None) -> Json:
+        """Cancel a job and its open executions.
+
+        With the outbox, this writes a row in the transaction of Django or of the SQLAlchemy `session`. The row has no
+        reason, a missing job is no error, and the result has only the `id`.
+        """
+        if not self._app._has_outbox:
+            if session is not None:
+                raise TypeError("cancel accepts a session only with App(outbox=True); call it after the commit instead")
+            return self._cancel_directly(job_id, reason)
+        Cancellation(self._app, database_for(session), job_id).write()
+        return {"id": job_id}
+
+    def _cancel_directly(self, job_id: str, reason: str | None) -> Json:
+        return self._send("POST", self._route(job_id, "cancel"), present(reason=reason))
 
     def pause(self, job_id: str, reason: str | None = None) -> Json:
         """Start no executions until the job is resumed."""
-        return self._send("POST", route("jobs", job_id, "pause"), present(reason=reason))
+        return self._send("POST", self._route(job_id, "pause"), present(reason=reason))
 
     def resume(self, job_id: str) -> Json:
         """End a pause."""
-        return self._send("POST", route("jobs", job_id, "resume"), {})
+        return self._send("POST", self._route(job_id, "resume"), {})
 
     def trigger(self, job_id: str) -> str:
         """Run a job now, and return the execution's ID."""
-        return str(self._send("POST", route("jobs", job_id, "trigger"), {}, once=True)["webhook_id"])
+        return str(self._send("POST", self._route(job_id, "trigger"), {}, once=True)["webhook_id"])
 
     def send_event(self, job_id: str, name: str, value: object = None) -> bool:
         """Send an event to a one-time job. Return False if the name already has a value."""
-        return self._send_event(route("jobs", job_id), name, value)
+        return job_by_id(self._app, {"id": job_id}, None, Any).send_event(name, value)
+
+    def _send_event_directly(self, job_id: str, name: str, value: object) -> bool:
+        return self._send_event(self._route(job_id), name, value)
 
 
 class Executions(_Resource):

@@ -10,10 +10,10 @@ from pathlib import Path
 from typing import Any, Generic, ParamSpec, Protocol, Self, TypeVar, Unpack, cast, overload
 
 from ._client import Client, JobControl
-from ._enqueued_job import EnqueuedJob
 from ._errors import ConversionError
 from ._handle import JobHandle
 from ._options import RECURRENCES, JobOptions, checked_name, fields_of, merged
+from ._outbox.job import job_by_id
 from ._parameters import Parameters
 from ._wire import Json, dumps
 
@@ -107,7 +107,8 @@ class BaseTask(Generic[P, R]):
 
     def handle(self, job_id: str) -> JobHandle[R]:
         """Return the handle of a job that was enqueued earlier."""
-        return JobHandle(EnqueuedJob(self._app, {"id": job_id}, self.name, self._parameters.result))
+        session = self._fields.get("session")
+        return JobHandle(job_by_id(self._app, {"id": job_id}, self.name, self._parameters.result, session))
 
 
 class Task(BaseTask[P, R]):

@@ -43,9 +43,9 @@ class Transport:
         if settings.api_key:
             self._headers["Authorization"] = f"Bearer {settings.api_key}"
 
-    def retry_key(self) -> str:
+    def retry_key(self, extra_seconds: int = 0) -> str:
         """Return an idempotency key that the server keeps only for the retries of one call."""
-        lifetime = min(86400, 3 * math.ceil(self.settings.timeout))
+        lifetime = min(86400, extra_seconds + 3 * math.ceil(self.settings.timeout))
         return f"sdb-retry.{lifetime}s.{time.time_ns() // 1_000_000:x}-{uuid.uuid4()}"
 
     def send(

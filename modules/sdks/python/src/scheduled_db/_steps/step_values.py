@@ -15,9 +15,9 @@ from types import FunctionType, MethodType
 from typing import Any, TypeVar, get_args, get_origin
 from uuid import UUID
 
-from .._enqueued_job import EnqueuedJob
 from .._errors import ConversionError
 from .._handle import JobHandle
+from .._outbox.job import job_by_id
 from .._task import TaskApp
 from .._values import decode, decode_stored, encode, result_hint
 from .._values.scalars import mismatch
@@ -125,7 +125,7 @@ class _UntypedStep(Untyped):
         if isinstance(value, Counter):
             return {self.key: "Counter", "value": self.write(dict(value), path, True)}
         if isinstance(value, JobHandle):
-            return {self.key: "job", "value": [value.id, value._job.handler, value.duplicate]}
+            return {self.key: "job", "value": [value.id, value._job.handler, value._job.known_duplicate]}
         return super().write(value, path, keeps_tuples)
 
     def _read_tagged(self, data: Json, path: str) -> Any:
@@ -137,7 +137,7 @@ class _UntypedStep(Untyped):
             case "job", [job_id, handler, is_duplicate]:
                 task = self._app._defined.get(handler)
                 hint = task._parameters.result if task else Any
-                return JobHandle(EnqueuedJob(self._app, {"id": job_id, "duplicate": is_duplicate}, handler, hint))
+                return JobHandle(job_by_id(self._app, {"id": job_id, "duplicate": is_duplicate}, handler, hint))
         return super()._read_tagged(data, path)
 
     def _member(self, name: str, value: object, equals_its_value: bool, path: str) -> object:

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from .._errors import ApiError, ConversionError, WaitTimeoutError
-from .._resources import new_job
+from .._submission import new_job
 from .._task import NewJob
 from .._values import decode_stored
 from .._wire import Duration, Json, delay_text, dumps, present, route, time_text

@@ -21,6 +21,7 @@ from email.utils import parsedate_to_datetime
 from typing import Any
 
 from .. import _hooks, _open_writes
+from .._backlog import handler_sends
 from .._errors import ConversionError, JobFailure, JobStopped, JobSuspension, summary_of
 from .._job import Job, running_job
 from .._lease import Lease
@@ -53,6 +54,7 @@ class Invocation:
 
     def run(self, run_async: RunAsync) -> None:
         running_job.set(self._job)
+        handler_sends.set(self.lease.sends)
         try:
             with ExitStack() as stack:
                 for factory in self._middleware:
@@ -68,6 +70,7 @@ class Invocation:
 
     async def arun(self) -> None:
         running_job.set(self._job)
+        handler_sends.set(self.lease.sends)
         raised = None
         handler_pass = self._job._open_pass()
         try:
@@ -86,6 +89,7 @@ class Invocation:
             raised = error
         if (
             raised is not None
+            or self.lease.sends
             or handler_pass.suspension
             or handler_pass.fatal
             or handler_pass.unhandled
@@ -142,6 +146,8 @@ class Invocation:
 
     def _end(self, error: BaseException | None) -> None:
         try:
+            if error is None:
+                self.lease.await_sends()
             report = self._report(error)
         except BaseException as failure:
             report = self._failure(failure)

@@ -10,16 +10,8 @@ from django.apps import AppConfig
 from django.db import close_old_connections, connections, reset_queries
 from django.utils.module_loading import autodiscover_modules
 
-from .. import _hooks
-
-
-def _open_transactions() -> list[Any]:
-    """Return the connections that are inside `atomic()`. The blocks that wrap a test don't count."""
-    return [
-        each
-        for each in connections.all(initialized_only=True)
-        if any(not block._from_testcase for block in each.atomic_blocks)
-    ]
+from .. import _app, _hooks
+from ._databases import DjangoDatabase, open_transactions, outbox_aliases
 
 
 class _AfterCommit:
@@ -68,14 +60,20 @@ class _Django(_hooks.Framework):
                 connection.close_pool()
 
     def in_transaction(self) -> bool:
-        return bool(_open_transactions())
+        return bool(open_transactions())
 
     def after_commit(self, send: Callable[[], None]) -> None:
-        aliases = {connection.alias for connection in _open_transactions()}
+        aliases = {connection.alias for connection in open_transactions()}
         for alias in aliases:
             connections[alias].on_commit(_AfterCommit(alias, aliases, send))
         if not aliases:
             send()
+
+    def outbox(self) -> DjangoDatabase:
+        return DjangoDatabase()
+
+    def check_outbox(self) -> None:
+        outbox_aliases()
 
     def flush_test_commits(self) -> None:
         if _hooks.fixture and not self.in_transaction():
@@ -105,3 +103,5 @@ class ScheduledDbConfig(AppConfig):
 
     def ready(self) -> None:
         _hooks.framework = _Django()
+        if any(app._has_outbox for app in _app.instances):
+            _hooks.framework.check_outbox()

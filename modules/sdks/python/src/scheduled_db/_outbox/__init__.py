@@ -1,0 +1,1 @@
+"""Writes job operations to PostgreSQL, from where `scheduled-db relay` sends them."""

@@ -1,0 +1,1 @@
+"""The SQLAlchemy integration. It is imported only for a job with a `session`."""
