@@ -6,8 +6,9 @@ import pytest
 from django.contrib.auth.models import Group
 from django.db import transaction
 from django.utils.translation import gettext_lazy
+from support import until
 
-from scheduled_db import ApiError, JobFailure, ScheduledDbError, current_job
+from scheduled_db import ApiError, JobFailure, ScheduledDbError, _logs, current_job
 from scheduled_db.django import app
 
 
@@ -106,3 +107,14 @@ def test_a_job_can_follow_another_of_its_transaction(scheduled_db, db):
         second = count.using(after=[count.enqueue("first")]).enqueue(gettext_lazy("second"))
     assert second.result() == 0
     assert sorted(names()) == ["first", "second"]
+
+
+def test_an_event_inside_atomic_warns_once_and_is_sent(scheduled_db, db, caplog):
+    handle = count.enqueue("waiting")
+    handle.send_event("outside")
+    until(_logs.flush)
+    assert not caplog.text
+    with transaction.atomic():
+        assert [handle.send_event("approved") for _ in "12"] == [True, False]
+    until(_logs.flush)
+    assert caplog.text.count("event was sent inside a transaction") == 1

@@ -1,0 +1,205 @@
+import subprocess
+import threading
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+from sqlalchemy.orm import Session
+from support import PATIENCE, python, until
+
+from scheduled_db import App, JobFailedError, UnavailableError, WaitTimeoutError, _backlog, current_job
+from scheduled_db._connections import Connections
+from scheduled_db.testing import TestNode
+
+
+class Proxy(BaseHTTPRequestHandler):
+    """Answers with `status` if a request contains `refused`. If `applies` is set, the node still receives it."""
+
+    def forward(self):
+        proxy, body = self.server, self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        is_dry_run = "dry_run" in self.path
+        status = proxy.status if proxy.refused in body and not is_dry_run else None
+        if not is_dry_run:
+            proxy.requests.append((self.headers, body))
+        if not status or proxy.applies:
+            options = {"timeout": PATIENCE, "wait": 0, "may_reuse": False}
+            response = proxy.node.send(self.command, self.path, dict(self.headers), body, **options)
+        self.send_response(status or response.status)
+        self.send_header("Retry-After", "3600")  # The client gives up at once.
+        self.end_headers()
+        self.wfile.write(b"" if status else response.body)
+
+    do_GET = do_POST = do_PUT = forward
+
+    def log_message(self, *_):
+        pass
+
+
+@pytest.fixture
+def proxy(scheduled_db_url, monkeypatch):
+    monkeypatch.setattr(_backlog, "_PAUSE_SECONDS", 0.02)
+    TestNode(scheduled_db_url).reset()
+    with ThreadingHTTPServer(("127.0.0.1", 0), Proxy) as server:
+        server.node, server.requests = Connections(scheduled_db_url, None), []
+        server.status, server.refused, server.applies = 503, b"note", False
+        server.url = f"http://127.0.0.1:{server.server_port}"
+        threading.Thread(target=server.serve_forever, args=[0.02]).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.fixture
+def app(proxy):
+    app = App("shop", url=proxy.url, timeout=20)
+    yield app
+    recover(proxy, app)
+
+
+@pytest.fixture
+def commit(app):
+    note = app.task(name="note")(lambda text: None)
+
+    def commit(text, put=None, **options):
+        with Session() as session, session.begin():
+            job = note.using(session=session, **options).job(text)
+            return app.jobs.put(put, job) if put else app.jobs.create(job)
+
+    return commit
+
+
+def recover(proxy, app):
+    proxy.status = None
+    until(lambda: not app._backlog._jobs)
+
+
+def notes(app):
+    return sorted(job["payload"]["text"] for job in app.jobs.list(handler="note"))
+
+
+def errors(caplog):
+    return [each.message for each in caplog.records if each.levelname == "ERROR"]
+
+
+@pytest.mark.parametrize("applies", [False, True])
+def test_jobs_outlast_an_outage_in_their_order(proxy, app, commit, caplog, applies):
+    proxy.applies = applies
+    first = commit("first")
+    commit("old", put="own")
+    commit("new", put="own")
+    commit("dependent", after=[first, "own"])
+    holder, duplicate = commit("unique", unique_key="key"), commit("duplicate", unique_key="key")
+    with pytest.raises(WaitTimeoutError, match="retried in the background"):
+        first.result(0)
+    proxy.status = None
+    assert duplicate.id == holder.id
+    recover(proxy, app)
+    commit("synchronous")
+    assert notes(app) == ["dependent", "first", "new", "synchronous", "unique"]
+    [key] = {headers["Idempotency-Key"] for headers, body in proxy.requests if b"first" in body}
+    assert key.startswith("sdb-retry.3660s.")
+    assert errors(caplog) == []
+
+
+def test_a_transaction_makes_no_request_during_a_known_outage(proxy, commit):
+    commit("first", put="first")
+    commit("second", queue="other")
+    assert not any(b"second" in body for _, body in proxy.requests)
+
+
+def test_a_job_that_was_purged_before_its_retry_is_not_created_again(proxy, app, commit, caplog, scheduled_db_url):
+    proxy.applies = True
+    App(url=scheduled_db_url).jobs.delete(commit("once").id)
+    recover(proxy, app)
+    assert (notes(app), errors(caplog)) == ([], [])
+
+
+def test_later_calls_for_a_job_wait_behind_it(proxy, app, commit):
+    handle = commit("first")
+    app._backlog._timeout = 0
+    job = {"queue": "shop", "handler": "other"}
+    for call in (
+        lambda: app.jobs.cancel(handle.id),
+        lambda: app.jobs.delete(handle.id),
+        lambda: app.jobs.put(handle.id, job | {"delay": "1h"}),
+        lambda: app.jobs.create(job | {"after": [handle.id]}),
+    ):
+        with pytest.raises(UnavailableError, match="still waiting to be sent"):
+            call()
+    proxy.status = None
+    assert handle.cancel()
+
+
+def test_the_limit_of_one_queue_delays_no_other(proxy, app, commit):
+    commit("limited", queue="full")
+    behind = commit("behind")
+    proxy.status, proxy.refused = 429, b"full"
+    app.jobs.get(behind.id)
+    commit("synchronous")
+    assert notes(app) == ["behind", "synchronous"]
+
+
+def test_a_full_backlog_raises_before_the_commit(proxy, app, commit, monkeypatch):
+    monkeypatch.setattr(_backlog, "_MAX_JOBS", 2)
+    commit("a")
+    commit("b")
+    with Session() as session, session.begin(), pytest.raises(UnavailableError, match="the limit is 2 jobs"):
+        app._tasks["note"].using(session=session).enqueue("c")
+    recover(proxy, app)
+    assert notes(app) == ["a", "b"]
+
+
+@pytest.mark.parametrize("kind", ["function", "coroutine", "step"])
+@pytest.mark.parametrize("is_dropped", [False, True])
+def test_a_handler_waits_for_its_sends(proxy, app, commit, scheduled_db_url, monkeypatch, caplog, kind, is_dropped):
+    async def coroutine():
+        return commit("follow-up").id
+
+    handler = {
+        "function": lambda: commit("follow-up").id,
+        "coroutine": coroutine,
+        "step": lambda: current_job().step("enqueue", commit, "follow-up").id,
+    }[kind]
+    parents = App("parents", url=scheduled_db_url)
+    parent = parents.task(name="parent", retry={"max_attempts": 1})(handler).enqueue()
+    with parents.worker():
+        until(lambda: len(proxy.requests) > 2)
+        [lease] = parents.request("GET", "/leases")["leases"]
+        assert parents.executions.steps(lease["execution_id"]) == []
+        if is_dropped:
+            monkeypatch.setattr(_backlog, "RETRY_SECONDS", 0)
+            with pytest.raises(JobFailedError, match=r"\(note\) was not sent"):
+                parent.result(PATIENCE)
+            assert "(note) failed" in errors(caplog)[0]
+        else:
+            proxy.status = None
+            assert parents.jobs.get(parent.result(PATIENCE))["handler"] == "note"
+
+
+EXITING = """
+import atexit, multiprocessing, sys
+from sqlalchemy.orm import Session
+from scheduled_db import App
+
+app = App("shop")
+note = app.task(name="note")(lambda text: None)
+
+def commit(job_id, patience):
+    app._backlog._timeout = patience
+    with Session() as session, session.begin():
+        note.using(session=session, id=job_id).enqueue(job_id)
+
+commit("parent", 120)
+child = multiprocessing.get_context("fork").Process(target=commit, args=["child", 0])
+child.start()
+child.join()
+atexit.register(print, "exiting", flush=True)
+"""
+
+
+def test_a_process_sends_or_reports_only_its_own_jobs_at_exit(proxy, app):
+    with python("-c", EXITING, url=proxy.url, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
+        assert process.stdout.readline() == "exiting\n"
+        proxy.status = None
+        _, log = process.communicate(timeout=PATIENCE)
+    assert notes(app) == ["parent"]
+    assert "sending its job child (note) failed" in log
+    assert "sending its job parent" not in log
