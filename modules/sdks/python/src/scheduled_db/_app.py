@@ -7,11 +7,11 @@ from collections.abc import Callable, Coroutine, Iterable, Mapping, Sequence
 from typing import Any, ParamSpec, TypeVar, Unpack, cast, overload
 
 from . import _hooks, _open_writes
-from ._backlog import Backlog
 from ._creates import Creator
 from ._handle import JobHandle
 from ._options import RECURRENCES, ScheduleOptions, TaskOptions, checked_name, fields_of
 from ._resources import Executions, Jobs
+from ._send_buffer import SendBuffer
 from ._submission import Submission
 from ._task import AsyncTask, BaseTask, NewJob, Task, TaskDecorator
 from ._threads import REQUESTS
@@ -70,7 +70,7 @@ class App:
         if self._timeout <= 0:
             raise ValueError(f"timeout is {timeout!r}; expected a positive duration")
         self._ca_file = os.fspath(ca_file) if ca_file else None
-        self._backlogs: dict[str | None, Backlog] = {}
+        self._send_buffers: dict[str | None, SendBuffer] = {}
         self._tasks: dict[str, BaseTask[..., Any]] = {}
         # Also has the external tasks.
         self._defined: dict[str, BaseTask[..., Any]] = {}
@@ -83,16 +83,16 @@ class App:
         instances.add(self)
 
     @property
-    def _backlog(self) -> Backlog:
+    def _send_buffer(self) -> SendBuffer:
         test_url = _hooks.fixture.url if _hooks.fixture else None
-        if test_url not in self._backlogs:
+        if test_url not in self._send_buffers:
             settings = Settings(test_url) if test_url else self._settings()
-            self._backlogs.setdefault(test_url, Backlog(Creator(Transport(settings))))
-        return self._backlogs[test_url]
+            self._send_buffers.setdefault(test_url, SendBuffer(Creator(Transport(settings))))
+        return self._send_buffers[test_url]
 
     @property
     def _creator(self) -> Creator:
-        return self._backlog.creator
+        return self._send_buffer.creator
 
     @property
     def _transport(self) -> Transport:

@@ -2,8 +2,8 @@
 
 from typing import Protocol
 
-from ._backlog import Backlog
 from ._creates import Creator
+from ._send_buffer import SendBuffer
 from ._transport import Transport
 from ._wire import Json
 
@@ -22,7 +22,7 @@ class Client(Protocol):
     _has_outbox: bool
 
     @property
-    def _backlog(self) -> Backlog: ...
+    def _send_buffer(self) -> SendBuffer: ...
 
     @property
     def jobs(self) -> JobControl: ...

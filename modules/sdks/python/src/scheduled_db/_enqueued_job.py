@@ -78,7 +78,7 @@ class EnqueuedJob(Generic[R]):
 
     def _why_unsent(self) -> str | None:
         """Return the reason if a committed operation on the job has yet to reach the cluster."""
-        return "it is retried in the background" if self._app._backlog.holds([id_key(self._requested_id)]) else None
+        return "it is retried in the background" if self._app._send_buffer.holds([id_key(self._requested_id)]) else None
 
     async def _awhy_unsent(self) -> str | None:
         return self._why_unsent()
@@ -117,7 +117,7 @@ class EnqueuedJob(Generic[R]):
     def duplicate(self) -> bool:
         if isinstance(self._source, dict):
             return bool(self._source.get("duplicate"))
-        if self._source in self._app._backlog and not self._source.is_unique:
+        if self._source in self._app._send_buffer and not self._source.is_unique:
             return False
         return bool(self._receipt().get("duplicate"))
 

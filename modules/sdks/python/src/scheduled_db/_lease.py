@@ -6,9 +6,8 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any, Protocol, TypeVar
 
-from ._backlog import Backlog, is_unsent
-from ._creates import Create
 from ._errors import ApiError, JobStopped, ScheduledDbError, StopReason, UnavailableError, is_lease_lost, is_temporary
+from ._send_buffer import Sends, is_unsent
 from ._task import TaskApp
 from ._wire import Json, printable
 
@@ -37,7 +36,7 @@ class Lease:
         # The thread of a synchronous handler, while that runs.
         self.thread: int | None = None
         self.was_interrupted = False
-        self.sends: list[tuple[Backlog, Create]] = []
+        self.sends: Sends = []
         self._is_interrupt_due = False
         self._is_over = False
         self._shields = 0
@@ -99,9 +98,9 @@ class Lease:
         return result
 
     def await_sends(self) -> None:
-        """Wait for the jobs that the handler has left in a backlog. Once its work is stored, no retry enqueues them."""
-        for backlog, create in self.sends:
-            while create in backlog:
+        """Wait for the jobs that the handler has left in a buffer. Once its work is stored, no retry enqueues them."""
+        for buffer, create in self.sends:
+            while create in buffer:
                 self.raise_if_stopped()
                 time.sleep(0.05)
             if is_unsent(create):

@@ -58,7 +58,7 @@ class Jobs(_Resource):
 
     def _route(self, job_id: str, *action: str) -> str:
         """Return a job's path, once the operations that this process has committed for it are sent."""
-        self._app._backlog.wait_behind([id_key(job_id)])
+        self._app._send_buffer.wait_behind([id_key(job_id)])
         return route("jobs", job_id, *action)
 
     def create(self, job: NewJob[R] | Mapping[str, Any]) -> JobHandle[R]:

@@ -5,7 +5,6 @@ from collections.abc import Iterable, Mapping
 from typing import Any, TypeVar
 
 from . import _hooks, _open_writes
-from ._backlog import RETRY_SECONDS
 from ._client import Client
 from ._creates import Create
 from ._enqueued_job import EnqueuedJob
@@ -17,6 +16,7 @@ from ._outbox.job import OutboxJob
 from ._outbox.rows import Row, job_row
 from ._outbox.table import Database
 from ._outbox.writer import database_for, required
+from ._send_buffer import RETRY_SECONDS
 from ._task import NewJob
 from ._threads import REQUESTS
 from ._wire import Json
@@ -74,7 +74,7 @@ class _Group:
     def _send_committed(self) -> None:
         for create in self.creates:
             create.key = self._app._transport.retry_key(RETRY_SECONDS)
-        self._app._backlog.send_committed(self.creates)
+        self._app._send_buffer.send_committed(self.creates)
 
 
 class Submission:
@@ -83,7 +83,7 @@ class Submission:
     def __init__(self, app: Client, jobs: Iterable[NewJob[Any] | Mapping[str, Any]], put_id: str | None = None) -> None:
         _open_writes.listen()
         self._creator = app._creator
-        self._backlog = app._backlog
+        self._send_buffer = app._send_buffer
         self._groups: list[_Group] = []
         self._handles: dict[Create, JobHandle[Any]] = {}
         own = {} if put_id is None else {"id": checked_name("id", put_id)}
@@ -95,8 +95,8 @@ class Submission:
                 self._handles[group.creates[-1]] = JobHandle(reference)
                 if group.may_defer and not group.is_written:
                     deferred[group.creates[-1]] = fields
-        self._backlog.require_room(list(deferred))
-        self._unchecked = {} if self._backlog.outage else self._creator.dry_runs.needed(deferred.values())
+        self._send_buffer.require_room(list(deferred))
+        self._unchecked = {} if self._send_buffer.outage else self._creator.dry_runs.needed(deferred.values())
 
     def _writes(self) -> list[tuple[Database, list[Row]]]:
         return [(group.database, group.rows) for group in self._groups if group.database and group.is_written]
@@ -105,12 +105,12 @@ class Submission:
         """Return the jobs to send at once."""
         return [create for group in self._groups if not (group.is_written or group.defer()) for create in group.creates]
 
-    def _is_behind_backlog(self, creates: list[Create]) -> bool:
-        return self._backlog.holds(key for create in creates for key in create.order_keys)
+    def _is_behind_send_buffer(self, creates: list[Create]) -> bool:
+        return self._send_buffer.holds(key for create in creates for key in create.order_keys)
 
-    def _send_behind_backlog(self, creates: list[Create]) -> None:
+    def _send_behind_send_buffer(self, creates: list[Create]) -> None:
         try:
-            self._backlog.wait_behind([key for create in creates for key in create.order_keys])
+            self._send_buffer.wait_behind([key for create in creates for key in create.order_keys])
         except UnavailableError as error:
             for create in creates:
                 create.error = error
@@ -122,7 +122,7 @@ class Submission:
         for database, rows in self._writes():
             database.write(rows)
         if immediate := self._defer():
-            self._send_behind_backlog(immediate)
+            self._send_behind_send_buffer(immediate)
         return self
 
     async def asend(self) -> "Submission":
@@ -131,8 +131,8 @@ class Submission:
         for database, rows in self._writes():
             await database.awrite(rows)
         immediate = self._defer()
-        if self._is_behind_backlog(immediate):
-            await REQUESTS.run(self._send_behind_backlog, immediate)
+        if self._is_behind_send_buffer(immediate):
+            await REQUESTS.run(self._send_behind_send_buffer, immediate)
         elif immediate:
             await self._creator.asend(immediate)
         return self

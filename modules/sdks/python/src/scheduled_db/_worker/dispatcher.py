@@ -206,7 +206,7 @@ class Dispatcher:
         if self._held:
             # A crash in a held job would fail an unreported last attempt.
             return 0 if attempt.lease.get("last_attempt") else self._held.seconds_left
-        return _LINGER_SECONDS if self.poller.has_backlog and report["action"] == "complete" else 0
+        return _LINGER_SECONDS if self.poller.has_send_buffer and report["action"] == "complete" else 0
 
     def forget(self, attempt: Attempt) -> None:
         """Let the process run the execution again. Any thread may call this, even after the worker has stopped."""

@@ -21,11 +21,11 @@ from email.utils import parsedate_to_datetime
 from typing import Any
 
 from .. import _hooks, _open_writes
-from .._backlog import handler_sends
 from .._errors import ConversionError, JobFailure, JobStopped, JobSuspension, summary_of
 from .._job import Job, running_job
 from .._lease import Lease
 from .._logs import log, warn_once
+from .._send_buffer import handler_sends
 from .._steps import outcomes
 from .._steps.async_steps import AsyncSteps
 from .._task import AsyncTask

@@ -37,7 +37,7 @@ class _Source:
     reserved: int = 0
     # The leases that the open poll accepts beyond its `max`.
     prefetch: int = 0
-    has_backlog: bool = True
+    has_send_buffer: bool = True
     has_answered: bool = False
     failures: int = 0
 
@@ -49,7 +49,7 @@ class Poller:
         self._loop = asyncio.get_running_loop()
         self._is_stopping = False
         # Whether the last poll has filled several slots. A single lease may be the only job, with a waiting caller.
-        self.has_backlog = False
+        self.has_send_buffer = False
         name = f"{socket.gethostname()[:80]}-{os.getpid()}-{os.urandom(3).hex()}"
         handlers = manifest.handlers or ["--idle"]
         self._sources = [
@@ -80,7 +80,7 @@ class Poller:
         slots -= self.reserved_slots
         prefetch = prefetch and max(0, prefetch - sum(source.prefetch for source in self._sources))
         for source in [each for each in self._sources if not each.open_poll]:
-            if not source.has_backlog:
+            if not source.has_send_buffer:
                 # An idle source would keep `prefetch` from the others.
                 source.prefetch = prefetch if len(self._sources) == 1 else 0
                 self._open(source, slots if len(self._sources) == 1 else 1, WAIT_SECONDS)
@@ -124,14 +124,14 @@ class Poller:
         if source.failures:
             info(f"Polling the queue {source.queue} works again")
         source.open_poll, source.reserved, source.prefetch, source.failures = None, 0, 0, 0
-        source.has_answered, source.has_backlog = True, is_full
-        self.has_backlog = is_full and len(leases) > 1
+        source.has_answered, source.has_send_buffer = True, is_full
+        self.has_send_buffer = is_full and len(leases) > 1
         for lease in leases:
             lease["queue"] = source.queue
         self._on_leases(leases[:slots], leases[slots:])
 
     def _on_failure(self, source: _Source, error: Exception) -> None:
-        source.reserved, source.has_backlog = 0, False
+        source.reserved, source.has_send_buffer = 0, False
         if self._is_stopping:
             source.open_poll = None
         else:

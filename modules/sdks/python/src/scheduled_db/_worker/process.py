@@ -20,7 +20,7 @@ from collections import deque
 from contextlib import suppress
 from typing import Any
 
-from .. import _hooks, _logs
+from .. import _hooks, _logs, _send_buffer
 from .._app import App
 from .._errors import StopReason
 from .._lease import Lease
@@ -112,6 +112,7 @@ class _Host:
         self._early_stops: deque[tuple[str, StopReason]] = deque(maxlen=1000)
         self._lock = threading.Lock()
         self._write_lock = threading.RLock()
+        _send_buffer.sends_of_all_handlers = lambda: [lease.sends for lease in list(self._leases.values())]
 
     def serve(self, app: App) -> None:
         """Run leases until the supervisor ends the stream."""

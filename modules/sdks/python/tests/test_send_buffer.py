@@ -6,7 +6,7 @@ import pytest
 from sqlalchemy.orm import Session
 from support import PATIENCE, python, until
 
-from scheduled_db import App, JobFailedError, UnavailableError, WaitTimeoutError, _backlog, current_job
+from scheduled_db import App, JobFailedError, UnavailableError, WaitTimeoutError, _send_buffer, current_job
 from scheduled_db._connections import Connections
 from scheduled_db.testing import TestNode
 
@@ -36,7 +36,7 @@ class Proxy(BaseHTTPRequestHandler):
 
 @pytest.fixture
 def proxy(scheduled_db_url, monkeypatch):
-    monkeypatch.setattr(_backlog, "_PAUSE_SECONDS", 0.02)
+    monkeypatch.setattr(_send_buffer, "_PAUSE_SECONDS", 0.02)
     TestNode(scheduled_db_url).reset()
     with ThreadingHTTPServer(("127.0.0.1", 0), Proxy) as server:
         server.node, server.requests = Connections(scheduled_db_url, None), []
@@ -68,7 +68,7 @@ def commit(app):
 
 def recover(proxy, app):
     proxy.status = None
-    until(lambda: not app._backlog._jobs)
+    until(lambda: not app._send_buffer._jobs)
 
 
 def notes(app):
@@ -114,7 +114,7 @@ def test_a_job_that_was_purged_before_its_retry_is_not_created_again(proxy, app,
 
 def test_later_calls_for_a_job_wait_behind_it(proxy, app, commit):
     handle = commit("first")
-    app._backlog._timeout = 0
+    app._send_buffer._timeout = 0
     job = {"queue": "shop", "handler": "other"}
     for call in (
         lambda: app.jobs.cancel(handle.id),
@@ -137,8 +137,8 @@ def test_the_limit_of_one_queue_delays_no_other(proxy, app, commit):
     assert notes(app) == ["behind", "synchronous"]
 
 
-def test_a_full_backlog_raises_before_the_commit(proxy, app, commit, monkeypatch):
-    monkeypatch.setattr(_backlog, "_MAX_JOBS", 2)
+def test_a_full_send_buffer_raises_before_the_commit(proxy, app, commit, monkeypatch):
+    monkeypatch.setattr(_send_buffer, "_MAX_JOBS", 2)
     commit("a")
     commit("b")
     with Session() as session, session.begin(), pytest.raises(UnavailableError, match="the limit is 2 jobs"):
@@ -165,13 +165,39 @@ def test_a_handler_waits_for_its_sends(proxy, app, commit, scheduled_db_url, mon
         [lease] = parents.request("GET", "/leases")["leases"]
         assert parents.executions.steps(lease["execution_id"]) == []
         if is_dropped:
-            monkeypatch.setattr(_backlog, "RETRY_SECONDS", 0)
+            monkeypatch.setattr(_send_buffer, "RETRY_SECONDS", 0)
             with pytest.raises(JobFailedError, match=r"\(note\) was not sent"):
                 parent.result(PATIENCE)
             assert "(note) failed" in errors(caplog)[0]
         else:
             proxy.status = None
             assert parents.jobs.get(parent.result(PATIENCE))["handler"] == "note"
+
+
+THREADED = """
+from concurrent.futures import ThreadPoolExecutor
+from sqlalchemy.orm import Session
+from scheduled_db import App, _send_buffer
+
+_send_buffer.RETRY_SECONDS = 0
+app = App("shop")
+note = app.external("note")(lambda text: None)
+
+def commit():
+    with Session() as session, session.begin():
+        note.using(session=session).enqueue("follow-up")
+
+app.task(name="parent")(lambda: ThreadPoolExecutor().submit(commit).result())
+"""
+
+
+def test_a_supervised_handler_waits_for_the_sends_of_its_threads(proxy, app, start_worker, tmp_path):
+    proxy.refused = b'"follow-up"'
+    (tmp_path / "threaded.py").write_text(THREADED)
+    parent = app.external("parent", retry={"max_attempts": 1})(lambda: None).enqueue()
+    start_worker(proxy.url, "threaded:app --processes 1")
+    with pytest.raises(JobFailedError, match="was not sent"):
+        parent.result(PATIENCE)
 
 
 EXITING = """
@@ -183,7 +209,7 @@ app = App("shop")
 note = app.task(name="note")(lambda text: None)
 
 def commit(job_id, patience):
-    app._backlog._timeout = patience
+    app._send_buffer._timeout = patience
     with Session() as session, session.begin():
         note.using(session=session, id=job_id).enqueue(job_id)
 

@@ -1,7 +1,7 @@
 """Sends the jobs of committed transactions, and retries them in the background after a temporary failure.
 
 A job stays behind the unsent jobs that share one of its `order_keys`, or its queue. One queue's exceeded limit thus
-doesn't delay the others. During an outage, all jobs join the backlog without a request.
+doesn't delay the others. During an outage, all jobs join the buffer without a request.
 """
 
 import atexit
@@ -9,7 +9,7 @@ import multiprocessing.util
 import threading
 import time
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from contextvars import ContextVar
 
 from . import _hooks
@@ -24,8 +24,11 @@ _MAX_BYTES = 64 << 20
 _BATCH_JOBS = 100
 _PAUSE_SECONDS = 0.5
 
-# The jobs that the running handler has left in a backlog.
-handler_sends: ContextVar["list[tuple[Backlog, Create]] | None"] = ContextVar("scheduled_db.sends", default=None)
+# The jobs that one handler has left in a buffer.
+Sends = list[tuple["SendBuffer", Create]]
+handler_sends: ContextVar[Sends | None] = ContextVar("scheduled_db.sends", default=None)
+# A handler's own threads may lack its context. In a process that runs only handlers, all of them wait for such jobs.
+sends_of_all_handlers: Callable[[], list[Sends]] = list
 
 
 def _keys(create: Create) -> set[str]:
@@ -36,7 +39,7 @@ def is_unsent(create: Create) -> bool:
     return not create.receipt and (create.error is None or is_temporary(create.error))
 
 
-class Backlog(PerProcess):
+class SendBuffer(PerProcess):
     def __init__(self, creator: Creator) -> None:
         self.creator = creator
         self._timeout = creator.transport.settings.timeout
@@ -97,8 +100,9 @@ class Backlog(PerProcess):
             # If the process is killed, this is the only record of the job.
             cause = create.error or self.outage or "earlier jobs are unsent"
             logger.warning("Sending %s is retried in the background: %s", create.description, cause)
-        if (own := handler_sends.get()) is not None:
-            own.extend((self, create) for create in creates)
+        own = handler_sends.get()
+        for sends in sends_of_all_handlers() if own is None else [own]:
+            sends.extend((self, create) for create in creates)
         with self._changed:
             for create in creates:
                 self._jobs[create] = committed_at
@@ -118,7 +122,7 @@ class Backlog(PerProcess):
             multiprocessing.util.Finalize(None, self._flush_at_exit, exitpriority=100)
         if not self._is_retrying:
             try:
-                threading.Thread(target=self._retry, name="scheduled-db-backlog", daemon=True).start()
+                threading.Thread(target=self._retry, name="scheduled-db-buffer", daemon=True).start()
             except RuntimeError:
                 return False
             self._is_retrying = True
@@ -181,7 +185,7 @@ class Backlog(PerProcess):
         self._changed.notify_all()
 
     def _flush_at_exit(self) -> None:
-        """Wait until the backlog is empty, or has made no progress for the time limit of a request."""
+        """Wait until the buffer is empty, or has made no progress for the time limit of a request."""
         with self._changed:
             self._has_exited = True
             while (count := len(self._jobs)) and self._changed.wait_for(lambda: len(self._jobs) < count, self._timeout):
