@@ -8,10 +8,14 @@ from asgiref.sync import async_to_sync
 from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
 from django.db.transaction import atomic, set_rollback
-from outbox_support import committed, query
+from django.tasks import task
+from django.tasks.exceptions import TaskResultDoesNotExist
+from outbox_support import committed, query, relay_once
+from support import PATIENCE, until
 
 from scheduled_db import ScheduledDbError, WaitTimeoutError
 from scheduled_db.django import app
+from scheduled_db.testing import TestNode
 
 pytestmark = pytest.mark.django_db(transaction=True, databases="__all__")
 DEFAULT, OTHER = (f"{os.environ['POSTGRES_SERVER']}/test_{name}" for name in ("default", "other"))
@@ -20,6 +24,11 @@ DEFAULT, OTHER = (f"{os.environ['POSTGRES_SERVER']}/test_{name}" for name in ("d
 @app.task
 def note(text: str) -> str:
     return text
+
+
+@task
+def add(a, b):
+    return a + b
 
 
 @pytest.fixture(autouse=True)
@@ -87,6 +96,29 @@ def test_a_database_without_an_outbox_holds_a_row_back_until_its_commit():
         with block("legacy"):
             note.enqueue(block.__name__)
     assert committed(DEFAULT) == ["atomic"]
+
+
+def test_a_django_task_has_a_result_before_and_after_the_relay(scheduled_db_url):
+    TestNode(scheduled_db_url).reset()
+    with rolled_back():
+        undone = add.enqueue(0, 0)
+    with atomic():
+        result, handle = add.enqueue(1, 2), note.enqueue("sent")
+    rejected = async_to_sync(add.aenqueue)(3, 4)
+    query(DEFAULT, f"UPDATE scheduled_db_outbox SET problem = 'refused' WHERE job_id = '{rejected.id}'")
+    for missing in (undone.id, "\0", 7):
+        with pytest.raises(TaskResultDoesNotExist):
+            add.get_result(missing)
+    rejected.refresh()
+    assert (rejected.status, rejected.errors[0].traceback) == ("FAILED", "refused")
+    pending = add.get_result(result.id)
+    assert (pending.status, pending.args) == ("READY", [1, 2])
+    relay_once(DEFAULT, scheduled_db_url)
+    app.request("POST", "/test/clock", {"advance": "10m"})
+    with app.worker():
+        assert handle.result(PATIENCE) == "sent"
+        until(lambda: result.refresh() or result.is_finished)
+    assert result.return_value == 3
 
 
 def test_another_database_is_refused_at_startup(settings):

@@ -4,6 +4,7 @@ import json
 import math
 import time
 from collections.abc import Callable, Sequence
+from datetime import UTC, datetime
 from typing import Any, NamedTuple, Protocol
 
 from .._errors import ScheduledDbError
@@ -47,7 +48,9 @@ class StoredRow(NamedTuple):
     @property
     def job(self) -> Json:
         fields = json.loads(self.body or "{}")
-        return dict(fields.get("outbox_job", fields))
+        return dict(
+            fields.get("outbox_job", fields), created_at=datetime.fromtimestamp(self.written / 1000, UTC).isoformat()
+        )
 
 
 class Database(Protocol):

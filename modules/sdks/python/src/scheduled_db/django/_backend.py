@@ -27,6 +27,7 @@ from .._job import current_job
 from .._values import decode
 from .._wire import Json, route
 from ._app import app
+from ._databases import unsent_creation
 from ._task_options import options_of, task_of
 
 # Django validates a task when it is defined. A job can only name one of these, and never code to import.
@@ -166,7 +167,9 @@ class Backend(BaseTaskBackend):
 
     def get_result(self, result_id: str) -> Any:
         try:
-            job = app.jobs.get(result_id)
+            # The relay deletes a row only after it has sent it, so in this order, one of the reads finds the job.
+            row = unsent_creation(result_id) if app._has_outbox and not _hooks.fixture else None
+            job = row.job if row else app.jobs.get(result_id)
         except (ApiError, ValueError) as error:
             if isinstance(error, ApiError) and error.status not in (400, 404):
                 raise
@@ -180,6 +183,11 @@ class Backend(BaseTaskBackend):
         task = _called(_declared[job["handler"]], job, payload.get("backend"))
         result = self._result(task, result_id, payload["args"], payload["kwargs"])
         _update(result, enqueued_at=_time(job["created_at"]))
+        if row:
+            if row.problem:
+                _update(result, status=TaskResultStatus.FAILED, finished_at=result.enqueued_at)
+                result.errors.append(TaskError(exception_class_path="scheduled_db.ApiError", traceback=row.problem))
+            return result
         history = app.request("GET", route("jobs", result_id, "executions"), query={"limit": 1})["executions"]
         execution = app.executions.get(history[0]["webhook_id"]) if history else {}
         attempts = list(execution.get("attempts", ()))

@@ -10,6 +10,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import DEFAULT_DB_ALIAS, connections, router
 
 from .. import _hooks
+from .._options import checked_name
 from .._outbox.rows import Row
 from .._outbox.table import StoredRow, Table, mark_committed
 from .._threads import is_on_event_loop
@@ -57,6 +58,10 @@ def _table(alias: str) -> Table:
 def stored_rows(job_id: str) -> list[StoredRow]:
     """Return the rows of a job that the caller's connections see, in all databases."""
     return [row for table in map(_table, outbox_aliases()) if table.is_readable() for row in table.read(job_id)]
+
+
+def unsent_creation(job_id: str) -> StoredRow | None:
+    return next((row for row in stored_rows(checked_name("id", job_id)) if row.body), None)
 
 
 def _with_own_connections(function: Callable[[], T]) -> T:
