@@ -1,7 +1,6 @@
 """Runs one execution in virtual time, against a model of the server's steps, marks and retry budget."""
 
 import asyncio
-import contextvars
 import inspect
 import json
 import selectors
@@ -81,7 +80,10 @@ class Execution:
 
         app = App("simulation")
         app.task(name="flow")(call if inspect.iscoroutinefunction(handler) else lambda: handler(current_job()))
-        with mock.patch.object(WORK, "run", self._with_latency), mock.patch("scheduled_db._worker.invocation.log"):
+        with (
+            mock.patch.object(WORK, "run", self._with_latency),
+            mock.patch("scheduled_db._worker.incidents.Incident.log"),
+        ):
             run_virtually(self._run(app))
         app._tasks.clear()
         return self
@@ -154,12 +156,12 @@ class Execution:
         )
         self.lease = Lease(json.loads(dumps(granted)), app, self)
         self.lease.transport, self.report = self, {"action": "fail", "expired": True}
-        invocation, start = Invocation(self.lease, []), now()
+        invocation, start = Invocation(self.lease, [], {}), now()
         timeout = self.loop.call_later(self.work_timeout, self._expire)
         if invocation.is_async:
-            await asyncio.create_task(invocation.arun(), context=contextvars.Context())
+            await asyncio.create_task(invocation.arun(), context=invocation.context)
         else:
-            contextvars.Context().run(invocation.run, None)
+            invocation.context.run(invocation.run, None)
         timeout.cancel()
         self.leased_seconds += now() - start
         return self.report

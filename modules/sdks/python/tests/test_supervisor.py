@@ -132,6 +132,7 @@ def test_a_job_whose_process_dies_once_in_each_step_completes(app, scheduled_db,
         ("absent:app", "No module named 'absent'"),
         ("unruly:ap --preload", "expected MODULE:NAME"),
         ("unruly:app --max-memory 500", "'500' is not a size"),
+        ("unruly:app --reload --preload", "can't be combined"),
     ],
 )
 def test_a_worker_that_cannot_start_exits(start_worker, scheduled_db_url, arguments, message):

@@ -148,8 +148,8 @@ def test_both_kinds_of_middleware_wrap_both_kinds_of_handlers(app, is_embedded):
     tasks = [app.task(read), app.task(name="sync")(lambda: path.get())]
 
     async def main():
-        path.set("the caller's value must not leak")
         async with app.worker():
+            path.set("the caller's value must not leak")
             return [await (await task.aenqueue()).aresult(PATIENCE) for task in tasks]
 
     assert (asyncio.run(main()) if is_embedded else [task.enqueue().result() for task in tasks]) == ["ab", "ab"]

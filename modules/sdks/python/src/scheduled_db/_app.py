@@ -131,6 +131,8 @@ class App:
             raise ValueError(f'two tasks have the name "{task.name}"; give one of them another with name=')
         self._tasks[task.name] = task
         self._queues.add(task.queue)
+        if _hooks.fixture:  # The test is still importing its application.
+            _hooks.fixture._capture_context()
         return task
 
     @overload

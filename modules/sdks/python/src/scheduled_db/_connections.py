@@ -3,18 +3,19 @@
 import base64
 import http.client
 import ssl
-import time
 import urllib.request
 import weakref
 from collections import deque
 from typing import NamedTuple
 from urllib.parse import unquote, urlsplit
 
+from ._clock import monotonic
 from ._errors import UnavailableError
 from ._threads import PerProcess
 
 _MAX_IDLE_CONNECTIONS = 32
 _MAX_IDLE_SECONDS = 30
+_DEFAULT_ADDRESSES = (("localhost", 8080), ("127.0.0.1", 8080))
 _Idle = deque[tuple[http.client.HTTPConnection, float]]
 
 
@@ -71,7 +72,7 @@ class Connections(PerProcess):
         try:
             while may_reuse:
                 connection, since = self._idle.pop()
-                if time.monotonic() - since < _MAX_IDLE_SECONDS:
+                if monotonic() - since < _MAX_IDLE_SECONDS:
                     return connection
                 connection.close()
         except IndexError:
@@ -112,9 +113,16 @@ class Connections(PerProcess):
         except (OSError, http.client.HTTPException) as error:
             # Whatever broke this connection has probably broken the idle ones too.
             _close_all(self._idle)
-            raise UnavailableError(str(error) or type(error).__name__, is_sent) from error
+            reason = str(error) or type(error).__name__
+            if (
+                self._address in _DEFAULT_ADDRESSES
+                and not is_sent
+                and not isinstance(error, TimeoutError | ssl.SSLError)
+            ):
+                reason += '. To start a node, run "scheduled-db"; to use another one, set SCHEDULED_DB_URL'
+            raise UnavailableError(reason, is_sent) from error
         finally:
             if is_kept:
-                self._idle.append((connection, time.monotonic()))
+                self._idle.append((connection, monotonic()))
             else:
                 connection.close()

@@ -1,9 +1,9 @@
 """Has a node check the jobs of a transaction, because a rejection after the commit would lose them."""
 
 import re
-import time
 from collections.abc import Iterable, Mapping
 
+from ._clock import monotonic
 from ._errors import ApiError, ScheduledDbError, is_temporary
 from ._transport import Transport
 from ._wire import Json
@@ -32,14 +32,14 @@ class DryRuns:
 
     def run(self, needed: dict[int, Json]) -> None:
         """Raise the `ApiError` for an invalid job, key or namespace. Any other failure may be over by the commit."""
-        if time.monotonic() < self._paused_until:
+        if monotonic() < self._paused_until:
             return
         for shape, job in needed.items():
             try:
                 self._transport.send("POST", "/jobs", job, query={"dry_run": True}, timeout=_TIMEOUT_SECONDS)
             except ScheduledDbError as error:
                 if not isinstance(error, ApiError) or is_temporary(error):
-                    self._paused_until = time.monotonic() + _PAUSE_SECONDS
+                    self._paused_until = monotonic() + _PAUSE_SECONDS
                     return
                 if error.status in (401, 403) or error.code == "namespace_not_found":
                     raise

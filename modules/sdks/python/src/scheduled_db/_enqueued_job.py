@@ -7,6 +7,7 @@ from typing import Any, Generic, TypeVar, cast
 
 from . import _hooks
 from ._client import Client
+from ._clock import monotonic
 from ._creates import Create, id_key
 from ._errors import (
     ApiError,
@@ -50,13 +51,13 @@ def _last_error(execution: Json) -> str | None:
 
 class _Polling:
     def __init__(self, timeout: Duration | None, error: type[ScheduledDbError] = WaitTimeoutError) -> None:
-        self.deadline = math.inf if timeout is None else time.monotonic() + seconds("timeout", timeout)
+        self.deadline = math.inf if timeout is None else monotonic() + seconds("timeout", timeout)
         self._error = error
         self._pause = 0.01
 
     def pause(self, message: str) -> float:
         """Return the delay before the next poll, or raise once the timeout has passed."""
-        remaining = self.deadline - time.monotonic()
+        remaining = self.deadline - monotonic()
         if remaining <= 0:
             raise self._error(message)
         self._pause = min(1, self._pause * 2)
@@ -221,7 +222,7 @@ class _OutcomeWait:
     def _execution(self, scheduled_at: str | None, wait: float) -> Json:
         if not scheduled_at:
             return {}
-        wait = max(0, min(wait, self._deadline - time.monotonic()))
+        wait = max(0, min(wait, self._deadline - monotonic()))
         try:
             execution = self._get(
                 route("jobs", self._id, "executions", scheduled_at), wait, wait=f"{int(wait * 1000)}ms"
@@ -236,5 +237,5 @@ class _OutcomeWait:
     def _get(self, path: str, held: float = 0, /, **query: str) -> Json:
         timeout = self._transport.settings.timeout
         if not _hooks.fixture:
-            timeout = min(timeout, max(2, self._deadline - time.monotonic() - held))
+            timeout = min(timeout, max(2, self._deadline - monotonic() - held))
         return cast(Json, self._transport.send("GET", path, query=query, wait=held, timeout=timeout))

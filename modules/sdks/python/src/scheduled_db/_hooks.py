@@ -45,8 +45,10 @@ class Framework:
     def middleware(self, is_async: bool) -> Sequence[Callable[[Any], Any]]:
         return ()
 
-    def run_in_test(self, runner: asyncio.Runner, handler: Coroutine[Any, Any, None]) -> None:
-        runner.run(handler, context=contextvars.copy_context())
+    def run_in_test(
+        self, runner: asyncio.Runner, handler: Coroutine[Any, Any, None], context: contextvars.Context
+    ) -> None:
+        runner.run(handler, context=context)
 
 
 class Fixture(Protocol):
@@ -54,6 +56,10 @@ class Fixture(Protocol):
     run_schedules: bool
 
     def _record(self, error: BaseException) -> None: ...
+
+    def _capture_context(self) -> None: ...
+
+    def _find_queues(self) -> None: ...
 
     def _runs_jobs_here(self) -> bool: ...
 

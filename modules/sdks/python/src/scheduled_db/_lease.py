@@ -114,6 +114,8 @@ class Lease:
                 return request()
             except ScheduledDbError as error:
                 if is_lease_lost(error):
+                    if isinstance(error, ApiError) and error.status == 404:
+                        self.notify("deleted", None)
                     self._stopped_by_server("lease_lost")
                 elif not is_temporary(error):
                     raise

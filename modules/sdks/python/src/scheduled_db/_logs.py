@@ -1,8 +1,10 @@
-"""The package's own log. Workers write it from a separate thread, so that a blocked stream delays no report."""
+"""The package's own log. Workers write it from a separate thread, so that a blocked stream stops no report."""
 
+import contextvars
 import functools
 import logging
 import threading
+from collections.abc import Mapping
 from contextlib import suppress
 
 from ._threads import Threads
@@ -11,20 +13,36 @@ FORMAT = "%(asctime)s %(levelname)s %(name)s[%(process)d] %(message)s"
 _MAX_QUEUED_RECORDS = 1000
 
 logger = logging.getLogger("scheduled_db")
+# By default, `dictConfig` disables every logger that exists, and a worker creates this one before it imports the
+# application. That would hide all failures, so only a level or a filter silences this logger.
+logger.__class__ = type("Logger", (type(logger),), {"disabled": property(lambda _: False, lambda *_: None)})
 _writer = Threads("log", 1)
+_is_blocked = False
+# Is true while the application's logging handles one of the queued records.
+is_writing = contextvars.ContextVar("scheduled_db.logging", default=False)
 
 
-def log(level: int, message: str, error: BaseException | None = None) -> None:
+def log(
+    level: int, message: str, error: BaseException | None = None, fields: Mapping[str, object] | None = None
+) -> None:
+    """Log with the caller's context variables. `fields` become the record's arguments and attributes."""
     if _writer.unfinished > _MAX_QUEUED_RECORDS or not logger.isEnabledFor(level):
         return
     if _writer.unfinished == _MAX_QUEUED_RECORDS:
-        level, message, error = logging.WARNING, "The log is blocked, so some records are omitted", None
+        level, message, error, fields = logging.WARNING, "The log is blocked, so some records are omitted", None, None
 
     def write() -> None:
+        global _is_blocked
+        is_writing.set(True)
         with suppress(Exception):
-            logger.log(level, message, exc_info=error)
+            raised = None if error is None else (type(error), error, error.__traceback__)
+            record = logger.makeRecord(logger.name, level, __file__, 0, message, (fields,) if fields else (), raised)
+            # `extra` would raise if the application's record factory sets one of these names.
+            vars(record).update(fields or {})
+            logger.handle(record)
+        _is_blocked = False
 
-    _writer.start(write)
+    _writer.start(functools.partial(contextvars.copy_context().run, write))
 
 
 def info(message: str) -> None:
@@ -45,3 +63,10 @@ def flush() -> bool:
     written = threading.Event()
     _writer.start(written.set)
     return written.wait(2)
+
+
+def keep_pace() -> None:
+    """Wait for the queued records unless the log is blocked, so that a burst of failures doesn't overflow it."""
+    global _is_blocked
+    if not _is_blocked:
+        _is_blocked = not flush()

@@ -4,7 +4,15 @@ from collections.abc import Iterator
 
 import pytest
 
+from . import _hooks
 from .testing import TestNode, running_node
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_call() -> None:
+    """Count all fixtures as the application's setup, whatever their order."""
+    if _hooks.fixture:
+        _hooks.fixture._capture_context()
 
 
 @pytest.fixture(scope="session")

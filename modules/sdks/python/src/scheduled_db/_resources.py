@@ -6,6 +6,7 @@ from typing import Any, TypeVar, cast
 
 from . import _hooks, _open_writes
 from ._client import Client
+from ._clock import monotonic
 from ._creates import id_key
 from ._errors import WaitTimeoutError
 from ._handle import JobHandle
@@ -146,16 +147,16 @@ class Executions(_Resource):
 
     def wait(self, execution_id: str, timeout: Duration) -> Json:
         """Return an execution once it has an `outcome`, or raise `WaitTimeoutError`."""
-        deadline = time.monotonic() + seconds("timeout", timeout)
+        deadline = monotonic() + seconds("timeout", timeout)
         while True:
-            wait = max(0, min(WAIT_SECONDS, deadline - time.monotonic()))
+            wait = max(0, min(WAIT_SECONDS, deadline - monotonic()))
             query = {"wait": f"{int(wait * 1000)}ms"}
             execution: Json = self._app._transport.send(
                 "GET", route("executions", execution_id), query=query, wait=wait
             )
             if "outcome" in execution:
                 return execution
-            if time.monotonic() >= deadline:
+            if monotonic() >= deadline:
                 raise WaitTimeoutError(f'the execution "{execution_id}" has no outcome yet, and may still run')
             time.sleep(0.1)  # A node that is stopping responds at once.
 

@@ -5,15 +5,15 @@ holds a series of overlapping leases of its own.
 """
 
 import threading
-import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 
+from ._clock import monotonic
 from ._transport import Transport
 from ._wire import Json, route
 from ._worker.embedded import LocalRunner
 
-_QUEUE = "scheduled-db-test-clock"
+CLOCK_QUEUE = "scheduled-db-test-clock"
 _CHECK_SECONDS = 0.5
 
 
@@ -34,7 +34,7 @@ def _watch(transport: Transport, runners: Sequence[LocalRunner], has_ended: thre
     was_slow = False
     while not has_ended.wait(_CHECK_SECONDS):
         attempts = [each for runner in runners for each in runner.dispatcher.attempts.copy().values()]
-        is_slow = any(time.monotonic() - each.started_at > _CHECK_SECONDS for each in attempts)
+        is_slow = any(monotonic() - each.started_at > _CHECK_SECONDS for each in attempts)
         # One more round gives the worker time to poll all of its queues again.
         previous, held = held, _lease(transport) if is_slow or was_slow else []
         was_slow = is_slow
@@ -43,9 +43,9 @@ def _watch(transport: Transport, runners: Sequence[LocalRunner], has_ended: thre
 
 
 def _lease(transport: Transport) -> list[Json]:
-    transport.send("POST", "/jobs", {"queue": _QUEUE, "handler": "hold", "delay": "0s"})
+    transport.send("POST", "/jobs", {"queue": CLOCK_QUEUE, "handler": "hold", "delay": "0s"})
     poll = {"handlers": ["hold"], "max": 10, "wait": "1s"}
-    return list(transport.send("POST", route("queues", _QUEUE, "leases"), poll)["leases"])
+    return list(transport.send("POST", route("queues", CLOCK_QUEUE, "leases"), poll)["leases"])
 
 
 def _end(transport: Transport, leases: list[Json]) -> None:

@@ -11,6 +11,7 @@ from datetime import datetime
 from typing import Any
 from urllib.parse import urlencode
 
+from ._clock import monotonic
 from ._connections import Connections, Response
 from ._errors import ApiError, ScheduledDbError, UnavailableError
 from ._logs import warn_once
@@ -66,11 +67,11 @@ class Transport:
         data = body if body is None or isinstance(body, bytes) else dumps(body)
         headers = {**self._headers, **({"Content-Type": "application/json"} if data else {}), **(headers or {})}
         timeout = timeout or self.settings.timeout
-        deadline = time.monotonic() + timeout
+        deadline = monotonic() + timeout
         failures: dict[str, str] = {}
         is_uncertain, attempt, index = False, 0, self._preferred
         while True:
-            node, start, response = self._nodes[index], time.monotonic(), None
+            node, start, response = self._nodes[index], monotonic(), None
             attempt += 1
             limit = max(0.001, deadline - start)
             # Silence must leave time for another node, or for a new connection to the only URL.
@@ -88,13 +89,13 @@ class Transport:
                 failures[node.url] = _problem_of(response)["detail"]
                 is_uncertain |= response.status != 429
             if attempt == 1:
-                deadline += min(wait, time.monotonic() - start)
+                deadline += min(wait, monotonic() - start)
             # A quota applies on all nodes, so the next one wouldn't help.
             quota = response if response and response.status == 429 else None
             if not quota:
                 self._preferred = index = (index + 1) % len(self._nodes)
             pause = _backoff(attempt, response) if quota or attempt % len(self._nodes) == 0 else 0
-            if (is_uncertain and not repeatable) or time.monotonic() + pause + timeout / 20 >= deadline:
+            if (is_uncertain and not repeatable) or monotonic() + pause + timeout / 20 >= deadline:
                 if quota:
                     raise ApiError(_problem_of(quota))
                 reasons = "; ".join(f"{url}: {reason}" for url, reason in failures.items())

@@ -5,6 +5,7 @@ from typing import Any, TypeVar
 
 from .. import _hooks
 from .._client import Client
+from .._clock import monotonic
 from .._creates import Create
 from .._enqueued_job import EnqueuedJob
 from .._errors import ApiError, ScheduledDbError, is_temporary
@@ -44,7 +45,7 @@ class OutboxJob(EnqueuedJob[R]):
         super().__init__(app, source, handler, result_hint)
         self._database = database
         self._row = row
-        self._unknown_until = time.monotonic() + _UNKNOWN_JOB_SECONDS
+        self._unknown_until = monotonic() + _UNKNOWN_JOB_SECONDS
 
     @property
     def id(self) -> str:
@@ -76,12 +77,12 @@ class OutboxJob(EnqueuedJob[R]):
         if self._readable_database() or _hooks.fixture:
             return super().send_event(name, value)
         # Asking whether the job exists would need the scope `read`.
-        deadline = time.monotonic() + self._app._transport.settings.timeout
+        deadline = monotonic() + self._app._transport.settings.timeout
         while True:
             try:
                 return self._app.jobs._send_event_directly(self.id, name, value)
             except ApiError as error:
-                if error.code != "job_not_found" or time.monotonic() > deadline:
+                if error.code != "job_not_found" or monotonic() > deadline:
                     raise
             time.sleep(0.2)
 
@@ -111,7 +112,7 @@ class OutboxJob(EnqueuedJob[R]):
     def _why_unsent(self) -> str | None:
         if database := self._readable_database():
             return self._explain(database.read(self.id))
-        if not _hooks.fixture and time.monotonic() < self._unknown_until and not self._is_stored():
+        if not _hooks.fixture and monotonic() < self._unknown_until and not self._is_stored():
             return "the cluster doesn't have it, but it may still be in an outbox"
         return None
 

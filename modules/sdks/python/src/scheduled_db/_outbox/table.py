@@ -2,11 +2,11 @@
 
 import json
 import math
-import time
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 from typing import Any, NamedTuple, Protocol
 
+from .._clock import monotonic
 from .._errors import ScheduledDbError
 from .._logs import logger
 from .._wire import Json, dumps
@@ -100,11 +100,11 @@ class Table:
         return bool(self._execute(_CAN_READ, "")[0][0])
 
     def _check_relay(self) -> None:
-        if time.monotonic() < _next_relay_checks.get(self._database_key, -math.inf):
+        if monotonic() < _next_relay_checks.get(self._database_key, -math.inf):
             return
         if len(_next_relay_checks) >= _MAX_DATABASES:
             _next_relay_checks.clear()
-        _next_relay_checks[self._database_key] = time.monotonic() + _RELAY_CHECK_SECONDS
+        _next_relay_checks[self._database_key] = monotonic() + _RELAY_CHECK_SECONDS
         # A failed statement would abort the caller's transaction.
         for minutes, database in self._execute(_OLDEST_MINUTES, "") if self.is_readable() else ():
             if minutes >= _MAX_PENDING_MINUTES:

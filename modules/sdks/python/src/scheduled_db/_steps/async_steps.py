@@ -42,9 +42,8 @@ class AsyncSteps:
 
         driver = self._driver = Driver(self._pass, root(), application)
         lease.on_stop = lambda: post(self._loop, driver.stop)
-        driver.root.attach(self._loop.create_task(driver.root))
         try:
-            value = await driver.root.task
+            value = await driver.run()
             if driver.is_unwinding and lease.stop_reason == "shutdown" and not self._pass.suspension:
                 raise JobStopped("shutdown")  # The handler has swallowed its cancellation.
             return value

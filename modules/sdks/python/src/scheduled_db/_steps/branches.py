@@ -240,11 +240,11 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         branches.live[task] = self
         if self.parent:
             self.parent.children[self] = None
-        add(self._on_end)
+        add(self.on_end)
         task.add_done_callback, task.remove_done_callback = add_done_callback, remove_done_callback
         task.exception = read_exception
 
-    def _on_end(self, task: asyncio.Task[Any]) -> None:
+    def on_end(self, task: asyncio.Task[Any]) -> None:
         self.has_ended = True
         self._traceback = self._error and self._error.__traceback__
         if self._error and any(each.state is State.JOINING for each in self._watchers.values()):

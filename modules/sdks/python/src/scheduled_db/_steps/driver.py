@@ -17,7 +17,7 @@ import contextvars
 import math
 from collections.abc import Callable, Coroutine
 from itertools import takewhile
-from typing import Any
+from typing import Any, cast
 
 from .._errors import JobStopped, chain_of
 from .._threads import WORK
@@ -46,6 +46,9 @@ class Driver:
         self._races = Races(handler_pass, self.branches, self.order)
         self.path_check = PathCheck(handler_pass, self.branches, self.order, self._races)
         self.is_unwinding = False
+        self._is_cancelled = False
+        self._root_cancellations = 0
+        self._has_returned = False
         self._loop = self.branches.loop
         self._callers: dict[Branch, None] = {}
         # The calls that run or are being stored, and the waits that haven't ended.
@@ -55,6 +58,25 @@ class Driver:
         self._begun: set[Key] = set()
         self._check_at = math.inf
         self._task: asyncio.Task[None] | None = None
+
+    async def run(self) -> Any:
+        """Run the handler in the caller's task, which its middleware shares. No cancellation of ours outlasts this."""
+        task = self.root.task = cast(asyncio.Task[Any], asyncio.current_task())
+        self.branches.live[task] = self.root
+        try:
+            return await self.root
+        finally:
+            self._has_returned = True
+            try:
+                # This receives a pending cancellation, and lets the tasks start that the handler has just created.
+                if task.cancelling() or len(self.branches.live) > 1:
+                    await asyncio.sleep(0)
+            finally:
+                for _ in range(self._root_cancellations):
+                    task.uncancel()
+                self.root.on_end(task)
+                if self._is_cancelled:
+                    self._cancel_callers()
 
     def enter(self, call: Call, branch: Branch) -> None:
         self.order.claim(call)
@@ -264,9 +286,12 @@ class Driver:
 
     def cancel(self) -> None:
         # Branches that the handler awaits get its cancellation. A second one would interrupt their cleanup.
-        if not self.is_unwinding:
+        if not self.is_unwinding and not self._has_returned:
             self.is_unwinding = self.root.task.cancel()
-        self.root.task.add_done_callback(self._cancel_callers)
+            self._root_cancellations += 1
+        self._is_cancelled = True
+        if self.root.has_ended:
+            self._loop.call_soon(self._cancel_callers)
         for branch in self.branches.live.values():
             if branch.hold and not branch.call:  # The handler's cleanup may await it.
                 branch.hold.cancel()
@@ -276,9 +301,9 @@ class Driver:
         self.is_unwinding &= not self._pass.suspension
         self.cancel()
 
-    def _cancel_callers(self, _: object) -> None:
+    def _cancel_callers(self) -> None:
         for branch in self._callers:
-            if not branch.task.cancelling():
+            if branch is not self.root and not branch.task.cancelling():
                 branch.task.cancel()
 
     def _fail_if_unobserved(self) -> None:

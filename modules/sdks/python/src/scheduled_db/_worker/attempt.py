@@ -2,8 +2,8 @@
 
 import functools
 import math
-import time
 
+from .._clock import monotonic
 from .._errors import StopReason
 from .._lease import MAX_LOG_CHARACTERS
 from .._wire import Json, parse_iso_duration, present
@@ -20,7 +20,7 @@ def _seconds(duration: str) -> float:
 
 
 class Attempt:
-    """Times are from `time.monotonic`, and are infinite while they don't apply."""
+    """Times are from `monotonic`, and are infinite while they don't apply."""
 
     def __init__(self, lease: Json, received_at: float, *, was_held: bool = False) -> None:
         self.lease = lease
@@ -30,12 +30,13 @@ class Attempt:
         self.token: str = lease["token"]
         self.job_id: str = lease["job_id"]
         self.execution_id: str = lease["webhook_id"]
-        self.started_at = time.monotonic()
+        self.started_at = monotonic()
         self.deadline = self.started_at + _seconds(lease["work_timeout"])
         self.heartbeat_interval = min(_HEARTBEAT_SECONDS, _seconds(lease.get("heartbeat_timeout", "PT1M")) / 3)
         self.heartbeat_at = self.started_at + self.heartbeat_interval
         self.is_beating = False
         self.is_lost = False
+        self.is_job_deleted = False
         self.has_timed_out = False
         self.stop_reason: StopReason | None = None
         self.stopped_at = math.inf
@@ -52,7 +53,7 @@ class Attempt:
         return self.abandoned_at < math.inf
 
     def beat_within(self, seconds: float) -> None:
-        self.heartbeat_at = min(self.heartbeat_at, time.monotonic() + seconds)
+        self.heartbeat_at = min(self.heartbeat_at, monotonic() + seconds)
 
     def add_log(self, line: str) -> None:
         self.log = f"{self.log}\n{line}"[-MAX_LOG_CHARACTERS:] if self.log else line
@@ -75,7 +76,7 @@ class Attempt:
 
     def refusal(self, delay: float = 1) -> Json:
         """Return the report for another lease that this handler keeps from starting."""
-        if time.monotonic() - self.abandoned_at >= _MAX_POSTPONEMENT_SECONDS:
+        if monotonic() - self.abandoned_at >= _MAX_POSTPONEMENT_SECONDS:
             return {"action": "fail", "error": "not started: an abandoned handler of this job is still running"}
         return _postponement(delay)
 
@@ -91,5 +92,5 @@ def refusal_at_limit(of_job: list[Attempt]) -> Json | None:
     if len(counted) < _MAX_ABANDONED_PER_JOB:
         return None
     # A released execution keeps its place in the queue. The delay grows, so that a backlog stays out of the way.
-    delay = time.monotonic() - abandoned[-1].abandoned_at
+    delay = monotonic() - abandoned[-1].abandoned_at
     return _postponement(delay) if len(abandoned) < _MAX_ABANDONED_PER_JOB else abandoned[0].refusal(delay)

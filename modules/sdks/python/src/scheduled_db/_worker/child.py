@@ -7,11 +7,11 @@ import os
 import signal
 import socket
 import sys
-import time
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
+from .._clock import monotonic
 from .._wire import dumps
 from . import process
 from .attempt import Attempt
@@ -72,6 +72,8 @@ class Child:
         self.is_retired = False
         self.is_killed = False
         self.dismissed_at = math.inf
+        # When each incident was sent that the process has yet to confirm.
+        self.unlogged: dict[int, float] = {}
         self.work, self.control = _Channel(), _Channel()
         self._on_message = lambda *message: on_message(self, *message)
         lifeline, self._lifeline = context.Pipe(duplex=False)
@@ -87,6 +89,10 @@ class Child:
     def has_exited(self) -> bool:
         return self._process.exitcode is not None
 
+    def is_logging(self, seconds: float) -> bool:
+        """Return whether it has unconfirmed incidents, of which none is older than this."""
+        return bool(self.unlogged) and monotonic() < next(iter(self.unlogged.values())) + seconds
+
     def read_steps(self) -> None:
         def note(token: str, name: str | None) -> None:
             if attempt := self.attempts.get(token):
@@ -98,7 +104,7 @@ class Child:
     def dismiss(self) -> None:
         """Let an idle process exit by itself."""
         if self.dismissed_at == math.inf:
-            self.dismissed_at = time.monotonic()
+            self.dismissed_at = monotonic()
             with suppress(OSError):
                 self.work.own.shutdown(socket.SHUT_WR)
 

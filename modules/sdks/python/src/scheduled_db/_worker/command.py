@@ -16,6 +16,7 @@ from typing import Any, NoReturn
 from .. import _logs
 from .._options import checked_name
 from .._wire import seconds
+from . import reloader
 from .embedded import MAX_CONCURRENCY
 from .prefetch import MAX_PREFETCH
 from .supervisor import Options, Supervisor
@@ -80,6 +81,7 @@ def add_arguments(parser: argparse.ArgumentParser, default_app: str | None = Non
     add("--max-jobs-per-process", type=_count(10**9), metavar="N", help="replace a process after this many jobs")
     add("--max-memory", type=_size, metavar="SIZE", help="replace a process that is larger after a job")
     add("--preload", action="store_true", help="import the application once, and fork the processes (Linux)")
+    add("--reload", action="store_true", help="restart when a Python file changes, for development (needs watchfiles)")
     add("--shutdown-timeout", type=_duration, default=20, metavar="TIME", help="time to finish jobs (default: 20s)")
     add("--stop-timeout", type=_duration, default=5, metavar="TIME", help="time from stop to kill (default: 5s)")
     add("--health-port", type=_count(65535), metavar="PORT", help="serve /health/live and /health/ready")
@@ -89,9 +91,14 @@ def run(arguments: Mapping[str, Any]) -> NoReturn:
     options = Options(**{field.name: arguments[field.name] for field in dataclasses.fields(Options)})
     if options.preload and sys.platform != "linux":
         sys.exit(f"--preload needs Linux, but this is {sys.platform}")
+    if options.preload and arguments["reload"]:
+        sys.exit("--reload can't be combined with --preload, which imports the application only once")
     logging.basicConfig(level=logging.INFO, format=_logs.FORMAT)
-    with asyncio.Runner(loop_factory=asyncio.SelectorEventLoop) as runner:
-        status = runner.run(Supervisor(options).run())
+    if arguments["reload"]:
+        status = reloader.run(options)
+    else:
+        with asyncio.Runner(loop_factory=asyncio.SelectorEventLoop) as runner:
+            status = runner.run(Supervisor(options).run())
     if not _logs.flush():
         os._exit(status)  # A normal exit would wait for the blocked stream.
     sys.exit(status)

@@ -1,17 +1,17 @@
 """Owns the leases of a worker. All of its methods run on one event loop."""
 
 import asyncio
-import logging
-import time
 from collections.abc import Callable, Sequence
 from typing import Any, Protocol
 
-from .._errors import ScheduledDbError, StopReason, is_lease_lost
-from .._logs import log, warn, warn_once
+from .._clock import monotonic
+from .._errors import ApiError, ScheduledDbError, StopReason, is_lease_lost
+from .._logs import info, warn, warn_once
 from .._threads import WORK
 from .._transport import Transport
 from .._wire import Json
 from .attempt import Attempt, refusal_at_limit
+from .incidents import Incident
 from .manifest import Manifest
 from .poller import Poller
 from .prefetch import HeldLeases, StartForecast
@@ -50,6 +50,9 @@ class Runner(Protocol):
 
     def stop(self, attempt: Attempt, reason: StopReason) -> None: ...
 
+    def log(self, incident: Incident) -> None:
+        """Pass an error to the application's logging."""
+
 
 class Dispatcher:
     def __init__(
@@ -67,7 +70,7 @@ class Dispatcher:
         self._runner = runner
         self._stop_timeout = stop_timeout
         self._loop = asyncio.get_running_loop()
-        self._reporter = Reporter(transport)
+        self._reporter = Reporter(transport, runner.log)
         self._forecast = StartForecast()
         self._held = HeldLeases(self._forecast, lambda lease: self._decline(lease, {"action": "release"}))
         # Whether outcomes are waiting for the held leases to run out.
@@ -88,7 +91,7 @@ class Dispatcher:
             try:
                 problems = await WORK.run(self._schedules.synchronize)
                 for problem in set(problems) - set(self.schedule_problems or ()):
-                    log(logging.ERROR, problem)
+                    self._runner.log(Incident(problem))
                 self.schedule_problems = problems
             except ScheduledDbError as error:
                 warn_once(f"Comparing the schedules failed, and will be repeated: {error}")
@@ -121,14 +124,14 @@ class Dispatcher:
         if self._held:
             return
         newest = next(reversed(self.attempts.values()), None)
-        delay = newest.started_at + _GATHER_SECONDS - time.monotonic() if newest else 0
+        delay = newest.started_at + _GATHER_SECONDS - monotonic() if newest else 0
         if delay <= 0:
             self.fill()
         elif not self._gathering:
             self._gathering = self._loop.call_later(delay, self.fill)
 
     def _on_leases(self, leases: list[Json], ahead: list[Json]) -> None:
-        self._lookahead, now = 0, time.monotonic()
+        self._lookahead, now = 0, monotonic()
         for lease in leases:
             self._admit(Attempt(lease, now))
         if ahead:
@@ -171,6 +174,8 @@ class Dispatcher:
             self._end(attempt, attempt.completed_report(value))
         elif kind == "stop":
             self._stop(attempt, value)
+        elif kind == "deleted":
+            attempt.is_job_deleted = True
         elif kind == "log":
             attempt.add_log(value)
             attempt.beat_within(1)
@@ -182,7 +187,7 @@ class Dispatcher:
         del self.attempts[attempt.token]
         self.forget(attempt)
         self.abandoned.discard(attempt)
-        self._forecast.on_end(attempt.received_at, time.monotonic())
+        self._forecast.on_end(attempt.received_at, monotonic())
         for other in self.abandoned:
             other.is_job_hanging &= other.job_id != attempt.job_id or attempt.is_abandoned
         if report["action"] == "fail" and attempt.stop_reason == "timeout":
@@ -206,7 +211,7 @@ class Dispatcher:
         if self._held:
             # A crash in a held job would fail an unreported last attempt.
             return 0 if attempt.lease.get("last_attempt") else self._held.seconds_left
-        return _LINGER_SECONDS if self.poller.has_send_buffer and report["action"] == "complete" else 0
+        return _LINGER_SECONDS if self.poller.has_backlog and report["action"] == "complete" else 0
 
     def forget(self, attempt: Attempt) -> None:
         """Let the process run the execution again. Any thread may call this, even after the worker has stopped."""
@@ -226,7 +231,7 @@ class Dispatcher:
 
     def _tick(self) -> None:
         self._loop.call_later(TICK_SECONDS, self._tick)
-        now = time.monotonic()
+        now = monotonic()
         for attempt in self.attempts.values():
             if now >= attempt.deadline and not attempt.has_timed_out:
                 attempt.has_timed_out = True
@@ -238,19 +243,24 @@ class Dispatcher:
         self._fill_soon()
 
     def _stop(self, attempt: Attempt, reason: StopReason) -> None:
-        if reason == "lease_lost" and time.monotonic() >= attempt.deadline - _TRANSIT_SECONDS:
+        if reason == "lease_lost" and monotonic() >= attempt.deadline - _TRANSIT_SECONDS:
             reason = "timeout"
         if not attempt.stop_reason:
-            attempt.stop_reason, attempt.stopped_at = reason, time.monotonic()
-            if reason in ("timeout", "lease_lost"):
-                warn(f"Stopping the handler of {attempt.execution_id}: {reason}")
+            attempt.stop_reason, attempt.stopped_at = reason, monotonic()
+            if reason == "timeout":
+                limit = f"its work_timeout is {attempt.deadline - attempt.started_at:g} s"
+                self._runner.log(Incident.of(attempt.lease, "timed out", limit, reason))
+            elif attempt.is_job_deleted:
+                info(f"Stopping the handler of {attempt.execution_id}, because its job was deleted")
+            elif reason == "lease_lost":
+                self._runner.log(Incident.of(attempt.lease, "lost its lease", stop_reason=reason))
         self._runner.stop(attempt, reason)
 
     def _abandon(self, attempt: Attempt) -> None:
-        attempt.abandoned_at = time.monotonic()
+        attempt.abandoned_at = monotonic()
         self.abandoned.add(attempt)
-        effect = "its process will be killed" if self._runner.kills_handlers else "was abandoned"
-        warn(f"The handler {attempt.lease['handler']} of {attempt.execution_id} ignored its stop signal, and {effect}")
+        effect = "its process will be killed" if self._runner.kills_handlers else "it was abandoned"
+        self._runner.log(Incident.of(attempt.lease, "ignored its stop signal", effect, attempt.stop_reason))
         self._report_hang(attempt)
 
     def _report_hang(self, attempt: Attempt) -> None:
@@ -261,7 +271,7 @@ class Dispatcher:
 
     def _beat(self, attempt: Attempt) -> None:
         attempt.is_beating, sent_log = True, attempt.log
-        attempt.heartbeat_at = time.monotonic() + attempt.heartbeat_interval
+        attempt.heartbeat_at = monotonic() + attempt.heartbeat_interval
 
         def on_result(result: Json | Exception) -> None:
             attempt.is_beating = False
@@ -269,6 +279,7 @@ class Dispatcher:
                 return
             if is_lease_lost(result):
                 attempt.is_lost = True
+                attempt.is_job_deleted = isinstance(result, ApiError) and result.status == 404
                 self._stop(attempt, "lease_lost")
                 self._report_hang(attempt)
             elif isinstance(result, Exception):
@@ -306,6 +317,6 @@ class Dispatcher:
 
 
 async def until(condition: Callable[[], object], timeout: float) -> None:
-    deadline = time.monotonic() + timeout
-    while not condition() and time.monotonic() < deadline:
+    deadline = monotonic() + timeout
+    while not condition() and monotonic() < deadline:
         await asyncio.sleep(0.005)

@@ -7,7 +7,7 @@ from concurrent.futures import Future, InvalidStateError
 from contextlib import suppress
 from typing import Any, Protocol, Self
 
-from .. import _hooks
+from .. import _clock, _contexts, _hooks, _logs
 from .._errors import StopReason
 from .._lease import Lease
 from .._options import checked_name
@@ -16,6 +16,7 @@ from .._threads import WORK, post
 from . import handlers
 from .attempt import Attempt
 from .dispatcher import Dispatcher
+from .incidents import Incident
 from .invocation import Invocation, Middleware
 from .manifest import Manifest
 from .prefetch import MAX_PREFETCH
@@ -46,13 +47,15 @@ class LocalRunner:
         concurrency: int,
         stop_timeout: float,
         execute: Callable[[Invocation], None],
+        startup: _contexts.Variables,
         prefetch: int = 0,
     ) -> None:
         self._app = app
         self._concurrency = concurrency
         self._prefetch = prefetch
         self._execute = execute
-        self._leases: dict[str, tuple[Attempt, Lease]] = {}
+        self._startup = startup
+        self._running: dict[str, tuple[Attempt, Invocation]] = {}
         self._shutdown_timeout: Future[float] = Future()
         started: Future[None] = Future()
 
@@ -66,10 +69,17 @@ class LocalRunner:
             started.set_result(None)
             await self.dispatcher.shut_down(await asyncio.wrap_future(self._shutdown_timeout))
 
+        def run() -> None:
+            with asyncio.Runner(loop_factory=_clock.new_event_loop) as runner:
+                runner.run(serve())
+
         handlers.copy_logs()
-        self._thread = threading.Thread(target=lambda: asyncio.run(serve()), name="scheduled-db-worker", daemon=True)
+        self._thread = threading.Thread(target=run, name="scheduled-db-worker", daemon=True)
         self._thread.start()
         started.result()
+
+    def add_queue(self, queue: str, names: list[str]) -> None:
+        asyncio.run_coroutine_threadsafe(self.dispatcher.poller.add_queue(queue, names), self._loop).result()
 
     def begin_shutdown(self, timeout: float) -> None:
         with suppress(InvalidStateError):
@@ -78,8 +88,9 @@ class LocalRunner:
     def close(self, timeout: float) -> None:
         self.begin_shutdown(timeout)
         self._thread.join()
-        for _, lease in list(self._leases.values()):
-            lease.stop("lease_lost")
+        for _, invocation in list(self._running.values()):
+            invocation.lease.stop("lease_lost")
+        _logs.keep_pace()
 
     @property
     def is_exhausted(self) -> bool:
@@ -93,19 +104,26 @@ class LocalRunner:
         return self._prefetch
 
     def start(self, attempt: Attempt) -> None:
-        lease = Lease(attempt.lease, self._app, self)
-        self._leases[attempt.token] = attempt, lease
-        self._execute(Invocation(lease, self._app._middleware))
+        invocation = Invocation(Lease(attempt.lease, self._app, self), self._app._middleware, self._startup)
+        self._running[attempt.token] = attempt, invocation
+        self._execute(invocation)
 
     def stop(self, attempt: Attempt, reason: StopReason) -> None:
-        if found := self._leases.get(attempt.token):
-            found[1].stop(reason)
+        if found := self._running.get(attempt.token):
+            found[1].lease.stop(reason)
+
+    def log(self, incident: Incident) -> None:
+        if found := self._running.get(incident.token):
+            found[1].log(incident)
+        else:
+            _contexts.for_job(self._startup).run(incident.log)
 
     def notify(self, kind: str, token: str, value: Any) -> None:
         if kind == "end":
-            if _hooks.fixture:
+            if fixture := _hooks.fixture:
                 _hooks.framework.flush_test_commits()
-            self.dispatcher.forget(self._leases.pop(token)[0])
+                fixture._find_queues()
+            self.dispatcher.forget(self._running.pop(token)[0])
         post(self._loop, self.dispatcher.receive, kind, token, value)
 
 
@@ -152,15 +170,16 @@ class Worker:
             raise RuntimeError("the worker is already running; call app.worker() for another one")
         if not self._app._tasks:
             raise ValueError("the application has no tasks; import their modules before you start the worker")
+        startup = _contexts.capture_startup()
         self._runner = LocalRunner(
-            self._app, self._queues, self._concurrency, self._stop_timeout, loop.start, self._prefetch
+            self._app, self._queues, self._concurrency, self._stop_timeout, loop.start, startup, self._prefetch
         )
         self._app._workers.add(self)
         return self
 
     def __enter__(self) -> Self:
         _hooks.framework.discover()
-        handlers.run_process_hooks(self._app, handlers.BACKGROUND_LOOP)
+        handlers.run_process_hooks(self._app, handlers.BACKGROUND_LOOP.run)
         return self._start(handlers.BACKGROUND_LOOP)
 
     def __exit__(self, *exception: object) -> None:

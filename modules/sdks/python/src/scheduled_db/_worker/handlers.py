@@ -9,8 +9,10 @@ from collections.abc import Callable, Coroutine
 from contextlib import suppress
 from typing import Any, Protocol
 
+from .. import _clock, _contexts, _logs
 from .._job import running_job
 from .._threads import PerProcess, Threads, post
+from .bridge import RunAsync
 from .invocation import Invocation
 
 
@@ -23,7 +25,7 @@ class AttemptLogHandler(logging.Handler):
 
     def emit(self, record: logging.LogRecord) -> None:
         try:
-            if job := running_job.get():
+            if (job := running_job.get()) and not _logs.is_writing.get():
                 job.log(self.format(record))
         except Exception:
             self.handleError(record)
@@ -48,22 +50,23 @@ class ProcessHooks(Protocol):
     _process_hooks: list[Callable[[], object]]
 
 
-def pending_process_hooks(app: ProcessHooks) -> list[Any]:
+def _pending_process_hooks(app: ProcessHooks) -> list[Any]:
     """Return the hooks that haven't run in this process, which the caller must run."""
     hooks, app._process_hooks = app._process_hooks, []
     return hooks
 
 
 async def arun_process_hooks(app: ProcessHooks) -> None:
-    for hook in pending_process_hooks(app):
+    for hook in _pending_process_hooks(app):
         if inspect.isawaitable(result := hook()):
             await result
 
 
-def run_process_hooks(app: ProcessHooks, loop: "HandlerLoop") -> None:
-    for hook in pending_process_hooks(app):
+def run_process_hooks(app: ProcessHooks, run_async: RunAsync) -> None:
+    for hook in _pending_process_hooks(app):
         if inspect.iscoroutine(result := hook()):
-            loop.run(result, contextvars.Context())
+            run_async(result, context := contextvars.copy_context())
+            _contexts.adopt(context)
 
 
 def _run_forever(loop: asyncio.AbstractEventLoop) -> None:
@@ -88,7 +91,7 @@ class HandlerLoop(PerProcess):
     def _get(self) -> asyncio.AbstractEventLoop:
         with self._lock:
             if not self._loop:
-                self._loop = asyncio.new_event_loop()
+                self._loop = _clock.new_event_loop()
                 threading.Thread(
                     target=_run_forever, args=[self._loop], name="scheduled-db-handlers", daemon=True
                 ).start()
@@ -105,10 +108,10 @@ class HandlerLoop(PerProcess):
         if invocation.is_async:
             post(self._get(), self._create_task, invocation)
         else:
-            _HANDLERS.start(lambda: contextvars.Context().run(invocation.run, self.run))
+            _HANDLERS.start(lambda: invocation.context.run(invocation.run, self.run))
 
     def _create_task(self, invocation: Invocation) -> None:
-        task = asyncio.create_task(invocation.arun(), context=contextvars.Context())
+        task = asyncio.create_task(invocation.arun(), context=invocation.context)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 

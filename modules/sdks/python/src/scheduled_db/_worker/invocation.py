@@ -3,12 +3,12 @@
 import asyncio
 import contextvars
 import inspect
-import logging
 import re
+import sys
 import threading
 import time
 import traceback
-from collections.abc import Callable, Coroutine, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import (
     AbstractAsyncContextManager,
     AbstractContextManager,
@@ -18,37 +18,45 @@ from contextlib import (
     suppress,
 )
 from email.utils import parsedate_to_datetime
+from itertools import takewhile
+from types import TracebackType
 from typing import Any
 
-from .. import _hooks, _open_writes
+from .. import _contexts, _hooks, _open_writes
 from .._errors import ConversionError, JobFailure, JobStopped, JobSuspension, summary_of
 from .._job import Job, running_job
 from .._lease import Lease
-from .._logs import log, warn_once
+from .._logs import keep_pace, warn_once
 from .._send_buffer import handler_sends
 from .._steps import outcomes
 from .._steps.async_steps import AsyncSteps
+from .._steps.states import frames_of
 from .._task import AsyncTask
 from .._threads import WORK
 from .._values import encode
 from .._wire import Duration, Json, delay_text, dumps, present, printable
+from .bridge import Bridge, RunAsync
+from .incidents import Incident
 
 _MAX_RESULT_BYTES = 65536
 _MAX_TRACE_CHARACTERS = 8000
-# Runs a coroutine on the worker's event loop with the given context, and waits for it.
-RunAsync = Callable[[Coroutine[Any, Any, Any], contextvars.Context], Any]
 Middleware = Callable[[Job], AbstractContextManager[Any] | AbstractAsyncContextManager[Any]]
 
 
 class Invocation:
-    """`run` and `arun` raise nothing, and end by sending the report. They need a new context."""
+    """`run` and `arun` raise nothing, and end by sending the report. They must run in `context`."""
 
-    def __init__(self, lease: Lease, middleware: Sequence[Middleware]) -> None:
+    def __init__(self, lease: Lease, middleware: Sequence[Middleware], startup: _contexts.Variables) -> None:
         self.lease = lease
+        self.context = _contexts.for_job(startup)
+        self._failure_context: _contexts.Variables = {}
+        self._coroutine: object = None
         self._job = Job(lease)
         self._task = lease.app._tasks.get(self._job.handler)
         self.is_async = isinstance(self._task, AsyncTask)
         self._middleware = [*_hooks.framework.middleware(self.is_async), *middleware]
+        if self.context.run(_contexts.has_flask_context):
+            self._middleware.insert(0, _contexts.own_flask_context)
         self._result: Any = None
         self._is_result_dropped = False
 
@@ -60,7 +68,8 @@ class Invocation:
                 for factory in self._middleware:
                     manager = factory(self._job)
                     is_sync = isinstance(manager, AbstractContextManager)
-                    stack.enter_context(manager if is_sync else _bridged(manager, run_async))
+                    stack.enter_context(manager if is_sync else Bridge(manager, run_async))
+                    stack.push(self._keep_failure_context)
                 with self._suspendable():
                     self._keep(self._call_interruptibly())
         except BaseException as error:
@@ -81,10 +90,11 @@ class Invocation:
                         await stack.enter_async_context(manager)
                     else:
                         stack.enter_context(manager)
+                    stack.push(self._keep_failure_context)
                 with self._suspendable():
                     self._job._async_steps = AsyncSteps(handler_pass)
                     module = self._task.function.__module__ if self._task else ""
-                    self._keep(await self._job._async_steps.run(self._call, str(module).partition(".")[0]))
+                    self._keep(await self._job._async_steps.run(self._create_coroutine, str(module).partition(".")[0]))
         except BaseException as error:
             raised = error
         if (
@@ -98,6 +108,27 @@ class Invocation:
             await asyncio.shield(WORK.run(self._end, raised))  # It may have to store failures.
         else:
             self._end(None)
+
+    def log(self, incident: Incident) -> None:
+        """Log from any thread, with the running handler's context and stack."""
+        frames = frames_of(self._coroutine)[::-1]
+        if innermost := sys._current_frames().get(self.lease.thread or 0):
+            stack = (frame for frame, _ in traceback.walk_stack(innermost))
+            frames = list(takewhile(lambda frame: frame.f_globals is not globals(), stack))
+        trace = None
+        for frame in frames:
+            trace = TracebackType(trace, frame, frame.f_lasti, frame.f_lineno or 0)
+        error = JobStopped(incident.stop_reason).with_traceback(trace) if incident.stop_reason else None
+        _contexts.snapshot(self.context).run(incident.log, error)
+
+    def _keep_failure_context(self, kind: object, *_: object) -> None:
+        """Keep the variables for the failure's record, before middleware resets them."""
+        if kind and not self._failure_context:
+            self._failure_context = _contexts.snapshot(contextvars.copy_context())
+
+    def _create_coroutine(self) -> Any:
+        self._coroutine = self._call()
+        return self._coroutine
 
     def _call(self) -> Any:
         if self._task is None:
@@ -177,12 +208,14 @@ class Invocation:
         report: Json = {"action": "fail", "error": printable(summary_of(error)), "stack_trace": trace}
         if isinstance(error, JobFailure):
             report |= _retry_fields(error)
-        if not isinstance(error, JobStopped) and not self.lease.stop_reason and "retry_after" not in report:
-            job = self._job
-            log(
-                logging.ERROR, f"The handler {job.handler} failed in attempt {job.attempt} of {job.execution_id}", error
-            )
-            if _hooks.fixture:
+        if not isinstance(error, JobStopped) and not self.lease.stop_reason:
+            is_retry = "retry_after" in report
+            if not is_retry or (self.lease.granted.get("last_attempt") and not report.get("rate_limited")):
+                context = contextvars.copy_context()
+                context.run(_contexts.adopt, self._failure_context)
+                context.run(Incident.of(self.lease.granted, "failed").log, error)
+                keep_pace()
+            if _hooks.fixture and not is_retry:
                 _hooks.fixture._record(error)
         return report
 
@@ -212,19 +245,3 @@ def _without_header_forms(delay: Duration) -> Duration:
         with suppress(ValueError):
             return parsedate_to_datetime(delay).timestamp() - time.time()
     return delay
-
-
-@contextmanager
-def _bridged(manager: Any, run_async: RunAsync) -> Iterator[None]:
-    """Apply asynchronous middleware to a synchronous handler, which gets its context variables."""
-    context = contextvars.copy_context()
-    run_async(manager.__aenter__(), context)
-    for variable, value in context.items():
-        variable.set(value)
-    try:
-        yield
-    except BaseException as error:
-        if not run_async(manager.__aexit__(type(error), error, error.__traceback__), context):
-            raise
-    else:
-        run_async(manager.__aexit__(None, None, None), context)

@@ -37,7 +37,7 @@ class _Source:
     reserved: int = 0
     # The leases that the open poll accepts beyond its `max`.
     prefetch: int = 0
-    has_send_buffer: bool = True
+    has_backlog: bool = True
     has_answered: bool = False
     failures: int = 0
 
@@ -49,19 +49,32 @@ class Poller:
         self._loop = asyncio.get_running_loop()
         self._is_stopping = False
         # Whether the last poll has filled several slots. A single lease may be the only job, with a waiting caller.
-        self.has_send_buffer = False
-        name = f"{socket.gethostname()[:80]}-{os.getpid()}-{os.urandom(3).hex()}"
-        handlers = manifest.handlers or ["--idle"]
-        self._sources = [
+        self.has_backlog = False
+        self._name = f"{socket.gethostname()[:80]}-{os.getpid()}-{os.urandom(3).hex()}"
+        self._version = manifest.version
+        self._sources = [each for queue in queues for each in self._sources_of(queue, manifest.handlers or ["--idle"])]
+
+    def _sources_of(self, queue: str, handlers: list[str]) -> list[_Source]:
+        return [
             _Source(
                 queue,
                 route("queues", queue, "leases"),
-                f"{name}{start or ''}@{manifest.version}",
+                f"{self._name}{start or ''}@{self._version}",
                 handlers[start : start + _MAX_PER_POLL],
             )
-            for queue in queues
             for start in range(0, len(handlers), _MAX_PER_POLL)
         ]
+
+    async def add_queue(self, queue: str, handlers: list[str]) -> None:
+        """Serve another queue, and wait for its first polls, which need no free slot."""
+        added = self._sources_of(queue, handlers)
+        if added and len(self._sources) == 1:
+            self._sources[0].reserved = 0  # Its long poll would keep the slots from the new queue.
+        self._sources += added
+        for source in added:
+            self._open(source, 1, 0)
+        while not self._is_stopping and not all(each.has_answered or each.failures for each in added):
+            await asyncio.sleep(0.001)
 
     @property
     def is_connected(self) -> bool:
@@ -80,7 +93,7 @@ class Poller:
         slots -= self.reserved_slots
         prefetch = prefetch and max(0, prefetch - sum(source.prefetch for source in self._sources))
         for source in [each for each in self._sources if not each.open_poll]:
-            if not source.has_send_buffer:
+            if not source.has_backlog:
                 # An idle source would keep `prefetch` from the others.
                 source.prefetch = prefetch if len(self._sources) == 1 else 0
                 self._open(source, slots if len(self._sources) == 1 else 1, WAIT_SECONDS)
@@ -124,14 +137,14 @@ class Poller:
         if source.failures:
             info(f"Polling the queue {source.queue} works again")
         source.open_poll, source.reserved, source.prefetch, source.failures = None, 0, 0, 0
-        source.has_answered, source.has_send_buffer = True, is_full
-        self.has_send_buffer = is_full and len(leases) > 1
+        source.has_answered, source.has_backlog = True, is_full
+        self.has_backlog = is_full and len(leases) > 1
         for lease in leases:
             lease["queue"] = source.queue
         self._on_leases(leases[:slots], leases[slots:])
 
     def _on_failure(self, source: _Source, error: Exception) -> None:
-        source.reserved, source.has_send_buffer = 0, False
+        source.reserved, source.has_backlog = 0, False
         if self._is_stopping:
             source.open_poll = None
         else:

@@ -1,11 +1,11 @@
-"""The leases that polls return beyond the free slots. Times are from `time.monotonic`."""
+"""The leases that polls return beyond the free slots. Times are from `monotonic`."""
 
 import asyncio
 import math
-import time
 from collections import deque
 from collections.abc import Callable
 
+from .._clock import monotonic
 from .._wire import Json
 
 MAX_PREFETCH = 100
@@ -60,7 +60,7 @@ class HeldLeases:
     @property
     def seconds_left(self) -> float:
         """The time until the leases are released, or 0 if there are none."""
-        return max(0, self._leases[0][1] + _MAX_HOLD_SECONDS - time.monotonic()) if self._leases else 0
+        return max(0, self._leases[0][1] + _MAX_HOLD_SECONDS - monotonic()) if self._leases else 0
 
     def add(self, leases: list[Json], received_at: float) -> None:
         self._leases.extend((lease, received_at) for lease in leases)

@@ -1,10 +1,9 @@
 """A supervised process, which imports the application and runs its handlers.
 
-It has three channels to its supervisor. Leases and messages travel over `work`, as lines of JSON. Stop signals have
-their own, `control`, because the main thread may be inside a handler. Nothing is ever written to `lifeline`.
+It has three channels to its supervisor. Leases and messages travel over `work`, as lines of JSON. Stop signals and
+incidents use `control`, because the main thread may be inside a handler. Nothing is ever written to `lifeline`.
 """
 
-import contextvars
 import dataclasses
 import functools
 import importlib
@@ -20,12 +19,14 @@ from collections import deque
 from contextlib import suppress
 from typing import Any
 
-from .. import _hooks, _logs, _send_buffer
+from .. import _contexts, _hooks, _logs, _send_buffer
 from .._app import App
 from .._errors import StopReason
 from .._lease import Lease
+from .._threads import WORK
 from .._wire import dumps
-from . import handlers
+from . import handlers, incidents
+from .incidents import Incident
 from .invocation import Invocation
 
 # They must fit into a socket's buffer, which has only 8 KB on macOS.
@@ -59,11 +60,11 @@ def main(
     host = _Host(work, control, concurrency == 1, max_memory)
     threading.Thread(target=host.obey, args=[control], name="scheduled-db-control", daemon=True).start()
     app = load(target)
-    handlers.run_process_hooks(app, handlers.BACKGROUND_LOOP)
+    handlers.run_process_hooks(app, handlers.BACKGROUND_LOOP.run)
     logging.basicConfig(level=logging.INFO, format=_logs.FORMAT)
     handlers.copy_logs()
     host.serve(app)
-    _logs.flush()
+    incidents.flush()
 
 
 def _detach(lifeline: int) -> None:
@@ -107,7 +108,8 @@ class _Host:
         self._is_single = is_single
         self._max_memory = max_memory
         self._pid = os.getpid()
-        self._leases: dict[str, Lease] = {}
+        self._invocations: dict[str, Invocation] = {}
+        self._startup: _contexts.Variables = {}
         # A stop signal can overtake its lease.
         self._early_stops: deque[tuple[str, StopReason]] = deque(maxlen=1000)
         self._lock = threading.Lock()
@@ -119,30 +121,32 @@ class _Host:
         can_interrupt = self._is_single and sys.platform != "win32"
         if can_interrupt:
             signal.signal(signal.SIGUSR1, self._interrupt)
+        self._startup = _contexts.capture_startup()
         main_thread = threading.get_ident()
         self.notify("ready", "", [dataclasses.asdict(app._transport.settings), dataclasses.asdict(app._manifest())])
         self._work.settimeout(None)
         for line in self._work.makefile("rb"):
-            invocation = Invocation(self._register(Lease(json.loads(line), app, self)), app._middleware)
+            invocation = Invocation(Lease(json.loads(line), app, self), app._middleware, self._startup)
+            self._register(invocation)
             if invocation.is_async or not self._is_single:
                 handlers.BACKGROUND_LOOP.start(invocation)
                 continue
             if can_interrupt:
                 invocation.lease.on_stop = lambda: signal.pthread_kill(main_thread, signal.SIGUSR1)
-            contextvars.Context().run(invocation.run, handlers.BACKGROUND_LOOP.run)
+            invocation.context.run(invocation.run, handlers.BACKGROUND_LOOP.run)
 
     def _interrupt(self, *_: object) -> None:
-        for lease in list(self._leases.values()):
-            lease.interrupt()
+        for invocation in list(self._invocations.values()):
+            invocation.lease.interrupt()
 
-    def _register(self, lease: Lease) -> Lease:
+    def _register(self, invocation: Invocation) -> None:
+        lease = invocation.lease
         lease.note_step = functools.partial(self._note_step, lease.token)
         with self._lock:
-            self._leases[lease.token] = lease
+            self._invocations[lease.token] = invocation
             for token, reason in self._early_stops:
                 if token == lease.token:
                     lease.stop(reason)
-        return lease
 
     def _note_step(self, token: str, name: str | None) -> None:
         """Write to `control`, which the supervisor reads only on request, so that a step doesn't wake it."""
@@ -157,22 +161,40 @@ class _Host:
         control.settimeout(None)
         with suppress(OSError):
             for line in control.makefile("rb"):
-                token, reason = json.loads(line)
-                with self._lock:
-                    if lease := self._leases.get(token):
-                        lease.stop(reason)
-                    else:
-                        self._early_stops.append((token, reason))
+                kind, subject, value = json.loads(line)
+                if kind == "stop":
+                    self._stop(subject, value)
+                else:
+                    self._log(subject, Incident(*value))
         # The supervisor is gone.
         if sys.platform != "win32":
             os.killpg(self._pid, signal.SIGKILL)
         os._exit(1)
 
+    def _stop(self, token: str, reason: StopReason) -> None:
+        with self._lock:
+            if invocation := self._invocations.get(token):
+                invocation.lease.stop(reason)
+            else:
+                self._early_stops.append((token, reason))
+
+    def _log(self, number: int, incident: Incident) -> None:
+        def confirm() -> None:
+            incidents.flush()
+            with suppress(OSError):
+                self.notify("logged", "", number)
+
+        if invocation := self._invocations.get(incident.token):
+            invocation.log(incident)
+        else:
+            _contexts.for_job(self._startup).run(incident.log)
+        WORK.start(confirm)
+
     def notify(self, kind: str, token: str, value: Any) -> None:
         if os.getpid() != self._pid:
             return  # A handler's fork would interleave its messages with ours.
         if kind == "end":
-            if self._leases.pop(token).was_interrupted and self._is_single:
+            if self._invocations.pop(token).lease.was_interrupted and self._is_single:
                 self.notify("retire", "", "an interrupt may have left it in an inconsistent state")
             elif self._max_memory and (size := _resident_bytes()) > self._max_memory:
                 self.notify("retire", "", f"it uses {size >> 20} MiB of memory")

@@ -10,6 +10,7 @@ from .._logs import warn
 from .._threads import WORK, post
 from .._transport import Transport
 from .._wire import Json, dumps, present
+from .incidents import Incident
 
 # A hung node must not use up the shortest heartbeat_timeout, which is 5 s. Each node gets a third of this.
 _TIMEOUT_SECONDS = 6
@@ -20,7 +21,8 @@ _Listener = Callable[[Json | Exception], None]
 
 
 class Reporter:
-    def __init__(self, transport: Transport) -> None:
+    def __init__(self, transport: Transport, log: Callable[[Incident], None]) -> None:
+        self._log = log
         self.unconfirmed = 0
         self._transport = transport
         self._loop = asyncio.get_running_loop()
@@ -50,7 +52,11 @@ class Reporter:
                 self._loop.call_later(0.5, self.send, report, on_result)
                 return
             elif not is_lease_lost(result) or report["action"] == "complete":
-                warn(f"The report '{report['action']}' of {execution_id} was rejected: {result}")
+                message = f"The report '{report['action']}' of {execution_id} was rejected: {result}"
+                if report["action"] == "suspend":  # This fails the job, although its handler has raised nothing.
+                    self._log(Incident(message))
+                else:
+                    warn(message)
                 if not is_lease_lost(result) and (simpler := _simplified(report, result)):
                     report = simpler
                     self.send(report, on_result)

@@ -2,15 +2,16 @@
 
 import asyncio
 import json
+import math
 import multiprocessing
 import os
 import signal
 import sys
-import time
 from contextlib import closing, suppress
 from dataclasses import dataclass
 from typing import Any
 
+from .._clock import monotonic
 from .._errors import StopReason
 from .._logs import info, warn
 from .._threads import post
@@ -19,10 +20,14 @@ from .._wire import dumps, present
 from .attempt import Attempt
 from .child import Child
 from .dispatcher import TICK_SECONDS, Dispatcher, until
+from .incident_queue import IncidentQueue
+from .incidents import Incident
 from .manifest import Manifest
 
 PRELOAD_VARIABLE = "_SCHEDULED_DB_PRELOAD"
 _EXIT_SECONDS = 5
+# How long a kill waits for the process to log it. One that holds the GIL never does.
+_KILL_LOG_SECONDS = 1
 _MAX_BACKOFF_SECONDS = 10
 
 
@@ -47,6 +52,9 @@ class Supervisor:
     def __init__(self, options: Options) -> None:
         self._options = options
         self._children: list[Child] = []
+        self._incidents = IncidentQueue(self._children)
+        self._health_server: asyncio.Server | None = None
+        self.has_signal = False
         self._dispatcher: Dispatcher | None = None
         self._stopping = asyncio.Event()
         self._status = 0
@@ -61,8 +69,13 @@ class Supervisor:
     async def run(self) -> int:
         """Work until a signal arrives, and return the exit status."""
         loop = asyncio.get_running_loop()
+
+        def on_signal(number: int, _: object) -> None:
+            self.has_signal = True
+            post(loop, self._on_signal, number)
+
         for number in (signal.SIGINT, signal.SIGTERM):
-            signal.signal(number, lambda number, _: post(loop, self._on_signal, number))
+            signal.signal(number, on_signal)
         if port := self._options.health_port:
             try:
                 self._health_server = await asyncio.start_server(self._answer_probe, port=port)
@@ -72,20 +85,31 @@ class Supervisor:
         await self._stopping.wait()
         if self._dispatcher:
             await self._dispatcher.shut_down(self._options.shutdown_timeout)
+        await until(lambda: not self._incidents, 2 * _EXIT_SECONDS)
+        self._incidents.close()
+        self._start_at = math.inf
         for child in self._children:
             child.is_retired = True
             if child.attempts or not child.is_ready:
                 child.kill()
         self._supervise()
         await until(lambda: not self._children, 2 * _EXIT_SECONDS)
+        self._incidents.close()
+        if self._health_server:
+            self._health_server.close()
         return self._status
 
-    def _on_signal(self, number: int) -> None:
+    def shut_down(self, announcement: str) -> None:
         if not self._stopping.is_set():
-            info(f"Shutting down. Running handlers have {self._options.shutdown_timeout:g} s, or until the next Ctrl-C")
-        elif self._dispatcher and number == signal.SIGINT:
-            self._dispatcher.stop_handlers()
+            info(
+                f"{announcement}. Running handlers have {self._options.shutdown_timeout:g} s, or until the next Ctrl-C"
+            )
         self._stopping.set()
+
+    def _on_signal(self, number: int) -> None:
+        if self._stopping.is_set() and self._dispatcher and number == signal.SIGINT:
+            self._dispatcher.stop_handlers()
+        self.shut_down("Shutting down")
 
     def _tick(self) -> None:
         asyncio.get_running_loop().call_later(TICK_SECONDS, self._tick)
@@ -97,10 +121,12 @@ class Supervisor:
             child.is_retired |= stuck > 0
             if child.has_exited:
                 self._on_exit(child)
-            elif 0 < stuck == len(child.attempts) or time.monotonic() > child.dismissed_at + _EXIT_SECONDS:
-                child.kill()
-            elif child.is_retired and not child.attempts:
+            elif 0 < stuck == len(child.attempts) or monotonic() > child.dismissed_at + _EXIT_SECONDS:
+                if not child.is_logging(_KILL_LOG_SECONDS):
+                    child.kill()
+            elif child.is_retired and not child.attempts and not child.is_logging(_EXIT_SECONDS):
                 child.dismiss()
+        self._incidents.resend()
         while self._needs_process():
             options = self._options
             try:
@@ -110,8 +136,10 @@ class Supervisor:
                 self._on_crash(f"A worker process couldn't be started: {error}", has_worked=False)
 
     def _needs_process(self) -> bool:
-        if self._stopping.is_set() or time.monotonic() < self._start_at:
+        if monotonic() < self._start_at:
             return False
+        if self._stopping.is_set():  # The end of the last process must still reach the application's logging.
+            return bool(self._incidents) and not self._children
         # The first process starts alone, so that a broken application fails once.
         wanted = self._options.processes if self._dispatcher else 1
         # A process with one slot is replaced after its job, so that no more handlers run than were asked for.
@@ -125,7 +153,13 @@ class Supervisor:
         description = child.close()
         if not child.is_killed and (child.attempts or not child.is_retired) and not self._stopping.is_set():
             self._on_crash(f"The worker process {child.pid} {description}", has_worked=child.jobs > 0)
+            if child.is_ready and not child.attempts:
+                self.log(Incident(f"An idle worker process {description}"))
+        elif not child.is_ready:
+            self._incidents.close()  # During a shutdown, no further process is tried.
         for token, attempt in list(child.attempts.items()):
+            if not attempt.is_abandoned:
+                self.log(Incident.of(attempt.lease, "failed", f"the worker process {description}"))
             report = present(action="fail", error=f"the worker process {description}", step=attempt.running_step)
             self._on_message(child, "end", token, report)
 
@@ -133,7 +167,7 @@ class Supervisor:
         warn(message)
         # A job that crashes its process has its own backoff, and must not slow down the others.
         self._backoff = TICK_SECONDS if has_worked else min(_MAX_BACKOFF_SECONDS, 2 * self._backoff + TICK_SECONDS)
-        self._start_at = time.monotonic() + self._backoff
+        self._start_at = monotonic() + self._backoff
         if not self._dispatcher:
             self._status = 1
             self._stopping.set()
@@ -141,9 +175,12 @@ class Supervisor:
     def _on_message(self, child: Child, kind: str, token: str, value: Any) -> None:
         if kind == "ready":
             child.is_ready = True
+            self._incidents.resend()
             if not self._stopping.is_set():
                 self._dispatcher = self._dispatcher or self._connect(Settings(**value[0]), Manifest(**value[1]))
                 self._dispatcher.fill()
+        elif kind == "logged":
+            self._incidents.confirm(child, value)
         elif kind == "steps":
             child.read_steps()
         elif kind == "retire":
@@ -169,6 +206,8 @@ class Supervisor:
     def _slots_of(self, child: Child) -> int:
         if child.is_retired or not child.is_ready:
             return 0
+        if child.unlogged and not child.attempts and child.is_logging(_EXIT_SECONDS):
+            return 0  # The next job may crash it too.
         free, limit = self._options.concurrency - len(child.attempts), self._options.max_jobs_per_process
         return min(free, limit - child.jobs) if limit else free
 
@@ -196,7 +235,10 @@ class Supervisor:
     def stop(self, attempt: Attempt, reason: StopReason) -> None:
         for child in self._children:
             if attempt.token in child.attempts:
-                child.control.send([attempt.token, reason])
+                child.control.send(["stop", attempt.token, reason])
+
+    def log(self, incident: Incident) -> None:
+        self._incidents.add(incident)
 
     async def _answer_probe(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with closing(writer), suppress(OSError, EOFError, asyncio.LimitOverrunError):

@@ -2,15 +2,18 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Callable, Coroutine, Iterator, Sequence
-from contextlib import asynccontextmanager, contextmanager
+from contextlib import asynccontextmanager, contextmanager, suppress
+from contextvars import Context
 from typing import Any
 
 from asgiref.sync import ThreadSensitiveContext, async_to_sync, sync_to_async
 from django.apps import AppConfig
+from django.core.cache import caches
 from django.db import close_old_connections, connections, reset_queries
 from django.utils.module_loading import autodiscover_modules
 
 from .. import _app, _hooks
+from .._clock import running_timers
 from ._databases import DjangoDatabase, open_transactions, outbox_aliases
 
 
@@ -29,8 +32,16 @@ class _AfterCommit:
                 self._send()
 
 
+def _forget_caches() -> None:
+    """Drop the cache clients that a job has inherited from the import, because not all are safe in threads."""
+    for alias in caches:
+        with suppress(AttributeError):
+            del caches[alias]
+
+
 @contextmanager
 def _fresh_connections(job: object) -> Iterator[None]:
+    _forget_caches()
     reset_queries()
     close_old_connections()
     try:
@@ -41,6 +52,7 @@ def _fresh_connections(job: object) -> Iterator[None]:
 
 @asynccontextmanager
 async def _own_connections(job: object) -> AsyncIterator[None]:
+    _forget_caches()
     # As with a request under ASGI, the job's queries get their own thread.
     async with ThreadSensitiveContext():  # type: ignore[no-untyped-call]
         try:
@@ -87,12 +99,13 @@ class _Django(_hooks.Framework):
             return ()
         return [_own_connections] if is_async else [_fresh_connections]
 
-    def run_in_test(self, runner: asyncio.Runner, handler: Coroutine[Any, Any, None]) -> None:
+    def run_in_test(self, runner: asyncio.Runner, handler: Coroutine[Any, Any, None], context: Context) -> None:
         async def run() -> None:
-            await handler
+            with running_timers():
+                await handler
 
         # This brings the handler's queries back to the test's thread, which has the transaction.
-        async_to_sync(run)()
+        context.run(async_to_sync(run))
         self.flush_test_commits()
 
 
