@@ -1,5 +1,6 @@
 import json
 import logging
+import signal
 import threading
 from contextvars import ContextVar
 
@@ -11,16 +12,16 @@ from scheduled_db import JobFailure, _logs, current_job
 
 @pytest.fixture
 def monitor(app, scheduled_db, start_worker, tmp_path):
-    """Run jobs of `monitored`, given by their IDs, and return Sentry's events after a shutdown."""
+    """Run jobs of `monitored`, given by their IDs, and return Sentry's events once the worker has ended."""
 
-    def monitor(flags, jobs, is_done=None):
+    def monitor(flags, jobs, is_done=None, end=signal.SIGTERM):
         for job_id, (handler, fields) in jobs.items():
             job = {"id": job_id, "queue": "monitored", "handler": f"monitored.{handler}", "delay": "0s"}
             app.request("POST", "/jobs", job | {"retry": {"max_attempts": 1}} | fields)
         (tmp_path / "events").touch()
         worker = start_worker(scheduled_db.url, f"monitored:app --processes 1 --stop-timeout 200ms {flags}")
         until(is_done or (lambda: all(app.jobs.get(each)["status"] == "failed" for each in jobs)))
-        worker.kill() if "work_timeout" in fields else worker.terminate()
+        worker.send_signal(end)
         worker.wait(PATIENCE)
         return [json.loads(line) for line in (tmp_path / "events").read_text().split("\n")[:-1]]
 
@@ -45,7 +46,9 @@ def test_a_timeout_reaches_sentry_with_the_context_and_stack_of_its_handler(moni
         text = (tmp_path / "events").read_text()
         return all(each in text for each in ("wait timed out", "hang timed out", "hang ignored")) and text[-1] == "\n"
 
-    events = monitor("--concurrency 2", {each: (each, {"work_timeout": "1s"}) for each in ("hang", "wait")}, is_done)
+    timed = {each: (each, {"work_timeout": "1s"}) for each in ("hang", "wait")}
+    # The healthy job keeps the process alive, however long it takes to log.
+    events = monitor("--concurrency 3", {"healthy": ("wait", {})} | timed, is_done, signal.SIGKILL)
     for name in ("hang", "wait"):
         event = next(each for each in events if each["extra"]["job_id"] == name)
         assert event["user"] == {"id": name}

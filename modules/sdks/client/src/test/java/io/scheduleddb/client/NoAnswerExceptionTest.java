@@ -21,6 +21,8 @@ class NoAnswerExceptionTest {
   private static boolean namesCommand(String url, IOException cause) {
     var failures = List.of(new HttpResult.Failure(URI.create(url), "failed"));
     return NoAnswerException.of(
-        ApiRequest.get("/jobs"), new HttpResult.Silence(failures, 1, false, cause, null)).getMessage().endsWith("To start a node, run \"scheduled-db\"");
+            ApiRequest.get("/jobs"), new HttpResult.Silence(failures, 1, false, cause, null))
+        .getMessage()
+        .endsWith("To start a node, run \"scheduled-db\"");
   }
 }

@@ -23,7 +23,8 @@ final class ProgramFinder {
   /** The portable jar in the artifact {@code scheduled-db-test}. */
   private static final String BUNDLED = "META-INF/scheduled-db/scheduled-db.jar";
 
-  private static final String EXAMPLE = ", as in: export SCHEDULED_DB=/path/to/release/scheduled-db-VERSION.jar";
+  private static final String EXAMPLE =
+      ", as in: export SCHEDULED_DB=/path/to/release/scheduled-db-VERSION.jar";
   private static final String NAME = "scheduled-db";
   private static final Path PACKAGE_LOCATION = Path.of("/usr/bin", NAME);
 
@@ -78,7 +79,11 @@ final class ProgramFinder {
     }
     if (!(isJar(program) ? Files.isRegularFile(program) : Files.isExecutable(program))) {
       throw new IllegalStateException(
-          source + " names \"" + location + "\", which is not an executable or a jar; remove that setting to use the dependency io.scheduleddb:scheduled-db-test, or replace it" + EXAMPLE);
+          source
+              + " names \""
+              + location
+              + "\", which is not an executable or a jar; remove that setting to use the dependency io.scheduleddb:scheduled-db-test, or replace it"
+              + EXAMPLE);
     }
     return program;
   }
