@@ -114,7 +114,7 @@ class _Host:
         self._early_stops: deque[tuple[str, StopReason]] = deque(maxlen=1000)
         self._lock = threading.Lock()
         self._write_lock = threading.RLock()
-        _send_buffer.sends_of_all_handlers = lambda: [lease.sends for lease in list(self._leases.values())]
+        _send_buffer.sends_of_all_handlers = lambda: [each.lease.sends for each in list(self._invocations.values())]
 
     def serve(self, app: App) -> None:
         """Run leases until the supervisor ends the stream."""
