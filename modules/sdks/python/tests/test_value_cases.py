@@ -26,7 +26,7 @@ from scheduled_db import App, ConversionError, JobFailedError, ResultTooLargeErr
 from scheduled_db._steps import step_values
 from scheduled_db._values import decode, encode
 
-Season = Enum("Season", ["WINTER"])
+Season = Enum("Season", {"WINTER": [12, 1, 2], "UNKNOWN": None})
 Dog, Cat = (pydantic.create_model(name, kind=(Literal[name], name), age=(int, 1)) for name in ("Dog", "Cat"))
 Puppy = pydantic.create_model("Puppy", __base__=Dog)
 Pet = Annotated[Dog | Cat, pydantic.Field(discriminator="kind")]
@@ -62,6 +62,8 @@ class Seeded:
         (Path("a"), str | Path),
         ({"id": UUID(int=1), "on": [date(2027, 1, 1)]}, dict[str, Any]),
         ({(1, 2)}, set),
+        ([*Season, None], list[Season | None]),
+        ([*Season, None], list[Season | int | None]),
         (Aliased(SIZE=2, n=3), Aliased),
         (Cat(), Pet),
         (Owner(pets=[Cat()], code=Code.RED), Owner),
@@ -100,6 +102,25 @@ def test_none_as_the_whole_payload_does_not_become_the_default():
 
 def test_a_member_that_does_not_fit_consumes_no_iterator():
     assert as_argument([iter("ab")], list[list[int]] | list[list[str]]) == [["a", "b"]]
+
+
+@dataclass
+class Square:
+    operand: "Square | Root | int"
+    kind: Literal["square"] = "square"
+
+
+@dataclass
+class Root:
+    operand: "Square | Root | int"
+    kind: Literal["root"] = "root"
+
+
+def test_a_tree_of_unions_constructs_each_node_once():
+    data = encode(Root(Root(Root(Root(1)))), Root, "x")
+    with mock.patch.object(Root, "__init__", return_value=None) as constructor:
+        decode(data, Square | Root, "x")
+    assert constructor.call_count == 4
 
 
 def test_only_the_discriminator_of_an_unset_model_is_written():

@@ -19,7 +19,7 @@ from typing import Any, get_args, get_origin
 from .._errors import ConversionError
 from . import models, records, unions
 from .comparison import is_same
-from .hints import UNIONS, class_of, fields_of, is_discriminator, name_of, required_keys, substitute
+from .hints import UNIONS, class_of, discriminators_of, fields_of, name_of, required_keys, substitute
 from .scalars import JSON_TYPES, TEXT_FORMS, mismatch, read_primitive, read_text, write_primitive, write_text
 from .sets import SortedFrozenSet, SortedSet, builtin_type, stable_frozenset, stable_set
 from .untyped import PLAIN, TAG, TAGGED, is_tagged, require_single_values, tagged
@@ -186,8 +186,10 @@ class Conversion:
 
     def _enum(self, value: Any, kind: type[Enum], path: str) -> Any:
         given = value if self.to_json else TAGGED.read(value, path)
+        if isinstance(given, list) and all(each.value != given for each in kind):
+            given = tuple(given)
         try:
-            member = kind(tuple(given) if isinstance(given, list) else given)
+            member = kind(given)
         except (TypeError, ValueError):
             raise mismatch(value, f"one of {[each.value for each in kind]}", path) from None
         if not self.to_json:
@@ -228,6 +230,9 @@ class Conversion:
             raise ConversionError(f"{path} has the unknown field {unknown[0]!r}; expected {', '.join(hints) or 'none'}")
         if is_dict and (missing := required_keys(kind) - value.keys()):
             raise ConversionError(f"{path} lacks the field {min(missing)!r}")
+        # A union's wrong member must fail before it converts its parts, or a tree would take exponential time.
+        for name in discriminators_of(kind).intersection(value):
+            self.convert(value[name], hints[name], f"{path}.{name}")
         fields = self._fields(value, hints, path)
         return fields if is_dict else records.construct(kind, fields, path)
 
@@ -245,7 +250,7 @@ class Conversion:
             needed = {
                 name: item
                 for name, item in fields.items()
-                if name not in defaults or not is_same(item, defaults[name]) or is_discriminator(hints[name])
+                if name not in defaults or not is_same(item, defaults[name]) or name in discriminators_of(kind)
             }
             data = self._fields(needed, hints, path)
             with suppress(ConversionError):

@@ -105,3 +105,8 @@ def name_of(hint: Any) -> str:
 def is_discriminator(hint: Any) -> bool:
     """Return whether a field's hint allows only one value, which identifies its class in a union."""
     return get_origin(hint) is typing.Literal and len(get_args(hint)) == 1
+
+
+@functools.lru_cache(maxsize=1024)
+def discriminators_of(kind: Any) -> frozenset[str]:
+    return frozenset(name for name, hint in fields_of(kind, ()).items() if is_discriminator(hint))

@@ -40,7 +40,9 @@ def convert(conversion: Converter, value: Any, hint: Any, path: str) -> Any:
         return value
     members = _members(value, hint)
     if len(members) == 1:
-        return conversion.convert(value, members[0], path)
+        converted = conversion.convert(value, members[0], path)
+        is_misread = conversion.tags and converted is None and value is not None  # An enum's value can be None.
+        return tagged(name_of(members[0]), None) if is_misread else converted
     if not conversion.to_json:
         return _read(conversion, value, hint, path)[1]
     member, data = _best_member(conversion, value, hint, path)
@@ -57,6 +59,8 @@ def convert(conversion: Converter, value: Any, hint: Any, path: str) -> Any:
 
 def _read(conversion: Converter, data: Any, hint: Any, path: str) -> tuple[Any, Any]:
     """Return the member that reads the data, and its value."""
+    if data is None and types.NoneType in get_args(hint):
+        return types.NoneType, None
     members, problem = _members(data, hint), None
     if is_tagged(data) and (named := [each for each in members if name_of(each) == data[TAG]]):
         # With pairs as its content, the tag belongs to the dictionary itself.
