@@ -11,7 +11,8 @@ import { NamedResources, Queues } from './resources/named-resources.js';
 import { byName, type HandlerMethods, type TaskHandler } from './tasks/handlers.js';
 import { JobHandle } from './tasks/job-handle.js';
 import type { Handler } from './tasks/leased-job.js';
-import type { Task } from './tasks/task.js';
+import { handleRows, rowOf } from './tasks/outbox-rows.js';
+import type { Task, UntypedTask } from './tasks/task.js';
 import { type EnqueueOptions, TaskEnqueuer } from './tasks/task-enqueuer.js';
 import type { Fixed, TaskArguments } from './tasks/task-options.js';
 import { type CallbackOptions, CallbackRunner } from './webhooks/callback-runner.js';
@@ -55,7 +56,7 @@ export class ScheduledDb {
     ...job: TaskArguments<Fixed<Payload>, EnqueueOptions>
   ): Promise<JobHandle<ParsedResult> & EnqueuedJob> {
     const stored = await this.#tasks.enqueue(task, job[0], job[1]);
-    const handle = Object.assign(this.job(task, stored.id), stored);
+    const handle = Object.assign(new JobHandle<ParsedResult>(this.#transport, this.jobs, task, stored.id), stored);
     // A duplicate can be another kind of job.
     scheduledTimes.set(handle, stored.created ? scheduledTimes.get(stored) : undefined);
     const holder = holders.get(stored);
@@ -65,12 +66,20 @@ export class ScheduledDb {
     return handle;
   }
 
+  /** Returns the handle of a job from the outbox. Its methods wait up to 30 seconds for the relay to send the job. */
+  job<Payload, Result, ParsedPayload, ParsedResult>(
+    task: Task<Payload, Result, ParsedPayload, ParsedResult>,
+    statement: { readonly id: string },
+  ): JobHandle<ParsedResult>;
   /** Returns the handle of a task's one-time job, without sending a request. */
   job<Payload, Result, ParsedPayload, ParsedResult>(
     task: Task<Payload, Result, ParsedPayload, ParsedResult>,
     id: string,
-  ): JobHandle<ParsedResult> {
-    return new JobHandle(this.#transport, this.jobs, task, id);
+  ): JobHandle<ParsedResult>;
+  job(task: UntypedTask, job: string | { readonly id: string }): JobHandle {
+    const handle = new JobHandle(this.#transport, this.jobs, task, typeof job === 'object' ? job.id : job);
+    handleRows.set(handle, rowOf(job));
+    return handle;
   }
 
   /** Starts a worker for tasks that share a queue. */

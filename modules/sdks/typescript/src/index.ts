@@ -18,6 +18,7 @@ export {
 export { JobCancelledError, JobFailedError, JobTimedOutError, WaitTimeoutError } from './errors/outcome-errors.js';
 export type { ClientOptions } from './http/client-options.js';
 export { ResultTooLargeError } from './json/results.js';
+export { type OutboxStatement, outbox } from './outbox/outbox.js';
 export type { ExecutionId, Executions } from './resources/executions.js';
 export type { BatchOptions, CreatedJob, EnqueuedJob, JobPatch, Jobs, ReplaceOptions } from './resources/jobs.js';
 export type { Leases } from './resources/leases.js';

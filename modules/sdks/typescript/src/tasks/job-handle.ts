@@ -8,6 +8,8 @@ import { guardResult } from '../json/results.js';
 import { awaitJob, holders, scheduledTimes } from '../resources/job-outcome.js';
 import type { Jobs } from '../resources/jobs.js';
 import { onAbort } from '../runtime/shared-abort.js';
+import { handleRows } from './outbox-rows.js';
+import { isMissing, onceRelayed } from './relay-wait.js';
 import { checkTask, type UntypedTask } from './task.js';
 import { parse } from './validation.js';
 
@@ -95,9 +97,11 @@ export class JobHandle<Result = unknown> {
   async #outcome(signal: AbortSignal): Promise<ExecutionDetails> {
     for (;;) {
       try {
-        return await awaitJob(this.#transport, this.id, { signal }, this.#task.name, scheduledTimes.get(this));
+        return await onceRelayed(this, { signal }, () =>
+          awaitJob(this.#transport, this.id, { signal }, this.#task.name, scheduledTimes.get(this)),
+        );
       } catch (error) {
-        if (isMissing(error)) {
+        if (this.#isDeleted(error)) {
           if (this.#finished) {
             return this.#finished;
           }
@@ -130,7 +134,7 @@ export class JobHandle<Result = unknown> {
    */
   async sendEvent(name: string, value?: unknown, options?: RequestOptions): Promise<EventReceipt> {
     await this.#requireOwnJob(options);
-    return this.#jobs.sendEvent(this.id, name, value, options);
+    return onceRelayed(this, options, () => this.#jobs.sendEvent(this.id, name, value, options));
   }
 
   /**
@@ -138,18 +142,24 @@ export class JobHandle<Result = unknown> {
    *
    * @returns false if the job had already ended in another way, or is no longer stored
    * @throws TypeError if this is a duplicate of a job with another queue or handler
+   * @throws NotFoundError if a job from the outbox doesn't arrive in time, so that it may still run
    */
   async cancel(reason?: string, options?: RequestOptions): Promise<boolean> {
     try {
       await this.#requireOwnJob(options);
-      await this.#jobs.cancel(this.id, { reason }, options);
+      await onceRelayed(this, options, () => this.#jobs.cancel(this.id, { reason }, options));
       return true;
     } catch (error) {
-      if (error instanceof ConflictError || isMissing(error)) {
+      if (error instanceof ConflictError || this.#isDeleted(error)) {
         return false;
       }
       throw error;
     }
+  }
+
+  /** A job from the outbox that this handle has never found can still arrive. */
+  #isDeleted(error: unknown): error is NotFoundError {
+    return isMissing(error) && !handleRows.get(this);
   }
 
   async #requireOwnJob(options: RequestOptions = {}): Promise<void> {
@@ -170,10 +180,6 @@ export class JobHandle<Result = unknown> {
       );
     }
   }
-}
-
-function isMissing(error: unknown): error is NotFoundError {
-  return error instanceof NotFoundError && error.code === 'job_not_found';
 }
 
 function isOutage(error: unknown): boolean {
