@@ -13,4 +13,6 @@ module io.scheduleddb.client {
       io.scheduleddb.spring;
   exports io.scheduleddb.client.signature to
       io.scheduleddb.cli;
+  exports io.scheduleddb.client.transaction to
+      io.scheduleddb.spring;
 }

@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.transaction.DirectSend;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
@@ -124,6 +125,7 @@ public final class AsyncExecutions {
 
   static CompletableFuture<Boolean> sendEvent(
       Requests requests, ApiRequest request, String name, @Nullable Object value) {
+    DirectSend.EVENT.report();
     Object json = Payloads.encode(value, requests.codec());
     return requests.send(
         request.field("name", name).field("value", json).repeatable(),

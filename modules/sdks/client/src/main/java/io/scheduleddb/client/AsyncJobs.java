@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.transaction.DirectSend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -37,6 +38,7 @@ public final class AsyncJobs {
   }
 
   CompletableFuture<Job> create(NewJob job, boolean isAwaited, RequestOption... options) {
+    DirectSend.JOB.report();
     var fields = job.fields(requests.codec());
     ApiRequest request =
         ApiRequest.post(JOBS).body(fields).with(options).once(requests.timeLimit());
@@ -49,6 +51,7 @@ public final class AsyncJobs {
   }
 
   CompletableFuture<EnqueuedJob> enqueue(NewJob job, boolean isAwaited, RequestOption... options) {
+    DirectSend.JOB.report();
     Map<String, @Nullable Object> fields = new LinkedHashMap<>(job.fields(requests.codec()));
     ApiRequest request =
         ApiRequest.post(JOBS).body(fields).with(options).minimal(true).repeatable();
@@ -94,6 +97,7 @@ public final class AsyncJobs {
   }
 
   private CompletableFuture<BatchResult> sendBatch(ApiRequest request, Collection<NewJob> jobs) {
+    DirectSend.JOB.report();
     var fields = jobs.stream().map(job -> job.fields(requests.codec())).toList();
     return order.send(
         CreateOrder.keys(fields),
@@ -141,6 +145,7 @@ public final class AsyncJobs {
 
   /** Runs {@link Jobs#replace} asynchronously. */
   public CompletableFuture<Job> replace(String id, NewJob job, RequestOption... options) {
+    DirectSend.JOB.report();
     var fields = job.fields(requests.codec());
     return order.send(
         CreateOrder.keys(List.of(fields)),
@@ -231,6 +236,7 @@ public final class AsyncJobs {
 
   /** Runs {@link Jobs#cancel} asynchronously. */
   public CompletableFuture<Cancellation> cancel(String id, RequestOption... options) {
+    DirectSend.JOB.report();
     return requests.send(
         ApiRequest.post(JOBS, id, "cancel").with(options).repeatable(),
         response -> new Cancellation(response.json()));

@@ -17,7 +17,8 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Shows {@link StepGuard} the isolation levels that don't pass through the application's
  * transaction interceptor: those of templates, and of Spring Data repositories, which have their
- * own interceptors. Spring has no callback for joining a transaction.
+ * own interceptors. Unlike {@link JoinWatch}, it knows their names, and also covers savepoints and
+ * custom managers.
  */
 final class IsolationWatch {
   private static final @Nullable Method DETERMINE_MANAGER =

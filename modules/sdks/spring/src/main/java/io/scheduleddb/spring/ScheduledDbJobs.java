@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Creates, replaces and cancels jobs. With {@code scheduled-db.outbox.enabled=true}, these
  * operations join the current read-write transaction. Otherwise they are sent to the cluster at
- * once. For all other operations, inject {@link ScheduledDbClient}.
+ * once, and the first one inside such a transaction logs a warning. For all other operations,
+ * inject {@link ScheduledDbClient}.
  */
 public final class ScheduledDbJobs {
   private static final System.Logger LOG = System.getLogger(ScheduledDbJobs.class.getName());

@@ -5,6 +5,7 @@ import io.scheduleddb.client.StepAction;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -107,9 +108,26 @@ final class StepGuard implements TransactionSynchronization {
   static void checkIsolation(
       TransactionDefinition declared, Supplier<@Nullable Object> manager, String subject) {
     StepGuard guard = CURRENT.get();
-    if (guard != null && guard.mayBeJoinedBy(declared) && guard.manager.equals(manager.get())) {
+    if (guard != null && guard.mayBeJoinedBy(declared) && guard.sharesTransactions(manager.get())) {
       guard.requireIsolation(declared.getIsolationLevel(), subject);
     }
+  }
+
+  /** Checks the isolation level of a definition that is joining this thread's transaction. */
+  static void checkJoined(TransactionDefinition declared) {
+    StepGuard guard = CURRENT.get();
+    if (guard != null && guard.mayBeJoinedBy(declared)) {
+      guard.requireIsolation(
+          declared.getIsolationLevel(),
+          Objects.requireNonNullElse(
+              declared.getName(), "a TransactionTemplate or TransactionDefinition"));
+    }
+  }
+
+  private boolean sharesTransactions(@Nullable Object other) {
+    Object resource = JoinWatch.resourceOf(manager);
+    return manager.equals(other)
+        || (resource != null && resource.equals(JoinWatch.resourceOf(other)));
   }
 
   private boolean mayBeJoinedBy(TransactionDefinition declared) {

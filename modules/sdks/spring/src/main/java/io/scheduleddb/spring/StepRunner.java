@@ -88,8 +88,9 @@ final class StepRunner {
     warnOnce(
         "Every step runs in a transaction, which holds a connection and overrides the settings of"
             + " the transactions inside it. The readOnly and timeout of a TransactionTemplate or a"
-            + " repository, and the isolation level of a template that is configured after startup,"
-            + " are ignored without further notice."
+            + " repository are ignored without further notice. So is the isolation level of a"
+            + " template that a method creates or changes, if its propagation is NESTED or its"
+            + " manager is not a bean of one of Spring's JDBC or JPA classes."
             + " Set scheduled-db.steps.transactional to false, and use"
             + " TransactionalSteps where a step needs one, or set it to true to keep this behavior");
     return inTransaction(job, call, TransactionDefinition.withDefaults(), this::warnOnce);

@@ -26,6 +26,7 @@ import org.springframework.util.ClassUtils;
  */
 final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
   private final Supplier<Duration> stopTimeout;
+  private final DirectSendWarnings directSends = new DirectSendWarnings();
 
   TransactionGuard(Supplier<Duration> stopTimeout) {
     this.stopTimeout = stopTimeout;
@@ -43,6 +44,7 @@ final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
       List<TransactionExecutionListener> listeners =
           new ArrayList<>(manager.getTransactionExecutionListeners());
       listeners.add(new HandlerTransactionListener(manager, stopTimeout));
+      listeners.add(directSends);
       manager.setTransactionExecutionListeners(listeners);
     } else if (bean instanceof TransactionAspectSupport interceptor) {
       TransactionAttributeSource source = interceptor.getTransactionAttributeSource();
@@ -55,7 +57,9 @@ final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    return IsolationWatch.install(bean, name);
+    return bean instanceof AbstractPlatformTransactionManager manager
+        ? JoinWatch.install(manager)
+        : IsolationWatch.install(bean, name);
   }
 
   record RollbackRules(TransactionAttributeSource source) implements TransactionAttributeSource {

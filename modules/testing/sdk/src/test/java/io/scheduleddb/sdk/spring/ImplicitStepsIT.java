@@ -261,6 +261,35 @@ class ImplicitStepsIT {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"jdbc", "jpa"})
+  void aStricterLevelFailsTheStepHoweverItsTemplateWasCreated(String kind) {
+    start(kind);
+    PlatformTransactionManager manager =
+        kind.equals("jpa")
+            ? context.getBean(JpaTransactionManager.class)
+            : context.getBean(JdbcTransactionManager.class);
+    var local = new TransactionTemplate(manager);
+    local.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+    StepAction lostUpdate = () -> local.executeWithoutResult(_ -> insert("lost").run());
+
+    for (StepAction work :
+        List.<StepAction>of(
+            lostUpdate,
+            () -> assertThrows(JobFailedException.class, lostUpdate::run),
+            () -> manager.commit(manager.getTransaction(local)))) {
+      assertFails("needs the isolation level SERIALIZABLE", () -> step(work));
+    }
+
+    accounts.joining(() -> local.executeWithoutResult(_ -> insert("no step").run()));
+    TransactionalSteps strict = context.getBean(TransactionalSteps.class).with(local);
+    run(job ->
+        strict.step(job, "a", () -> local.executeWithoutResult(_ -> insert("strict step").run())));
+    local.setIsolationLevel(TransactionDefinition.ISOLATION_READ_UNCOMMITTED);
+    step(() -> local.executeWithoutResult(_ -> insert("weaker").run()));
+    assertEquals(List.of("no step", "strict step", "weaker"), entries(main));
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"jdbc", "jpa", "lazy"})
   void neverWritesToTheDatabaseOfAnotherTenant(String manager) {
     start(manager);
