@@ -15,8 +15,8 @@ CREATE OR REPLACE FUNCTION scheduled_db_write(
   kind text, job text, run_at timestamptz, traceparent text, generated_id boolean
 ) RETURNS text LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
 DECLARE
-  -- The job is stored as text, because jsonb reorders keys, rewrites numbers and can't hold U+0000.
-  parsed jsonb := replace(job, E'\\u0000', E'\\u0001')::jsonb;
+  -- The job is stored as text, because jsonb reorders keys, rewrites numbers and refuses some Unicode escapes.
+  parsed jsonb := replace(job, E'\\u', E'\\/u')::jsonb;
   fields jsonb := jsonb_strip_nulls(parsed);
   new_id text := fields->>'id';
   micros bigint := extract(epoch FROM clock_timestamp()) * 1000000;

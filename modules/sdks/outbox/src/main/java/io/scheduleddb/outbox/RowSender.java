@@ -121,7 +121,7 @@ final class RowSender {
         row.operation() == Operation.CREATE_IF_ABSENT
             ? tolerating(created, Refusal.ID_TAKEN)
             : ifRefused(
-                created.thenAccept(RowSender::warnIfFinished), problem -> repeat(row, problem)),
+                created.thenAccept(stored -> warnIfFinished(row, stored)), problem -> repeat(row, problem)),
         Refusal.PURGED,
         Refusal.APPLIED_AND_DELETED);
   }
@@ -138,7 +138,7 @@ final class RowSender {
               for (NewJob earlier : OutboxJobs.earlierForms(row.job(), row.written(), stored)) {
                 match = ifRefused(match, different -> tracked(jobs.create(earlier)));
               }
-              return match.thenRun(() -> warnIfFinished(stored));
+              return match.thenRun(() -> warnIfFinished(row, stored));
             });
     return compared.exceptionallyCompose(thrown -> {
       if (!(cause(thrown) instanceof ApiException problem)) {
@@ -177,8 +177,11 @@ final class RowSender {
                 : CompletableFuture.failedFuture(problem));
   }
 
-  private static void warnIfFinished(Job job) {
-    if (FINISHED.contains(job.status()) && !job.isDuplicate()) {
+  /** A row that is resent after a crash finds its own job, which must not be run again. */
+  private static void warnIfFinished(OutboxRow row, Job job) {
+    boolean isEarlierJob =
+        !row.key().startsWith(Confirmations.PREFIX) && job.createdAt().isBefore(row.written());
+    if (isEarlierJob && FINISHED.contains(job.status()) && !job.isDuplicate()) {
       OutboxRelay.LOG.log(
           Level.WARNING,
           "Creating the job \"%s\" had no effect, because it is already %s; use replace to run it again"

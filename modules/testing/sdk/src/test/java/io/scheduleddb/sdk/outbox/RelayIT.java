@@ -40,7 +40,7 @@ class RelayIT extends RelayTestBase {
       throws Exception {
     connect(kind);
     jdbc.execute("BEGIN; SELECT scheduled_db_enqueue('" + job("/never", "") + "'); ROLLBACK");
-    call("enqueue(?::jsonb)", job("/plain", "'id':null,'timestamp':null,'delay':null"));
+    String generated = call("enqueue(?::jsonb)", job("/plain", "'id':null,'timestamp':null,'delay':null"));
     call("cancel(?)", call("enqueue(?::json)", job("/never", "")));
     call("cancel('missing')");
     call("enqueue(?)", job("/never", "'id':'moved'"));
@@ -53,7 +53,8 @@ class RelayIT extends RelayTestBase {
     relay(0, "--once");
     NODE.advance(Duration.ofHours(6));
     restore();
-    relay(0, "--once");
+    String resent = relay(0, "--once");
+    assertFalse(resent.contains(generated), resent);
     NODE.advance(DAY);
     assertEquals(
         List.of("/debounced", "/dependent", "/plain", "/recurring", "/replaced"),
