@@ -2,13 +2,15 @@ package io.scheduleddb.api.job;
 
 import io.scheduleddb.api.JsonEscapes;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The conditions on a job that have no index, so a search for them is limited in time. Each is
 /// null to match any job.
 ///
 /// @param handler the exact name of the handler
-/// @param payload a case-insensitive substring of the JSON payload
+/// @param payload a case-insensitive substring of the JSON payload. If it ends with the number of a
+///   member, as `"customer":42` does, it must end where that number ends
 /// @param anywhere a case-insensitive substring of the ID, name, URL, handler or JSON payload
 /// @param worker the exact name of the worker with the latest lease. It isn't among the [Fields],
 ///   so the store checks it
@@ -21,6 +23,9 @@ public record ContentFilter(
     @Nullable String worker) {
   /// Matches every job.
   public static final ContentFilter ANY = new ContentFilter(null, null, null);
+
+  /// A text that ends with a numeric value of a JSON member, or of the array that is its value.
+  private static final Pattern ENDS_WITH_NUMBER = Pattern.compile("\": ?[\\[\\d.,e+-]*\\d$");
 
   public ContentFilter {
     payload = payload == null ? null : payload.toLowerCase(Locale.ROOT);
@@ -74,10 +79,9 @@ public record ContentFilter(
     }
 
     private boolean hasInPayload(String text) {
-      return contains(payload, text)
-          || (payload != null
-              && payload.indexOf('\\') >= 0
-              && contains(JsonEscapes.decode(payload), text));
+      return payload != null
+          && (containsJson(payload, text)
+              || (payload.indexOf('\\') >= 0 && containsJson(JsonEscapes.decode(payload), text)));
     }
   }
 
@@ -102,5 +106,20 @@ public record ContentFilter(
 
   private static boolean contains(@Nullable String value, String text) {
     return value != null && value.toLowerCase(Locale.ROOT).contains(text);
+  }
+
+  private static boolean containsJson(String json, String text) {
+    String lower = json.toLowerCase(Locale.ROOT);
+    int at = lower.indexOf(text);
+    if (at >= 0 && ENDS_WITH_NUMBER.matcher(text).find()) {
+      while (at >= 0 && continuesNumber(lower, at + text.length())) {
+        at = lower.indexOf(text, at + 1);
+      }
+    }
+    return at >= 0;
+  }
+
+  private static boolean continuesNumber(String json, int index) {
+    return index < json.length() && "0123456789.e".indexOf(json.charAt(index)) >= 0;
   }
 }
