@@ -856,6 +856,13 @@ export interface Queue {
   obstacles?: QueueObstacle[];
   /** The number of suspended executions, counted up to 100,000. Only with `explain`. Omitted if there is none */
   sleeping?: number;
+  /**
+   * The number of executions that wait for the time of their next attempt. Only with `explain`. Omitted if there is
+   * none
+   */
+  retrying?: number;
+  /** Present and false if `retrying` is a lower bound, because counting stopped at 50,000 retries in all queues */
+  retrying_complete?: boolean;
   /** With `explain`, for a single queue: the ten concurrency keys with the most waiting executions */
   keys?: WaitingKey[];
   /** False if the queue is too long to examine all of its keys */
@@ -1936,7 +1943,10 @@ export interface ListJobsQuery {
   limit?: number;
   /** Only jobs with this handler */
   handler?: string;
-  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  /**
+   * Text that the JSON payload must contain, ignoring case. `"id":42` doesn't match `"id":421`. Requires the scope
+   * `read`
+   */
   payload?: string;
   /** Text that the ID, name, URL, handler or JSON payload must contain, ignoring case. Requires the scope `read` */
   contains?: string;
@@ -1968,7 +1978,10 @@ export interface ChangeJobsQuery {
   limit?: number;
   /** Only jobs with this handler */
   handler?: string;
-  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  /**
+   * Text that the JSON payload must contain, ignoring case. `"id":42` doesn't match `"id":421`. Requires the scope
+   * `read`
+   */
   payload?: string;
   /** Text that the ID, name, URL, handler or JSON payload must contain, ignoring case. Requires the scope `read` */
   contains?: string;
@@ -2025,7 +2038,10 @@ export interface ListAllExecutionsQuery {
   limit?: number;
   /** Only jobs with this handler */
   handler?: string;
-  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  /**
+   * Text that the JSON payload must contain, ignoring case. `"id":42` doesn't match `"id":421`. Requires the scope
+   * `read`
+   */
   payload?: string;
   /** Only executions in the error group with this `id` */
   error_group?: string;
@@ -2052,7 +2068,10 @@ export interface ListErrorGroupsQuery {
   queue?: string;
   /** Only jobs with this handler */
   handler?: string;
-  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  /**
+   * Text that the JSON payload must contain, ignoring case. `"id":42` doesn't match `"id":421`. Requires the scope
+   * `read`
+   */
   payload?: string;
   /**
    * Only executions whose last attempt has one of these error types. Repeat the parameter, or separate values with
@@ -2118,7 +2137,10 @@ export interface RedeliverAllExecutionsQuery {
   limit?: number;
   /** Only jobs with this handler */
   handler?: string;
-  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  /**
+   * Text that the JSON payload must contain, ignoring case. `"id":42` doesn't match `"id":421`. Requires the scope
+   * `read`
+   */
   payload?: string;
   /** Only executions in the error group with this `id` */
   error_group?: string;
@@ -2145,7 +2167,10 @@ export interface RetryAllExecutionsQuery {
   queue?: string;
   /** Only jobs with this handler */
   handler?: string;
-  /** Text that the JSON payload must contain, ignoring case. Requires the scope `read` */
+  /**
+   * Text that the JSON payload must contain, ignoring case. `"id":42` doesn't match `"id":421`. Requires the scope
+   * `read`
+   */
   payload?: string;
   /**
    * Only executions whose last attempt has one of these error types. Repeat the parameter, or separate values with

@@ -1330,6 +1330,85 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /failed-attempts:
+    get:
+      tags: [executions]
+      operationId: listFailedAttempts
+      summary: List failed attempts
+      description: |
+        Newest first, including the attempts that a retry has repaired. A page can be short or empty even if it has a
+        `next_cursor`.
+      parameters:
+        - {$ref: '#/components/parameters/attemptWorker'}
+        - {$ref: '#/components/parameters/attemptError'}
+        - {$ref: '#/components/parameters/attemptErrorType'}
+        - {$ref: '#/components/parameters/attemptErrorGroup'}
+        - {$ref: '#/components/parameters/endedFrom'}
+        - {$ref: '#/components/parameters/endedTo'}
+        - {$ref: '#/components/parameters/ofJob'}
+        - {$ref: '#/components/parameters/parent'}
+        - {$ref: '#/components/parameters/ofLabel'}
+        - {$ref: '#/components/parameters/ofQueue'}
+        - {$ref: '#/components/parameters/handler'}
+        - {$ref: '#/components/parameters/payload'}
+        - {$ref: '#/components/parameters/contains'}
+        - {$ref: '#/components/parameters/concurrencyKey'}
+        - {$ref: '#/components/parameters/uniqueKey'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/consistency'}
+        - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: One page
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FailedAttemptPage'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /failed-attempts/groups:
+    get:
+      tags: [executions]
+      operationId: listFailedAttemptGroups
+      summary: Count failed attempts by error, worker and handler
+      description: |
+        If the response has a `next_cursor`, it covers only the newest attempts: continue with it, and add up the groups
+        that have the same `namespace`, `error_group`, `worker` and `handler`.
+      parameters:
+        - {$ref: '#/components/parameters/attemptWorker'}
+        - {$ref: '#/components/parameters/attemptError'}
+        - {$ref: '#/components/parameters/attemptErrorType'}
+        - {$ref: '#/components/parameters/attemptErrorGroup'}
+        - {$ref: '#/components/parameters/endedFrom'}
+        - {$ref: '#/components/parameters/endedTo'}
+        - {$ref: '#/components/parameters/ofJob'}
+        - {$ref: '#/components/parameters/parent'}
+        - {$ref: '#/components/parameters/ofLabel'}
+        - {$ref: '#/components/parameters/ofQueue'}
+        - {$ref: '#/components/parameters/handler'}
+        - {$ref: '#/components/parameters/payload'}
+        - {$ref: '#/components/parameters/contains'}
+        - {$ref: '#/components/parameters/concurrencyKey'}
+        - {$ref: '#/components/parameters/uniqueKey'}
+        - {$ref: '#/components/parameters/cursor'}
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The groups, largest first
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FailedAttemptGroups'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /executions/retry:
     post:
       tags: [executions]
@@ -1966,6 +2045,29 @@ paths:
         '404': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /workers:
+    get:
+      tags: [leases]
+      operationId: listWorkers
+      summary: List connected workers
+      description: |
+        Lists the workers that hold a lease, or have polled any node in the last minute. With `consistency=local`, only
+        the polls of this node count. A restricted key sees only the queues in which it covers every job.
+      parameters:
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200':
+          description: The workers, by name
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConnectedWorkers'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
   /leases:
     get:
@@ -3233,7 +3335,7 @@ components:
     payload:
       name: payload
       in: query
-      description: Text that the JSON payload must contain, ignoring case. Requires the scope `read`
+      description: Text that the JSON payload must contain, ignoring case. `"id":42` doesn't match `"id":421`. Requires the scope `read`
       schema: {type: string, minLength: 1, maxLength: 500}
     concurrencyKey:
       name: concurrency_key
@@ -3255,6 +3357,36 @@ components:
       in: query
       description: Text that the ID, name, URL, handler or JSON payload must contain, ignoring case. Requires the scope `read`
       schema: {type: string, minLength: 1, maxLength: 500}
+    attemptWorker:
+      name: worker
+      in: query
+      description: Only the attempts of this worker
+      schema: {type: string, minLength: 1, maxLength: 500}
+    attemptError:
+      name: error
+      in: query
+      description: Only attempts whose error contains this text, ignoring case
+      schema: {type: string, maxLength: 500}
+    attemptErrorType:
+      name: error_type
+      in: query
+      description: Only attempts with one of these error types
+      schema: {type: array, items: {type: string}}
+    attemptErrorGroup:
+      name: error_group
+      in: query
+      description: Only attempts in this error group
+      schema: {type: string}
+    endedFrom:
+      name: from
+      in: query
+      description: Only attempts that ended at or after this time
+      schema: {type: string, format: date-time}
+    endedTo:
+      name: to
+      in: query
+      description: Only attempts that ended before this time
+      schema: {type: string, format: date-time}
     ofErrorGroup:
       name: error_group
       in: query
@@ -4313,6 +4445,48 @@ components:
         host: {type: string, description: 'The host that the jobs call, with its port unless that is the default'}
         parents: {type: integer, format: int64, description: 'How many of the executions to redeliver have unsuccessful children, which only `failed_children` repeats'}
         children: {type: integer, format: int64, description: 'How many of them are children of a failed parent, which stays failed unless it is redelivered too'}
+    FailedAttemptPage:
+      type: object
+      additionalProperties: true
+      required: [attempts]
+      properties:
+        attempts: {type: array, items: {$ref: '#/components/schemas/FailedAttempt'}}
+        next_cursor: {type: string}
+    FailedAttempt:
+      type: object
+      additionalProperties: true
+      required: [job_id, scheduled_at, attempt, ended_at, error]
+      properties:
+        job_id: {type: string}
+        namespace: {type: string, description: 'Omitted in the default namespace'}
+        scheduled_at: {type: string, format: date-time}
+        attempt: {type: integer, format: int64}
+        ended_at: {type: string, format: date-time}
+        error: {type: string}
+        queue: {type: string, description: 'The current queue of the job'}
+        handler: {type: string, description: 'The current handler of the job'}
+        worker: {type: string, description: 'Omitted for a call, and for a worker without a name'}
+    FailedAttemptGroups:
+      type: object
+      additionalProperties: true
+      required: [groups]
+      properties:
+        groups: {type: array, items: {$ref: '#/components/schemas/FailedAttemptGroup'}}
+        next_cursor: {type: string}
+    FailedAttemptGroup:
+      type: object
+      additionalProperties: true
+      required: [error_group, pattern, count, first_at, last_at]
+      properties:
+        error_group: {type: string}
+        pattern: {type: string, description: 'The message, with `*` for IDs and numbers'}
+        host: {type: string, description: 'The host that the jobs call'}
+        namespace: {type: string, description: 'Omitted in the default namespace'}
+        handler: {type: string}
+        worker: {type: string, description: 'Omitted for a call, and for a worker without a name'}
+        count: {type: integer, format: int64}
+        first_at: {type: string, format: date-time}
+        last_at: {type: string, format: date-time}
     ErrorExample:
       type: object
       additionalProperties: true
@@ -4721,8 +4895,28 @@ components:
         handlers: {type: array, items: {$ref: '#/components/schemas/WaitingHandler'}, description: 'With `explain`: up to 100 handlers that have waiting executions'}
         obstacles: {type: array, items: {$ref: '#/components/schemas/QueueObstacle'}, description: 'With `explain`: why executions wait'}
         sleeping: {type: integer, format: int64, description: 'The number of suspended executions, counted up to 100,000. Only with `explain`. Omitted if there is none'}
+        retrying: {type: integer, format: int64, description: 'The number of executions that wait for the time of their next attempt. Only with `explain`. Omitted if there is none'}
+        retrying_complete: {type: boolean, description: 'Present and false if `retrying` is a lower bound, because counting stopped at 50,000 retries in all queues'}
         keys: {type: array, items: {$ref: '#/components/schemas/WaitingKey'}, description: 'With `explain`, for a single queue: the ten concurrency keys with the most waiting executions'}
         keys_complete: {type: boolean, description: 'False if the queue is too long to examine all of its keys'}
+    ConnectedWorkers:
+      type: object
+      additionalProperties: true
+      required: [workers, complete]
+      properties:
+        workers: {type: array, items: {$ref: '#/components/schemas/ConnectedWorker'}}
+        complete: {type: boolean, description: 'False if workers or leases may be missing, because a node didn''t respond or a limit was reached: 1,000 workers, 1,000 queues, or 100 workers or 2,000 leases in one queue'}
+    ConnectedWorker:
+      type: object
+      additionalProperties: true
+      required: [queues, handlers, leased, last_seen]
+      properties:
+        worker: {type: string, description: 'Omitted in the one entry for all workers without a name'}
+        namespace: {type: string, description: 'Omitted in the default namespace'}
+        queues: {type: array, items: {type: string}}
+        handlers: {type: array, items: {type: string}}
+        leased: {type: integer, format: int64}
+        last_seen: {type: string, format: date-time}
     WaitingKey:
       type: object
       additionalProperties: true

@@ -40,3 +40,7 @@ CREATE TABLE backlog_report (
   PRIMARY KEY (queue, limit_ms)
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX backlog_report_by_age ON backlog_report (until);
+
+-- See FailedAttemptSearch. A successful attempt has no entry in either index.
+CREATE INDEX attempt_failed ON attempt (ended_at) WHERE error_type IS NOT NULL;
+CREATE INDEX ledger_failed ON ledger (recorded_at) WHERE error_type IS NOT NULL;

@@ -458,6 +458,7 @@ CREATE TABLE zone_data (
   version TEXT
 ) STRICT;
 CREATE INDEX api_key_by_namespace ON api_key (namespace, id);
+CREATE INDEX attempt_failed ON attempt (ended_at) WHERE error_type IS NOT NULL;
 CREATE INDEX audit_by_subject ON audit (subject) WHERE subject IS NOT NULL;
 CREATE INDEX backlog_report_by_age ON backlog_report (until);
 CREATE INDEX calendar_by_revision ON calendar (revision);
@@ -483,6 +484,7 @@ CREATE INDEX lease_by_queue ON slot_entry (lease_queue, request_id, job, due) WH
 CREATE INDEX ledger_by_age ON ledger (recorded_at);
 CREATE INDEX ledger_by_job_outcome ON ledger (job, outcome, recorded_at) WHERE outcome <> 0;
 CREATE INDEX ledger_by_outcome ON ledger (outcome, recorded_at) WHERE outcome <> 0;
+CREATE INDEX ledger_failed ON ledger (recorded_at) WHERE error_type IS NOT NULL;
 CREATE INDEX outcome_signal_by_age ON outcome_signal (idx);
 CREATE INDEX purge_mark_by_age ON purge_mark (through);
 CREATE INDEX record_usage_by_age ON record_usage (kind, minute);

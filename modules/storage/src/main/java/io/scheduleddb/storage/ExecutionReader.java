@@ -1,6 +1,9 @@
 package io.scheduleddb.storage;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.delivery.AttemptFailure;
+import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.HandlerKey;
 import io.scheduleddb.api.job.Job;
@@ -11,7 +14,9 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.api.store.RetryCounts;
 import io.scheduleddb.api.store.StatisticsStore;
+import io.scheduleddb.storage.search.FailedAttemptSearch;
 import io.scheduleddb.storage.search.JobStatisticsQuery;
 import io.scheduleddb.storage.search.OpenExecutionSearch;
 import io.scheduleddb.storage.search.QueueBacklogQuery;
@@ -111,5 +116,18 @@ record ExecutionReader(SqliteJobStore store)
               HandlerRollupTable.addTo(statistics, session);
               return statistics;
             });
+  }
+
+  @Override
+  public RetryCounts retryCounts(@Nullable NamespaceName namespace, Instant now) {
+    return store.search(
+        namespace, session -> QueueBacklogQuery.retryCounts(session, namespace, now));
+  }
+
+  @Override
+  public ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
+      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit) {
+    return store.search(
+        filter.namespace(), session -> new FailedAttemptSearch(session, filter).page(after, limit));
   }
 }

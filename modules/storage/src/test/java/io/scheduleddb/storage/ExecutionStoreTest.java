@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.ErrorFilter;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -131,6 +132,60 @@ final class ExecutionStoreTest extends StoreContract {
         List.of(1L),
         finished(filter(Set.of(), Map.of(), new ErrorFilter(Set.of(ErrorType.TIMEOUT), null))));
     assertEquals(List.of(3L), finished(filter(Set.of(once(3).id()), Map.of(), ErrorFilter.ANY)));
+  }
+
+  private List<String> failedAttempts(@Nullable Instant to, @Nullable String error, int limit) {
+    var filter =
+        new HistoryEntry.Filter(
+            Set.of(),
+            Set.of(),
+            Map.of(),
+            Set.of(),
+            null,
+            to,
+            NamespaceName.DEFAULT,
+            new ErrorFilter(Set.of(), error));
+    List<String> found = new ArrayList<>();
+    for (AttemptFailure.Place after = AttemptFailure.Place.START; after != null; ) {
+      var page = store.reader().openExecutions().failedAttempts(filter, after, limit);
+      page.items()
+          .forEachRemaining(each -> found.add(each.place().job() + "#" + each.place().attempt()));
+      after = page.next();
+      assertTrue(after == null || after.job() <= 1L << 40, "a job of another namespace");
+    }
+    return found;
+  }
+
+  @Test
+  void eachFailedAttemptIsFoundOnceByItsOwnTime() {
+    insert(once(1), once(2), once(3));
+    write(writer -> {
+      for (int job = 1; job <= 3; job++) {
+        writer.record(job, at(60), attempt(1, 1, ErrorType.TIMEOUT, "slow"));
+        writer.record(job, at(60), attempt(2, 1, job == 1 ? null : ErrorType.TIMEOUT, "slow"));
+      }
+      writer.record(1, at(60), Outcome.COMPLETED, at(61), null);
+      writer.record(2, at(60), Outcome.FAILED, at(61), null);
+      writer.record(3, at(60), Outcome.CANCELLED, at(900), null);
+    });
+    assertEquals(List.of("3#2", "3#1", "2#2", "2#1", "1#1"), failedAttempts(at(62), null, 1));
+    assertEquals(List.of(), failedAttempts(at(61), null, 1));
+  }
+
+  @Test
+  void aSearchForFailedAttemptsContinuesPastThoseOfOtherNamespaces() {
+    Job team = StoreSamples.inTeam((1L << 40) + 1);
+    insert(once(1), team);
+    write(writer -> {
+      for (int number = 1; number <= 4500; number++) {
+        writer.record(team.number(), at(60), attempt(number, 1, ErrorType.TIMEOUT, "rare"));
+        writer.record(
+            1,
+            at(60),
+            attempt(number, 1, ErrorType.TIMEOUT, number % 2000 == 1 ? "rare" : "common"));
+      }
+    });
+    assertEquals(List.of("1#4001", "1#2001", "1#1"), failedAttempts(null, "rare", 100));
   }
 
   @Test

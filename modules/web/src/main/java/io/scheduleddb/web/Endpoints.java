@@ -20,6 +20,7 @@ import io.scheduleddb.web.endpoint.QueueWriteEndpoints;
 import io.scheduleddb.web.endpoint.SecretEndpoints;
 import io.scheduleddb.web.endpoint.SessionEndpoints;
 import io.scheduleddb.web.endpoint.SigningKeyEndpoints;
+import io.scheduleddb.web.endpoint.WorkerEndpoints;
 import io.scheduleddb.web.endpoint.ZoneEndpoints;
 import io.scheduleddb.web.endpoint.execution.BackfillEndpoints;
 import io.scheduleddb.web.endpoint.execution.BacklogEndpoints;
@@ -28,6 +29,7 @@ import io.scheduleddb.web.endpoint.execution.EventEndpoints;
 import io.scheduleddb.web.endpoint.execution.ExecutionCountEndpoints;
 import io.scheduleddb.web.endpoint.execution.ExecutionEndpoints;
 import io.scheduleddb.web.endpoint.execution.ExecutionListEndpoints;
+import io.scheduleddb.web.endpoint.execution.FailedAttemptEndpoints;
 import io.scheduleddb.web.endpoint.execution.LeaseEndpoints;
 import io.scheduleddb.web.endpoint.execution.LeaseReportEndpoints;
 import io.scheduleddb.web.endpoint.execution.RedeliveryEndpoints;
@@ -112,6 +114,12 @@ final class Endpoints {
             StatisticsEndpoints.FILTER,
             StatisticsEndpoints::handlers),
         Endpoint.get("/executions/errors", ErrorGroupEndpoints.QUERY, ErrorGroupEndpoints::list),
+        Endpoint.get(
+            "/failed-attempts", FailedAttemptEndpoints.LIST_QUERY, FailedAttemptEndpoints::list),
+        Endpoint.get(
+            "/failed-attempts/groups",
+            FailedAttemptEndpoints.GROUPS_QUERY,
+            FailedAttemptEndpoints::groups),
         Endpoint.post("/executions/retry", BacklogEndpoints.RETRY_QUERY, BacklogEndpoints::retry)
             .needing(Permission.TRIGGER),
         Endpoint.get(
@@ -174,6 +182,7 @@ final class Endpoints {
         Endpoint.post(
             "/queues/{name}/empty", BacklogEndpoints.EMPTY_QUERY, BacklogEndpoints::empty),
         Endpoint.post("/queues/{name}/leases", Set.of(), leases::poll).needing(Permission.WORK),
+        Endpoint.get("/workers", consistency, exchange -> WorkerEndpoints.list(exchange, workers)),
         Endpoint.get("/leases", LeaseEndpoints.QUERY, LeaseEndpoints::list),
         Endpoint.post("/leases/batch", Set.of(), LeaseReportEndpoints::batch)
             .needing(Permission.NONE),

@@ -100,6 +100,20 @@ public record HistoryEntry(long job, JobId id, Execution execution) {
       return new Filter(others, jobs, labels, queues, from, to, namespace, errors, content);
     }
 
+    /// Returns a copy for any error and any worker.
+    public Filter ofAnyAttempt() {
+      ContentFilter anyWorker =
+          new ContentFilter(
+              content.handler(),
+              content.payload(),
+              content.anywhere(),
+              content.concurrencyKey(),
+              content.uniqueKey(),
+              null);
+      return new Filter(
+          outcomes, jobs, labels, queues, from, to, namespace, ErrorFilter.ANY, anyWorker);
+    }
+
     /// Returns a copy with different labels and queues.
     public Filter in(Map<String, String> otherLabels, Set<String> otherQueues) {
       return new Filter(

@@ -1,8 +1,10 @@
 package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.CallPreview;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.HistoryEntry;
@@ -17,6 +19,7 @@ import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.store.ExecutionSeries;
 import io.scheduleddb.api.store.HandlerStatistics;
 import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.api.store.RetryCounts;
 import io.scheduleddb.api.store.StatisticsRange;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +52,14 @@ public interface ExecutionService {
   /// Like [#countOpen], for the outcomes of the filter.
   OverviewService.Matches countFinished(
       HistoryEntry.Filter filter, int limit, BooleanSupplier hasTime);
+
+  /// Counts the retrying executions in this node's store, in all namespaces if `namespace` is null.
+  RetryCounts retryCounts(@Nullable NamespaceName namespace);
+
+  /// Returns the failed attempts in this node's store, newest first, including those that a retry
+  /// has repaired. A page can be empty even if more follow.
+  ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
+      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit);
 
   /// What "retry now" does to a job.
   enum RetryEffect {

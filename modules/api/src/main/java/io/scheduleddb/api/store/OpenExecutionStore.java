@@ -1,6 +1,8 @@
 package io.scheduleddb.api.store;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
@@ -34,6 +36,15 @@ public interface OpenExecutionStore {
 
   /// Returns the matching retries after `after`, ordered by job, start time and scheduled time.
   Scan retries(Search search, SlotEntry after);
+
+  /// Counts the retries that start after `now`, in one namespace or, if that is null, in all.
+  RetryCounts retryCounts(@Nullable NamespaceName namespace, Instant now);
+
+  /// Returns the failed attempts of open and finished executions that follow a position. The
+  /// filter's time range, worker and errors apply to each attempt. A page can be empty even if more
+  /// follow.
+  ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
+      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit);
 
   /// Returns the executions of a queue that are queued, parked, or due to start by `now`. Leaves
   /// out those that their recurring job hasn't advanced past, which can't be cancelled.

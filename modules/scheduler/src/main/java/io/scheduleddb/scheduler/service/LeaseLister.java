@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.LeaseStatus;
+import io.scheduleddb.api.lease.QueueLeases;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.lease.WorkerStatus;
 import io.scheduleddb.api.store.JobStore;
@@ -21,9 +22,6 @@ record LeaseLister(JobStore.Reader reader) {
 
   /// One page examines at most this many leases, so it may be short or empty and still continue.
   private static final int MAX_SCANNED = 20_000;
-
-  /// The holders of a queue are found among this many of its leases.
-  private static final int MAX_SCANNED_FOR_HOLDERS = 2_000;
 
   ResultPage<LeaseStatus, LeaseStatus.Position> page(
       LeaseStatus.Filter filter, LeaseStatus.@Nullable Position after, int limit) {
@@ -101,7 +99,7 @@ record LeaseLister(JobStore.Reader reader) {
 
   List<WorkerStatus> holders(String queue) {
     Map<String, WorkerStatus> workers = new TreeMap<>();
-    for (StoredLease lease : reader.leases().open(queue, MAX_SCANNED_FOR_HOLDERS)) {
+    for (StoredLease lease : reader.leases().open(queue, QueueLeases.MAX_EXAMINED)) {
       String handler = lease.holder().handler();
       if (handler != null) {
         String name = Objects.toString(lease.holder().worker(), "");

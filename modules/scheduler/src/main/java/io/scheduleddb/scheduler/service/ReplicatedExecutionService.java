@@ -4,8 +4,10 @@ import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionState;
@@ -35,6 +37,7 @@ import io.scheduleddb.api.store.HandlerStatistics;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.api.store.RetryCounts;
 import io.scheduleddb.api.store.StatisticsRange;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.coordination.AppliedLog;
@@ -88,6 +91,17 @@ public record ReplicatedExecutionService(
       throw CommandClient.noJob(filter.jobs().iterator().next().name());
     }
     return new OpenExecutionLister(reader(), slots, rules(), filter, states).page(after, limit);
+  }
+
+  @Override
+  public ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
+      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit) {
+    return reader().openExecutions().failedAttempts(filter, after, limit);
+  }
+
+  @Override
+  public RetryCounts retryCounts(@Nullable NamespaceName namespace) {
+    return reader().openExecutions().retryCounts(namespace, clock.instant());
   }
 
   @Override

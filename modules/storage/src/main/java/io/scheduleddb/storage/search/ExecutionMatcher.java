@@ -46,9 +46,12 @@ final class ExecutionMatcher {
       "SELECT " + LongColumn.text("url") + " FROM spec WHERE number = ?";
   private static final String LABEL =
       "SELECT 1 FROM job_label WHERE key = ? AND value = ? AND job = ?";
-  private static final String LAST_ERROR =
-      AttemptTable.selectLast(
-          "error_type, http_status, " + AttemptTable.ERROR_MESSAGE + ", " + AttemptTable.EXCERPT);
+
+  /// The columns of an attempt for [#readError].
+  static final String ERROR =
+      "error_type, http_status, " + AttemptTable.ERROR_MESSAGE + ", " + AttemptTable.EXCERPT;
+
+  private static final String LAST_ERROR = AttemptTable.selectLast(ERROR);
   private static final String HANDLER = "SELECT 1 FROM spec WHERE number = ? AND handler = ?";
   private static final String CONTENT =
       "SELECT size, "
@@ -176,7 +179,7 @@ final class ExecutionMatcher {
     return filter.errors().matches(error == null ? LastError.ofReason(reason) : error, reason, url);
   }
 
-  private static LastError readError(Row row) {
+  static LastError readError(Row row) {
     Long type = row.numberOrNull();
     return new LastError(
         type == null ? null : EnumCodes.ERROR.word(type.intValue()),

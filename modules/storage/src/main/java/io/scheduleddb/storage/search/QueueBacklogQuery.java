@@ -3,23 +3,30 @@ package io.scheduleddb.storage.search;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.store.QueueBacklog;
 import io.scheduleddb.api.store.QueueDemand;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.store.RetryCounts;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import io.scheduleddb.storage.table.EnumCodes;
 import io.scheduleddb.storage.table.ExecutionRow;
+import io.scheduleddb.storage.table.JobNumbers;
 import io.scheduleddb.storage.table.QueueTicketTable;
 import io.scheduleddb.storage.table.SlotTable;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the waiting executions of one queue.
 public final class QueueBacklogQuery {
@@ -58,7 +65,39 @@ public final class QueueBacklogQuery {
       WHERE handler IS NOT NULL GROUP BY handler\
       """;
 
+  private static final String RETRIES =
+      """
+      SELECT queue, sum(at > ?3 AND at <= ?4), count(*)
+      FROM (SELECT job, at FROM slot_entry INDEXED BY slot_entry_retry
+            WHERE attempt > tried + 1 AND job BETWEEN ?1 AND ?2 LIMIT ?5)
+      LEFT JOIN spec ON number = job GROUP BY queue\
+      """;
+
   private QueueBacklogQuery() {}
+
+  /// Implements [OpenExecutionStore#retryCounts].
+  public static RetryCounts retryCounts(
+      Session session, @Nullable NamespaceName namespace, Instant now) {
+    record Count(@Nullable String queue, int retrying, int examined) {}
+    JobNumbers jobs = JobNumbers.of(namespace, session);
+    List<Count> counts =
+        session
+            .sql(RETRIES)
+            .number(jobs.first())
+            .number(jobs.last())
+            .instant(now)
+            .instant(JobSpec.LAST_START)
+            .number(RetryCounts.MAX_EXAMINED)
+            .all(row -> new Count(row.textOrNull(), row.code(), row.code()));
+    Map<String, Integer> byQueue = new HashMap<>();
+    for (Count count : counts) {
+      if (count.queue != null && count.retrying > 0) {
+        byQueue.put(count.queue, count.retrying);
+      }
+    }
+    return new RetryCounts(
+        byQueue, counts.stream().mapToInt(Count::examined).sum() < RetryCounts.MAX_EXAMINED);
+  }
 
   /// Implements [OpenExecutionStore#backlog].
   public static QueueBacklog.Batch batch(

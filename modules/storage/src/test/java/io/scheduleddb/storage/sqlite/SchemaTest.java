@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
@@ -15,6 +17,7 @@ import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.storage.RawDatabase;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StoreSamples;
+import io.scheduleddb.storage.search.FailedAttemptSearch;
 import io.scheduleddb.storage.search.HealthSearch;
 import io.scheduleddb.storage.search.HistorySearch;
 import io.scheduleddb.storage.table.DigestLayout;
@@ -124,6 +127,16 @@ class SchemaTest {
     assertSeeks(
         "ledger_by_job_outcome (job=? AND outcome=? AND recorded_at>? AND ",
         search(Outcome.FAILED, job.spec().id()));
+  }
+
+  @Test
+  void failedAttemptsAreReadInIndexOrder() {
+    StoreSamples.open(file).close();
+    var filter = HistoryEntry.Filter.of(ContentFilter.ANY);
+    Consumer<Session> read =
+        session -> new FailedAttemptSearch(session, filter).page(AttemptFailure.Place.START, 9);
+    assertSeeks("attempt_failed (ended_at>? AND (ended_at,job,due)<(?,?,?))", read);
+    assertSeeks("ledger_failed (recorded_at>? AND (recorded_at,job,due)<(?,?,?))", read);
   }
 
   private static Consumer<Session> search(Outcome outcome, @Nullable JobId job) {

@@ -3,6 +3,7 @@ package io.scheduleddb.web.binding;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.access.KeyBinding;
+import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -17,11 +18,14 @@ import io.scheduleddb.api.service.NotificationService.Subject;
 import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.api.store.HandlerStatistics;
 import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.api.store.RetryCounts;
 import io.scheduleddb.api.store.StatisticsRange;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -167,5 +171,27 @@ record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements Ex
   @Override
   public void previewTrigger(Job job) {
     all.previewTrigger(job);
+  }
+
+  @Override
+  public ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
+      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit) {
+    HistoryEntry.Filter within = jobs.within(filter);
+    return within == null
+        ? new ResultPage<>(List.of(), null)
+        : all.failedAttempts(within, after, limit);
+  }
+
+  @Override
+  public RetryCounts retryCounts(@Nullable NamespaceName namespace) {
+    if (!jobs.binding().labels().isEmpty()) {
+      return RetryCounts.NONE;
+    }
+    RetryCounts counts = all.retryCounts(namespace);
+    Map<String, Integer> covered = new HashMap<>(counts.byQueue());
+    if (jobs.binding().isBound()) {
+      covered.keySet().retainAll(jobs.binding().queues());
+    }
+    return new RetryCounts(covered, counts.isComplete());
   }
 }

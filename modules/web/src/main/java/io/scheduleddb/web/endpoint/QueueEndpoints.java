@@ -10,6 +10,7 @@ import io.scheduleddb.api.service.LeaseService;
 import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.api.store.LargestKeys;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.api.store.RetryCounts;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.endpoint.common.NamespacePages;
 import io.scheduleddb.web.endpoint.common.UnknownNames;
@@ -78,9 +79,14 @@ public final class QueueEndpoints {
       ApiRequest exchange, List<QueueService.Details> queues, WorkerDirectory workers) {
     Set<String> names = Set.copyOf(queues.stream().map(each -> each.queue().name()).toList());
     boolean askMembers = exchange.query().consistency() != Consistency.LOCAL;
-    Map<String, List<WorkerStatus>> pollers = workers.pollers(names, exchange.parts(), askMembers);
+    Map<String, List<WorkerStatus>> pollers =
+        workers.pollers(names, exchange.parts(), askMembers).byQueue();
     LeaseService leases = exchange.parts().services().leases();
     boolean explains = exchange.query().bool("explain");
+    RetryCounts retries =
+        explains
+            ? exchange.parts().services().executions().retryCounts(exchange.in())
+            : RetryCounts.NONE;
     return (shown, out) -> {
       String name = shown.queue().name();
       write(shown, out);
@@ -102,8 +108,19 @@ public final class QueueEndpoints {
         if (shown.load().sleeping() > 0) {
           out.name("sleeping").number(shown.load().sleeping());
         }
+        write(retries, name, out);
       }
     };
+  }
+
+  private static void write(RetryCounts retries, String queue, JsonBuffer out) {
+    Integer count = retries.byQueue().get(queue);
+    if (count != null) {
+      out.name("retrying").number(count);
+    }
+    if (!retries.isComplete()) {
+      out.name("retrying_complete").bool(false);
+    }
   }
 
   private static void write(LargestKeys largest, Instant now, JsonBuffer out) {
@@ -124,7 +141,7 @@ public final class QueueEndpoints {
     List<WorkerStatus> all = Stream.concat(leases.holders().stream(), pollers.stream()).toList();
     if (!all.isEmpty()) {
       out.name("workers").open('[');
-      WorkerDirectory.merged(all).forEach(worker -> LeaseWriter.write(worker, out));
+      WorkerDirectory.merged(all).forEach(worker -> LeaseWriter.open(worker, out).close('}'));
       out.close(']');
     }
   }

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.http;
 
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.lease.LeaseStatus;
@@ -32,6 +33,10 @@ public final class Cursor {
 
   public static String of(HistoryEntry.Place place) {
     return of(place.recordedAt().toEpochMilli(), place.job(), place.due().toEpochMilli());
+  }
+
+  public static String of(AttemptFailure.Place place) {
+    return of(place.at().toEpochMilli(), place.job(), place.due().toEpochMilli(), place.attempt());
   }
 
   public static String of(ExecutionService.OpenPlace place) {
@@ -110,6 +115,15 @@ public final class Cursor {
     return value == null
         ? null
         : new LeaseStatus.Position(value[0], Instant.ofEpochMilli(value[1]));
+  }
+
+  /// Decodes the `cursor` parameter as a position among failed attempts.
+  public static AttemptFailure.Place attemptPlace(QueryParameters query) {
+    long[] value = values(query, 4);
+    return value == null
+        ? AttemptFailure.Place.START
+        : new AttemptFailure.Place(
+            Instant.ofEpochMilli(value[0]), value[1], Instant.ofEpochMilli(value[2]), value[3]);
   }
 
   /// Decodes the `cursor` parameter as a position in the backlog of a queue.

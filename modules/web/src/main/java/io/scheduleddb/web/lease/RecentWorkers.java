@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The workers that have polled this node recently. They are kept in memory only, because an idle
 /// poll must write nothing to the log. Thread-safe.
@@ -78,6 +79,12 @@ public final class RecentWorkers {
     bytes = 0;
   }
 
+  /// Returns a name that stands for all queues of a namespace, or of all namespaces if it is null.
+  /// Releases up to 1.3 ignore it.
+  public static String everyQueue(@Nullable NamespaceName namespace) {
+    return namespace == null ? "*/*" : namespace.qualify("*");
+  }
+
   /// Returns the workers of those of `queues` that have any, most recently seen first.
   public synchronized Map<String, List<WorkerStatus>> of(Set<String> queues, Instant now) {
     byNamespace.values().removeIf(entries -> entries.expire(now.minus(RETENTION)));
@@ -87,7 +94,9 @@ public final class RecentWorkers {
           .lastSeen
           .reversed()
           .forEach((worker, at) -> {
-            if (queues.contains(worker.queue)) {
+            if (queues.contains(worker.queue)
+                || queues.contains(everyQueue(NamespaceName.of(worker.queue)))
+                || queues.contains(everyQueue(null))) {
               found
                   .computeIfAbsent(worker.queue, _ -> new ArrayList<>())
                   .add(new WorkerStatus(worker.name, worker.handlers, 0, at));

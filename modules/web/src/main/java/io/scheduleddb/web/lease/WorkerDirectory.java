@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,9 @@ public final class WorkerDirectory {
   private final RecentWorkers local;
   private volatile @Nullable PeerLink link;
 
+  /// @param isComplete false if a member didn't respond, or had to shorten its response
+  public record Pollers(Map<String, List<WorkerStatus>> byQueue, boolean isComplete) {}
+
   public WorkerDirectory(RecentWorkers local) {
     this.local = local;
   }
@@ -50,28 +54,32 @@ public final class WorkerDirectory {
   /// Returns the workers of those of `queues` that have any. A worker may be listed several times.
   ///
   /// @param askMembers false to return only the workers that poll this node
-  public Map<String, List<WorkerStatus>> pollers(
-      Set<String> queues, NodeServices node, boolean askMembers) {
+  public Pollers pollers(Set<String> queues, NodeServices node, boolean askMembers) {
     Map<String, List<WorkerStatus>> all = local.of(queues, node.clock().instant());
     PeerLink peers = link;
     if (peers == null || !askMembers || queues.isEmpty()) {
-      return all;
+      return new Pollers(all, true);
     }
     byte[] request = String.join("\n", queues).getBytes(StandardCharsets.UTF_8);
     ClusterView view = node.replicator().view();
-    List<CompletableFuture<byte[]>> responses = new ArrayList<>();
+    List<CompletableFuture<Optional<byte[]>>> responses = new ArrayList<>();
     for (ClusterView.Member member : view.members()) {
       String address = member.httpAddress();
       if (address != null && !member.id().equals(view.peer())) {
         responses.add(
             peers
                 .send(address, PeerLink.Topic.WORKERS, request, TIMEOUT)
-                .exceptionally(_ -> new byte[0])
-                .completeOnTimeout(new byte[0], TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+                .thenApply(Optional::of)
+                .exceptionally(_ -> Optional.empty())
+                .completeOnTimeout(Optional.empty(), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
       }
     }
-    responses.forEach(response -> read(response.join(), all));
-    return all;
+    List<byte[]> received = responses.stream().flatMap(each -> each.join().stream()).toList();
+    received.forEach(response -> read(response, all));
+    return new Pollers(
+        all,
+        received.size() == responses.size()
+            && received.stream().allMatch(each -> each.length < MAX_RESPONSE_BYTES));
   }
 
   /// Responds to another member's request.

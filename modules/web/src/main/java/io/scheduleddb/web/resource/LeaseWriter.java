@@ -81,12 +81,13 @@ public record LeaseWriter(JobService jobs) {
     out.name("scheduled_at").instant(due).name("attempt").number(attempt);
   }
 
-  public static void write(WorkerStatus worker, JsonBuffer out) {
+  /// Writes a worker, and leaves its object open.
+  public static JsonBuffer open(WorkerStatus worker, JsonBuffer out) {
     text("worker", worker.name().isEmpty() ? null : worker.name(), out.open('{'));
     out.name("handlers").open('[');
     worker.handlers().stream().map(ResumableHandlers::plain).distinct().forEach(out::text);
     out.close(']').name("leased").number(worker.leased());
-    out.name("last_seen").instant(worker.lastSeen()).close('}');
+    return out.name("last_seen").instant(worker.lastSeen());
   }
 
   private static void text(String name, @Nullable String value, JsonBuffer out) {

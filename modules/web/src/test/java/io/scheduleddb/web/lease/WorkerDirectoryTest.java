@@ -1,8 +1,10 @@
 package io.scheduleddb.web.lease;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.WorkerStatus;
@@ -74,16 +76,23 @@ final class WorkerDirectoryTest {
           link(request ->
               CompletableFuture.completedFuture(
                   new WorkerDirectory(remote).respond(request, NOW))));
-      Map<String, List<WorkerStatus>> all = directory.pollers(Set.of("q"), node, true);
+      Map<String, List<WorkerStatus>> all = directory.pollers(Set.of("q"), node, true).byQueue();
       assertEquals(Set.of("q"), all.keySet());
       assertEquals(
           List.of(
               new WorkerStatus("", List.of("x"), 0, NOW),
               new WorkerStatus("wörker", List.of("a", "b", "c"), 0, NOW)),
           WorkerDirectory.merged(all.get("q")));
-      assertEquals(List.of(local), directory.pollers(Set.of("q"), node, false).get("q"));
+      assertEquals(List.of(local), directory.pollers(Set.of("q"), node, false).byQueue().get("q"));
+      remote.seen(poll("other/q", "w", "x"), NOW);
+      WorkerDirectory.Pollers own =
+          directory.pollers(Set.of(RecentWorkers.everyQueue(NamespaceName.DEFAULT)), node, true);
+      assertEquals(Set.of("q", "unasked"), own.byQueue().keySet());
+      assertTrue(own.isComplete());
+
       directory.connect(link(_ -> CompletableFuture.failedFuture(new IOException("refused"))));
-      assertEquals(List.of(local), directory.pollers(Set.of("q"), node, true).get("q"));
+      assertFalse(directory.pollers(Set.of("q"), node, true).isComplete());
+      assertEquals(List.of(local), directory.pollers(Set.of("q"), node, true).byQueue().get("q"));
     }
   }
 

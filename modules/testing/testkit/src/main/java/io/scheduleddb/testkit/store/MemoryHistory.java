@@ -1,6 +1,9 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.HttpUrl;
+import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.LastError;
 import io.scheduleddb.api.job.ContentFilter;
@@ -9,6 +12,7 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -112,5 +116,45 @@ final class MemoryHistory {
     }
     var last = tables.attempts(it.job(), it.due(), it.due()).lastEntry();
     return last == null ? null : last.getValue().worker();
+  }
+
+  static ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
+      Tables tables, HistoryEntry.Filter filter, AttemptFailure.Place after, int limit) {
+    List<AttemptFailure> found = new ArrayList<>();
+    for (Job job : tables.jobs.values()) {
+      tables
+          .attempts(job.number(), Instant.MIN, Instant.MAX)
+          .forEach((key, attempt) -> {
+            AttemptFailure failure = failure(tables, job, key.execution(), attempt);
+            if (failure.error().type() != null
+                && AttemptFailure.Place.NEWEST_FIRST.compare(failure.place(), after) > 0
+                && matches(tables, filter.ofAnyAttempt(), key.execution(), null)
+                && failure.matches(filter, job.spec().target().url())) {
+              found.add(failure);
+            }
+          });
+    }
+    found.sort(Comparator.comparing(AttemptFailure::place, AttemptFailure.Place.NEWEST_FIRST));
+    return found.size() <= limit
+        ? new ResultPage<>(found, null)
+        : new ResultPage<>(found.subList(0, limit), found.get(limit - 1).place());
+  }
+
+  private static AttemptFailure failure(Tables tables, Job job, ExecutionKey it, Attempt attempt) {
+    Ending ending = tables.history.get(it);
+    Instant endedAt = attempt.result().endedAt();
+    boolean isLast =
+        tables.attempts(it.job(), it.due(), it.due()).lastKey().number() == attempt.number();
+    Instant at = ending != null && isLast ? ending.recordedAt() : endedAt;
+    ContentFilter.Fields fields = ContentFilter.Fields.of(job.spec());
+    return new AttemptFailure(
+        new AttemptFailure.Place(at, it.job(), it.due(), attempt.number()),
+        job.id(),
+        endedAt,
+        LastError.of(attempt),
+        attempt.worker(),
+        job.spec().placement().queue(),
+        fields.handler(),
+        HttpUrl.receiver(fields.url()));
   }
 }

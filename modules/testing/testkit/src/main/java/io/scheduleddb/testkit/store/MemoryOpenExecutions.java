@@ -4,12 +4,16 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.delivery.AttemptFailure;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutionStore;
 import io.scheduleddb.api.store.QueueBacklog;
+import io.scheduleddb.api.store.RetryCounts;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -54,6 +58,28 @@ record MemoryOpenExecutions(MemoryJobStore store) implements OpenExecutionStore 
   @Override
   public Scan retries(Search search, SlotEntry after) {
     return scan(search, entry -> !entry.isFirst(), BY_JOB, after);
+  }
+
+  @Override
+  public RetryCounts retryCounts(@Nullable NamespaceName namespace, Instant now) {
+    return store.committed(tables ->
+        new RetryCounts(
+            tables.entries.values().stream()
+                .filter(entry ->
+                    !entry.isFirst()
+                        && entry.at().isAfter(now)
+                        && entry.state() instanceof ExecutionState.Timed)
+                .map(entry -> Objects.requireNonNull(tables.jobs.get(entry.job())))
+                .flatMap(job -> Stream.ofNullable(job.spec().placement().queue()))
+                .filter(queue -> namespace == null || namespace.has(queue))
+                .collect(Collectors.toMap(queue -> queue, _ -> 1, Integer::sum)),
+            true));
+  }
+
+  @Override
+  public ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
+      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit) {
+    return store.committed(tables -> MemoryHistory.failedAttempts(tables, filter, after, limit));
   }
 
   @Override
