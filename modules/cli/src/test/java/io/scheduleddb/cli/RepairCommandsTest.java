@@ -30,6 +30,39 @@ class RepairCommandsTest extends CommandLineTest {
   }
 
   @Test
+  void failedAttemptsAreAddedUpByWorkerAcrossPages() {
+    String group =
+        """
+        {"error_group":"g","pattern":"refused","worker":"%s","count":%d,
+         "first_at":"2026-01-01T00:00:00Z","last_at":"2026-01-01T00:00:00Z"}\
+        """;
+    String path = "GET /failed-attempts/groups";
+    responses.put(
+        path,
+        "{\"next_cursor\":\"c\",\"groups\":"
+            + List.of(group.formatted("pod-1", 3), group.formatted("pod-7", 2))
+            + "}");
+    responses.put(path + "?cursor=c", "{\"groups\":[" + group.formatted("pod-7", 9) + "]}");
+    assertEquals(0, run("failures", "groups", "--attempts"), requests::toString);
+    assertTrue(out().matches("(?s).*\ng +11 .* pod-7 .*\ng +3 .* pod-1 .*"), out());
+    assertEquals(64, run("failures", "list", "--attempts", "--status", "failed"));
+  }
+
+  @Test
+  void progressFinishesACountThatRanOutOfTime() {
+    String jobs = "GET /jobs?type=one_time&status=";
+    for (String status :
+        List.of("completed", "timeout", "cancelled", "pending", "in_progress", "paused")) {
+      responses.put(jobs + status + "&limit=1&count=true", "{\"matches\":0}");
+    }
+    responses.put(jobs + "failed&limit=1&count=true", "{\"matches\":0,\"matches_complete\":false}");
+    responses.put(jobs + "failed&limit=500", "{\"jobs\":[],\"next_cursor\":\"c\"}");
+    responses.put(jobs + "failed&limit=500&cursor=c", "{\"jobs\":[{}]}");
+    assertEquals(0, run("jobs", "progress"), requests::toString);
+    assertEquals("1 failed\n", out());
+  }
+
+  @Test
   void emptyingContinuesAfterAnEmptyStep() {
     String path = "POST /queues/q/empty?handler=h&dry_run=true";
     responses.put(path, "{\"cancelled\":0,\"next_cursor\":\"c\"}");

@@ -17,6 +17,7 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class ServerConnection implements AutoCloseable {
   private final ServerTransport transport;
   private final NamespaceCheck namespace;
   private UnaryOperator<String> fieldErrors = UnaryOperator.identity();
+  private LongConsumer searchProgress = _ -> {};
   private ServerWarnings warnings = new ServerWarnings(_ -> {});
 
   /// The API key from the settings. It takes precedence over a sign-in, so `login` is no remedy if
@@ -65,6 +67,11 @@ public final class ServerConnection implements AutoCloseable {
   /// Passes the server's warnings to `sink`. Must be called before the first request.
   public void onWarning(Consumer<String> sink) {
     warnings = new ServerWarnings(sink);
+  }
+
+  /// Passes the number of pages read to `sink` whenever a search continues after a short page.
+  public void onSearchProgress(LongConsumer sink) {
+    searchProgress = sink;
   }
 
   /// Drops the warnings that start with `prefix`, because another request of this command removes
@@ -158,8 +165,9 @@ public final class ServerConnection implements AutoCloseable {
   public long forEach(RequestUrl url, String list, long most, int size, Consumer<JsonObject> each) {
     long[] count = {0};
     String cursor = "";
-    while (cursor != null && count[0] < most) {
+    for (long pages = 1; cursor != null && count[0] < most; pages++) {
       long page = Math.min(most - count[0], size);
+      long countIfFull = count[0] + page;
       RequestUrl next = url.and("limit", page).with("cursor", cursor.isEmpty() ? null : cursor);
       cursor =
           page(
@@ -169,6 +177,9 @@ public final class ServerConnection implements AutoCloseable {
                 count[0]++;
                 each.accept(item);
               });
+      if (cursor != null && count[0] < countIfFull) {
+        searchProgress.accept(pages);
+      }
     }
     return count[0];
   }

@@ -156,6 +156,7 @@ public final class Invocation implements AutoCloseable {
           target.key() == null
               ? new ServerConnection(target, new RefreshingCredentials(target, terminal))
               : new ServerConnection(target);
+      server.onSearchProgress(pages -> terminal.progress("Searching, pages read", pages));
       server.onWarning(text -> terminal.say("Warning: " + text));
       server.onFieldError(this::withOptionNames);
     }

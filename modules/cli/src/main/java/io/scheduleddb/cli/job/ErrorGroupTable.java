@@ -59,7 +59,7 @@ final class ErrorGroupTable {
           .forEach(printer::add);
     }
     if (groups.isEmpty()) {
-      invocation.terminal().say("No failures found.");
+      invocation.terminal().say(ExecutionFilters.noFailures(invocation));
     } else if (other > 0) {
       invocation
           .terminal()
@@ -69,7 +69,7 @@ final class ErrorGroupTable {
   }
 
   /// Returns the pattern, with the host unless the pattern shows it.
-  private static String error(JsonObject group) {
+  static String error(JsonObject group) {
     String pattern = JsonFields.text(group, "pattern");
     String host = JsonFields.text(group, "host");
     if (pattern.contains(host)) {
@@ -96,15 +96,19 @@ final class ErrorGroupTable {
     }
   }
 
-  private static JsonObject merged(JsonObject one, JsonObject two) {
+  /// Returns the later of two parts of a group, with the period and the count of both.
+  static JsonObjectBuilder combined(JsonObject one, JsonObject two) {
     JsonObject latest = time(two, "last_at").isAfter(time(one, "last_at")) ? two : one;
     JsonObject earliest = time(two, "first_at").isBefore(time(one, "first_at")) ? two : one;
-    JsonObjectBuilder sum =
-        JsonDocuments.JSON
-            .createObjectBuilder(latest)
-            .add("first_at", JsonFields.text(earliest, "first_at"));
-    for (String name :
-        List.of("count", "retrying", "finished", "redeliverable", "parents", "children")) {
+    return JsonDocuments.JSON
+        .createObjectBuilder(latest)
+        .add("first_at", JsonFields.text(earliest, "first_at"))
+        .add("count", JsonFields.number(one, "count") + JsonFields.number(two, "count"));
+  }
+
+  private static JsonObject merged(JsonObject one, JsonObject two) {
+    JsonObjectBuilder sum = combined(one, two);
+    for (String name : List.of("retrying", "finished", "redeliverable", "parents", "children")) {
       sum.add(name, JsonFields.number(one, name) + JsonFields.number(two, name));
     }
     for (String name : List.of("handlers", "queues")) {
@@ -120,7 +124,7 @@ final class ErrorGroupTable {
     return sum.build();
   }
 
-  private static Instant time(JsonObject group, String name) {
+  static Instant time(JsonObject group, String name) {
     return Instant.parse(JsonFields.text(group, name));
   }
 }

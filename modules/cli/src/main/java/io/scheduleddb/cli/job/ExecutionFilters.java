@@ -4,6 +4,7 @@ import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The options that filter executions, and their query parameters.
 public final class ExecutionFilters {
@@ -56,5 +57,13 @@ public final class ExecutionFilters {
     url.withAll("label", JobFilters.labels(invocation.options("--selector")));
     OPTIONS.forEach(option -> url.with(option.parameter, invocation.option(option.name)));
     return KeyFilters.add(invocation, url);
+  }
+
+  /// Returns the message for a search that has examined only the last attempt of each execution.
+  static String noFailures(Invocation invocation) {
+    return Stream.of("--error", "--error-type", "--error-group", "--worker")
+            .anyMatch(invocation::has)
+        ? "No failures found. Add --attempts to include the attempts that were retried."
+        : "No failures found.";
   }
 }

@@ -9,6 +9,7 @@ import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.ResultPrinter;
 import io.scheduleddb.cli.terminal.Terminal;
 import jakarta.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
@@ -54,8 +55,8 @@ final class ExplainCommand {
   static String defaultTime(String id, Invocation invocation) {
     JsonObject status = invocation.server().get(RequestUrl.of("jobs", id, "status")).body();
     RequestUrl open = RequestUrl.of("executions").with("job", id).with("status", "open");
-    List<JsonObject> executions =
-        JsonFields.objects(invocation.server().get(open.with("limit", 1)).body(), "executions");
+    List<JsonObject> executions = new ArrayList<>();
+    invocation.server().forEach(open, "executions", 1, executions::add);
     return Stream.of(
             executions.isEmpty() ? "" : JsonFields.text(executions.getFirst(), "scheduled_at"),
             JsonFields.text(status, "scheduled_at"),

@@ -28,6 +28,7 @@ public final class FailureCommands {
     return List.of(
         filtered(CommandBuilder.named("list", "List failed executions, newest first."))
             .option("--status", "STATE", STATES + " (default: failed,timeout)")
+            .flag("--attempts", "list failed attempts instead, even if a retry succeeded")
             .option("--limit", "N", "maximum number of results (default: 100)")
             .ofAllNamespaces()
             .printing()
@@ -37,11 +38,13 @@ public final class FailureCommands {
                 CommandBuilder.named(
                     "groups", "Count executions by error, ignoring IDs and numbers."))
             .option("--status", "STATE", STATES + " (default: failed,timeout,retrying)")
+            .flag(
+                "--attempts",
+                "count failed attempts by error and worker instead, even if a retry succeeded")
             .ofAllNamespaces()
             .printing()
             .examples("scheduled-db failures groups --queue orders --since 24h")
-            .runsAgainstServer(invocation ->
-                new ErrorGroupTable().print(url(invocation, "executions", "errors"), invocation)),
+            .runsAgainstServer(FailureCommands::groups),
         filtered(CommandBuilder.named("retry", "Start the pending retries of executions now."))
             .flag("--all", "start all pending retries; required without a filter")
             .flag("--dry-run", "show how many executions would be retried")
@@ -76,12 +79,29 @@ public final class FailureCommands {
         .with("to", until == null ? null : TimeArgument.past(until, invocation));
   }
 
+  private static boolean selectsAttempts(Invocation invocation) {
+    if (invocation.has("--attempts") && invocation.has("--status")) {
+      throw CliException.usage("--attempts cannot be combined with --status");
+    }
+    return invocation.has("--attempts");
+  }
+
+  private static int groups(Invocation invocation) {
+    return selectsAttempts(invocation)
+        ? new FailedAttemptTables()
+            .printGroups(url(invocation, "failed-attempts", "groups"), invocation)
+        : new ErrorGroupTable().print(url(invocation, "executions", "errors"), invocation);
+  }
+
   private static int list(Invocation invocation) {
+    if (selectsAttempts(invocation)) {
+      return FailedAttemptTables.printList(url(invocation, "failed-attempts"), invocation);
+    }
     return invocation.list(
         JobListing.executions(invocation.terminal(), true),
         url(invocation, "executions"),
         invocation.number("--limit", 100),
-        "No failures found.");
+        ExecutionFilters.noFailures(invocation));
   }
 
   private static RequestUrl actionUrl(String action, Invocation invocation) {

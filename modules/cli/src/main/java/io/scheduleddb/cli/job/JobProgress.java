@@ -69,13 +69,17 @@ final class JobProgress {
 
   /// Returns whether any job is unfinished, which is much cheaper for the server than counting.
   private static boolean isAnyOpen(Invocation invocation) {
-    JsonObject response = invocation.server().get(jobs(String.join(",", OPEN), invocation)).body();
-    return !JsonFields.objects(response, "jobs").isEmpty();
+    return invocation.server().forEach(jobs(String.join(",", OPEN), invocation), "jobs", 1, _ -> {})
+        > 0;
   }
 
   private static long count(String status, Invocation invocation) {
-    RequestUrl url = jobs(status, invocation).with("count", true);
-    return JsonFields.number(invocation.server().get(url).body(), "matches");
+    RequestUrl url = jobs(status, invocation).with("limit", 1).with("count", true);
+    JsonObject response = invocation.server().get(url).body();
+    // A count that has run out of time can't be continued, but a list can.
+    return response.getBoolean("matches_complete", true)
+        ? JsonFields.number(response, "matches")
+        : invocation.server().forEach(jobs(status, invocation), "jobs", MAX_COUNT, _ -> {});
   }
 
   private static RequestUrl jobs(String status, Invocation invocation) {
@@ -83,8 +87,7 @@ final class JobProgress {
         .withAll("label", JobFilters.labels(invocation.options("--selector")))
         .with("queue", invocation.option("--queue"))
         .with("type", "one_time")
-        .with("status", status)
-        .with("limit", 1);
+        .with("status", status);
   }
 
   /// Formats the counts, such as `298 completed, 2 failed`.
