@@ -2,8 +2,8 @@
 import { html } from '../standalone.module.js';
 import { table } from '../components/data.js';
 import { FilterBar, SelectFilter, TextFilter, TIME_FILTERS, TimeFilter } from '../components/filters.js';
-import { Empty, loaded, Page } from '../components/page.js';
-import { usePages } from '../components/paging.js';
+import { loaded, Page } from '../components/page.js';
+import { NoItems, usePages } from '../components/paging.js';
 import { count, dateTime, humanize, relative } from '../lib/format.js';
 import { filterOf, query } from '../lib/links.js';
 
@@ -53,8 +53,8 @@ export function AuditPage({ route }) {
         <${TimeFilter} ...${filtering} />
       <//>
       <section class="panel" aria-label="Audit records">
-        ${loaded(source, ({ items, next }) => items.length > 0 ? list(items) : html`
-          <${Empty}>${next ? 'No matches so far. Older records have not been searched yet.' : none}<//>`)}
+        ${loaded(source, page => page.items.length > 0 ? list(page.items) : html`
+          <${NoItems} list=${page}>${none}<//>`)}
         ${pager}
       </section>
     <//>`;

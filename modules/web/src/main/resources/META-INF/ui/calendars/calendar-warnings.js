@@ -1,8 +1,8 @@
 // Warns about calendars whose dates have run out or soon will.
 import { html } from '../standalone.module.js';
-import { get } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { linkOf } from '../lib/namespace.js';
+import { scanList } from '../lib/scan.js';
 import { useData } from '../lib/use-data.js';
 
 const MAX_LISTED = 3;
@@ -26,6 +26,6 @@ export function CalendarWarnings({ calendars }) {
 
 /** Loads the first calendars for `CalendarWarnings`. They can be large, so it does so rarely. */
 export function LoadedCalendarWarnings() {
-  const source = useData(() => get('/calendars?limit=100'), [], REFRESH_SECONDS);
-  return html`<${CalendarWarnings} calendars=${source.data?.calendars ?? []} />`;
+  const source = useData(() => scanList('/calendars', 'calendars', {}, { size: 100 }), [], REFRESH_SECONDS);
+  return html`<${CalendarWarnings} calendars=${source.data?.items ?? []} />`;
 }

@@ -2,7 +2,7 @@
 import { html } from '../standalone.module.js';
 import { Tabs } from '../components/controls.js';
 import { count, elapsed, percent, period, plural } from '../lib/format.js';
-import { query } from '../lib/links.js';
+import { attemptsLink, query } from '../lib/links.js';
 import { durationAxis, percentAxis } from './axes.js';
 import { Chart, legend } from './chart.js';
 
@@ -28,6 +28,13 @@ export function successRate(counts) {
   return total > 0 ? percent(counts.outcomes.completed / total) : '–';
 }
 
+/** @type {(counts: Counts) => string} what `successRate` divides */
+export const successBasis = counts =>
+  `${count(counts.outcomes.completed)} of ${count(counts.outcomes.completed + failedCount(counts))}, after retries`;
+
+/** @type {(filter: Filter) => string} */
+const listLink = filter => `#/executions${query(filter)}`;
+
 /**
  * @param {object} props
  * @param {Api.Statistics} props.stats
@@ -36,13 +43,14 @@ export function successRate(counts) {
  * @param {Series[]} [props.summary] replaces the series in the legend
  * @param {(counts: Api.Statistics['buckets'][number]) => Period} props.periodOf
  * @param {Filter} [props.filter] makes each period a link to its executions
+ * @param {(filter: Filter) => string} [props.linkTo] replaces the target of those links
  */
-function StatsChart({ stats, title, series, summary = series, periodOf, filter, ...options }) {
+function StatsChart({ stats, title, series, summary = series, periodOf, filter, linkTo = listLink, ...options }) {
   const start = Date.parse(stats.from);
   const periods = stats.buckets.map(periodOf).map((each, i) => {
     const [from, to] = [i, i + 1].map(steps => new Date(start + steps * stats.step_ms).toISOString());
     return filter && each.values.some(Boolean)
-      ? { ...each, href: `#/executions${query({ ...filter, from, to })}` }
+      ? { ...each, href: linkTo({ ...filter, from, to }) }
       : each;
   });
   return html`
@@ -70,7 +78,7 @@ const outcomesOf = counts =>
 
 /** @param {{stats: Api.Statistics, filter: Filter}} props */
 export const OutcomeChart = ({ stats, filter }) => html`
-  <${StatsChart} stats=${stats} title="Success rate: ${successRate(stats.total)}" periodOf=${outcomesOf}
+  <${StatsChart} stats=${stats} title="Successful executions: ${successRate(stats.total)}" periodOf=${outcomesOf}
     filter=${filter} series=${[['good', 'Completed'], ['bad', 'Failed'], ['warn', 'Skipped'], ['calm', 'Cancelled']]}
     summary=${[
       ['good', `${count(stats.total.outcomes.completed)} completed`],
@@ -85,8 +93,8 @@ const failureRateOf = ({ calls, failed_calls: failed }) =>
 export function FailureRateChart({ stats, filter }) {
   const { values: [rate = 0], note } = failureRateOf(stats.total);
   return html`
-    <${StatsChart} stats=${stats} title="Failure rate" periodOf=${failureRateOf} axisOf=${percentAxis}
-      format=${value => percent(value / 100)} filter=${{ ...filter, status: 'failed,timeout,retrying' }}
+    <${StatsChart} stats=${stats} title="Attempt failure rate" periodOf=${failureRateOf} axisOf=${percentAxis}
+      format=${value => percent(value / 100)} filter=${filter} linkTo=${attemptsLink}
       series=${[['bad', 'Failed']]} summary=${[['bad', `${percent(rate / 100)} ${note}`]]} />`;
 }
 

@@ -12,6 +12,7 @@ const PATHS = {
   branch: 'M3.5 2v8.5a2 2 0 0 0 2 2H9M3.5 5.5H9M9 3.5h4.5v4H9zM9 10.5h4.5v4H9z',
   calendar: 'M2 3.5h12V14H2zM2 7h12M5 2v3M11 2v3',
   check: `${RING}M5.3 8.2l1.9 1.9 3.5-4`,
+  chip: 'M4 4h8v8H4zM6.5 1.5V4M9.5 1.5V4M6.5 12v2.5M9.5 12v2.5M1.5 6.5H4M1.5 9.5H4M12 6.5h2.5M12 9.5h2.5',
   clock: `${RING}M8 4.5V8l2.3 1.5`,
   close: 'M4.5 4.5l7 7M11.5 4.5l-7 7',
   code: 'M5 4.5 1.5 8 5 11.5M11 4.5 14.5 8 11 11.5M9 3 7 13',

@@ -4,10 +4,11 @@ import { ActionButton } from '../components/controls.js';
 import { briefError, relativeTime, table } from '../components/data.js';
 import { withTimeRange } from '../components/filters.js';
 import { icon } from '../components/icons.js';
-import { Empty, loaded, Panel } from '../components/page.js';
+import { loaded, Panel } from '../components/page.js';
+import { NoItems } from '../components/paging.js';
 import { get } from '../lib/api.js';
 import { count, plural, relative } from '../lib/format.js';
-import { executionLink, query } from '../lib/links.js';
+import { attemptsLink, executionLink, query } from '../lib/links.js';
 import { isAll, linkOf } from '../lib/namespace.js';
 import { scan } from '../lib/scan.js';
 import { useData } from '../lib/use-data.js';
@@ -61,7 +62,7 @@ export function ErrorGroups({ filter: given, can, limit = MAX_GROUPS, onChange }
     ${limit < Math.min(MAX_GROUPS, source.data?.items.length ?? 0) && html`
       <button class="plain" onClick=${() => setShowsAll(!showsAll)}>Show ${showsAll ? 'fewer' : 'more'}</button>`}`;
   return html`
-    <${Panel} title=${given.error_group ? 'Selected error' : 'Most frequent errors'} flush actions=${actions}>
+    <${Panel} title=${given.error_group ? 'Selected error' : 'Failing executions by error'} flush actions=${actions}>
       ${loaded(source, ({ items, next, searching, other = 0 }) => {
         const shown = items.slice(0, showsAll ? MAX_GROUPS : limit);
         const rest = items.slice(shown.length).reduce((sum, group) => sum + group.count, other);
@@ -69,7 +70,11 @@ export function ErrorGroups({ filter: given, can, limit = MAX_GROUPS, onChange }
           <div>
             ${shown.length > 0
               ? groupTable(shown, filter, can, reload)
-              : html`<${Empty}>No errors${next && ' so far'}.<//>`}
+              : html`
+                <${NoItems} list=${source.data}>
+                  No failed or retrying executions. Errors that a retry has repaired are among the${' '}
+                  <a href=${attemptsLink({ ...given, status: '' })}>failed attempts</a>.
+                <//>`}
             ${rest > 0 && html`<p class="note">Other errors: ${plural(rest, 'execution')}.</p>`}
             ${next && !searching && html`
               <p class="note">Older executions weren't counted. Select a shorter period.</p>`}

@@ -1,7 +1,8 @@
 // Loads an execution and its steps. Payloads and results are kept as JSON text, so numbers keep all their digits.
-import { exchange, get, hasStatus } from '../lib/api.js';
+import { exchange, hasStatus } from '../lib/api.js';
 import { elements, members } from '../lib/json-text.js';
 import { executionPath, query } from '../lib/links.js';
+import { scanList } from '../lib/scan.js';
 
 const MAX_CHILDREN_PER_STATUS = 20;
 
@@ -36,8 +37,7 @@ export async function loadSteps(path) {
 
 /** @type {(parent: string) => Promise<Api.SettledExecution[]>} a sample that starts with those that need attention */
 export async function loadChildren(parent) {
-  /** @type {Api.SettledPage[]} */
   const pages = await Promise.all(['failed,timeout', 'open', 'completed'].map(status =>
-    get(`/executions${query({ parent, status, limit: MAX_CHILDREN_PER_STATUS })}`)));
-  return [...new Map(pages.flatMap(page => page.executions).map(child => [child.execution_id, child])).values()];
+    scanList('/executions', 'executions', { parent, status }, { size: MAX_CHILDREN_PER_STATUS })));
+  return [...new Map(pages.flatMap(page => page.items).map(child => [child.execution_id, child])).values()];
 }

@@ -1,10 +1,8 @@
 // The Executions page: the executions of all jobs, by state.
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
-import { withTimeRange } from '../components/filters.js';
 import { ErrorNotice, loaded, Page } from '../components/page.js';
-import { usePages } from '../components/paging.js';
-import { get } from '../lib/api.js';
+import { emptyText, useExcerpt, usePages } from '../components/paging.js';
 import { filterOf, query } from '../lib/links.js';
 import { isAll } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
@@ -13,18 +11,15 @@ import { EXECUTION_FILTERS, ExecutionSearch } from '../search/execution-search.j
 import { outcomesOf, redeliverAll, retryAll } from './bulk-repairs.js';
 import { ErrorGroups, FAILING } from './error-groups.js';
 import { ExecutionTable, rowKey } from './execution-table.js';
+import { CausesExcerpt, concernsAttempts } from './failure-causes.js';
 import { loadLeases } from './leases.js';
 import { hasTab, StateTabs, useCounts } from './state-counts.js';
 
 const REFRESH_SECONDS = 5;
+const PAGE_SIZE = 50;
 const MAX_ERROR_GROUPS = 3;
 const MAX_RECENT_RUNNING = 5;
 const MAX_RECENT_WAITING = 20;
-
-/** @type {(filter: Filter|false, limit: number) => Source<Api.SettledPage|undefined>} */
-const useExcerpt = (filter, limit) => useData(
-  async () => filter ? get(`/executions${query({ ...withTimeRange(filter), limit })}`) : undefined,
-  [filter], filter ? REFRESH_SECONDS : 0);
 
 /**
  * Without a status, the list has a few running executions, the finished ones, and last a few of the others. That way
@@ -33,24 +28,38 @@ const useExcerpt = (filter, limit) => useData(
  */
 function useExecutions(filter) {
   const { source, pager, isFirstPage } = usePages('/executions', 'executions',
-    { filter: { status: 'finished', ...filter }, refreshSeconds: REFRESH_SECONDS });
-  const isLastPage = Boolean(source.data && !source.data.next);
-  const running = useExcerpt(!filter.status && isFirstPage && { ...filter, status: 'running' }, MAX_RECENT_RUNNING);
-  const waiting = useExcerpt(!filter.status && isLastPage && { ...filter, status: 'open' }, MAX_RECENT_WAITING);
+    { filter: { status: 'finished', ...filter }, size: PAGE_SIZE, refreshSeconds: REFRESH_SECONDS });
+  // A long search of the history doesn't delay that of the open executions.
+  const hasRoom = Boolean(source.data && (!source.data.next || source.data.items.length < PAGE_SIZE));
+  const running = useExcerpt('/executions', 'executions',
+    !filter.status && isFirstPage && { ...filter, status: 'running' }, MAX_RECENT_RUNNING);
+  const waiting = useExcerpt('/executions', 'executions',
+    !filter.status && hasRoom && { ...filter, status: 'open' }, MAX_RECENT_WAITING);
   /** @type {Api.SettledExecution[]} */
-  const all = [...running.data?.executions ?? [], ...source.data?.items ?? [], ...waiting.data?.executions ?? []];
+  const all = [...running.data?.items ?? [], ...source.data?.items ?? [], ...waiting.data?.items ?? []];
   const scope = all.some(row => row.state === 'running') && { queue: filter.queue, job: filter.job };
   const leases = useData(async () => scope ? loadLeases(scope) : [], [scope], REFRESH_SECONDS).data;
   /** @param {Api.SettledExecution} row */
   const leaseOf = row => row.outcome ? undefined : leases?.find(lease => lease.execution_id === row.execution_id);
+  const parts = [source, running, waiting];
+  const progress = {
+    ...source.data,
+    next: parts.map(part => part.data?.next).find(Boolean),
+    searching: parts.some(part => !part.data || part.data.searching),
+    steps: parts.reduce((sum, part) => sum + (part.data?.steps ?? 0), 0),
+  };
   return {
     source,
+    progress,
     rows: [...new Map(all.map(row => [rowKey(row), { ...row, lease: leaseOf(row) }])).values()],
     footer: html`
       ${!source.error && html`<${ErrorNotice} error=${running.error ?? waiting.error} />`}
-      ${waiting.data?.next_cursor && html`<p class="note">The other tabs list all open executions.</p>`}
+      ${waiting.data?.next && html`
+        <p class="note">
+          ${waiting.data.searching ? 'Searching open executions…' : 'The other tabs list all open executions.'}
+        </p>`}
       ${pager}`,
-    reload: () => [source, running, waiting].forEach(each => each.reload()),
+    reload: () => parts.forEach(each => each.reload()),
   };
 }
 
@@ -74,7 +83,7 @@ function BulkActions({ filter, can, onChange }) {
 function noMatches({ contains, ...others }) {
   const qualifier = /(?:^|\s)([a-z_]+):(?!\/)/i.exec(contains ?? '')?.[1];
   return html`
-    No executions match.
+    No executions match${concernsAttempts(others) && ' with their last attempt'}.
     ${qualifier && !EXECUTION_FILTERS.includes(qualifier)
       && ` "${qualifier}:" isn't a filter; select the search box to see them all.`}
     ${contains && html`
@@ -102,13 +111,14 @@ export function ExecutionsPage({ route, can }) {
     <${Page} title="Executions" actions=${actions}>
       <${ExecutionSearch} filter=${hasTab(status) ? search : filter} onChange=${onChange} rows=${list.rows}
         textField="contains" />
+      ${concernsAttempts(filter) && html`<${CausesExcerpt} filter=${filter} />`}
       <div class="panel">
         <${StateTabs} filter=${filter} counts=${counts} />
         ${hasFailures && list.rows.length > 0 && html`
           <${ErrorGroups} filter=${repairable} can=${can} limit=${MAX_ERROR_GROUPS} onChange=${reload} />`}
-        ${loaded(list.source, ({ next }) => html`
+        ${loaded(list.source, () => html`
           <${ExecutionTable} executions=${list.rows} can=${can} onChange=${reload}
-            empty=${next ? 'No matches so far. Older executions have not been searched yet.' : none} />`)}
+            empty=${emptyText(list.progress, none)} />`)}
         ${list.footer}
       </div>
     <//>`;

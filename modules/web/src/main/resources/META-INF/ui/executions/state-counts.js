@@ -44,9 +44,12 @@ export function StateTabs({ filter, counts }) {
  * @param {Filter} [props.filter]
  * @param {string} props.since limits the finished executions to a period
  * @param {{value: number, note?: string}} [props.backlog] a queue's own count, which has no upper limit
+ * @param {number} [props.minWaiting] the sum of the queues' backlogs, for when counting stops below it
  */
-export function StateTiles({ filter = {}, since, backlog }) {
+export function StateTiles({ filter = {}, since, backlog, minWaiting = 0 }) {
   const [all, recent] = [useCounts(filter), useCounts({ ...filter, since })];
+  const isShort = !all.error && all.data?.incomplete?.includes('queued') && all.data.queued < minWaiting;
+  const waiting = isShort ? { value: `${count(minWaiting)}+` } : backlog;
   return html`
     <div class="tiles">${STATES.map(state => {
       const isFinished = state === 'failed' || state === 'completed';
@@ -54,6 +57,6 @@ export function StateTiles({ filter = {}, since, backlog }) {
         <${Tile} state=${state} label=${statusLabel(state)} value=${countOf(isFinished ? recent : all, state)}
           note=${isFinished ? periodLabel(since) : 'Now'} bad=${state === 'failed' && Boolean(recent.data?.failed)}
           href="#/executions${query({ ...filter, status: statusOf(state), since: isFinished && since })}"
-          ...${state === 'queued' && backlog} />`;
+          ...${state === 'queued' && waiting} />`;
     })}</div>`;
 }

@@ -7,7 +7,7 @@ import {
 } from '../charts/stats-charts.js';
 import { getIfAllowed } from '../lib/api.js';
 import { count, elapsed, percent } from '../lib/format.js';
-import { query, queuePath } from '../lib/links.js';
+import { attemptsLink, query, queuePath } from '../lib/links.js';
 import { linkOf } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
 
@@ -17,7 +17,7 @@ import { useData } from '../lib/use-data.js';
 const MEASURES = [
   ['Attempts', row => row.calls, count],
   ['Failed', row => row.failed_calls, count],
-  ['Failure rate', row => row.calls > 0 ? row.failed_calls / row.calls : undefined, percent],
+  ['Attempt failure rate', row => row.calls > 0 ? row.failed_calls / row.calls : undefined, percent],
   ['Mean duration', row => row.response_time_mean_ms, elapsed],
   ['Max duration', row => row.response_time_max_ms, elapsed],
   ['Mean queue wait', row => row.queue_wait_mean_ms, elapsed],
@@ -72,8 +72,11 @@ const rowTable = (rows, filter) => table(rows, [
     class: 'number',
     cell: (/** @type {Row} */ row) => {
       const value = measure(row);
-      return value === undefined ? '–' : html`
-        <span class=${value > 0 && label.startsWith('Fail') ? 'failing' : ''}>${format(value)}</span>`;
+      if (value && /fail/i.test(label)) {
+        const causes = attemptsLink({ since: filter.range, queue: row.queue, handler: row.handler });
+        return html`<a class="failing" href=${linkOf(row, causes)}>${format(value)}</a>`;
+      }
+      return value === undefined ? '–' : format(value);
     },
   })),
 ], row => `${row.namespace}/${row.queue}/${row.handler}`);

@@ -3,6 +3,7 @@ import { html } from '../standalone.module.js';
 import { FilterBar, TextFilter } from '../components/filters.js';
 import { Page } from '../components/page.js';
 import { ErrorGroups } from '../executions/error-groups.js';
+import { CausesExcerpt } from '../executions/failure-causes.js';
 import { RangeTabs } from '../charts/stats-charts.js';
 import { filterOf, query } from '../lib/links.js';
 import { isAll } from '../lib/namespace.js';
@@ -28,6 +29,7 @@ export function HandlersPage({ route, can }) {
       <${HandlerTable} filter=${{ range, ...filter }} />
       ${isFiltered && html`
         <${HandlerCharts} filter=${{ range, ...filter }} />
+        <${CausesExcerpt} filter=${{ since: range, ...filter }} />
         <${ErrorGroups} filter=${{ since: range, ...filter }} can=${can} limit=${5} />`}
     <//>`;
 }

@@ -9,6 +9,7 @@ import { validJson } from '../forms/field-values.js';
 import { get, post, request } from '../lib/api.js';
 import { dateTime, plural } from '../lib/format.js';
 import { executionPath, jobLink, jobPath, query } from '../lib/links.js';
+import { scanList } from '../lib/scan.js';
 import { BROWSER_ZONE, localTime } from '../lib/time.js';
 
 const FINAL_STATUSES = ['completed', 'failed', 'timeout', 'cancelled'];
@@ -57,8 +58,8 @@ async function backfill(job, onChange) {
  */
 async function triggerRisk(job, failure) {
   // The page's data can be several seconds old.
-  const [{ executions: [open] }, { status }] = await Promise.all([
-    get(`/executions${query({ job: job.id, status: 'open', limit: 1 })}`),
+  const [{ items: [open] }, { status }] = await Promise.all([
+    scanList('/executions', 'executions', { job: job.id, status: 'open' }, { size: 1 }),
     get(jobPath(job.id)),
   ]);
   // A trigger takes over the execution of a one-time job that hasn't started.

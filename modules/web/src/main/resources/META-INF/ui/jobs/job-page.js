@@ -12,6 +12,7 @@ import { ParentNotice } from '../executions/steps.js';
 import { get } from '../lib/api.js';
 import { dateTime, relative } from '../lib/format.js';
 import { executionPath, jobPath, query } from '../lib/links.js';
+import { scanList } from '../lib/scan.js';
 import { displayZone, offsetName } from '../lib/time.js';
 import { useData } from '../lib/use-data.js';
 import { DependencyGraph } from './dependency-graph.js';
@@ -29,12 +30,12 @@ const HISTORY_PAGE_SIZE = 10;
 
 /** @param {string} id */
 async function load(id) {
-  /** @type {[import('./job-api.js').StoredJob, Api.DueInstants, Api.Job[], Api.SettledPage]} */
-  const [stored, { next, retry_summary: retries }, undelivered, { executions: open }] = await Promise.all([
+  /** @type {[import('./job-api.js').StoredJob, Api.DueInstants, Api.Job[], {items: Api.SettledExecution[]}]} */
+  const [stored, { next, retry_summary: retries }, undelivered, { items: open }] = await Promise.all([
     loadJob(id),
     get(`${jobPath(id)}/next?count=5`),
     loadUndeliveredOf(id),
-    get(`/executions${query({ job: id, status: 'open', limit: HISTORY_PAGE_SIZE })}`),
+    scanList('/executions', 'executions', { job: id, status: 'open' }, { size: HISTORY_PAGE_SIZE }),
   ]);
   const canLease = stored.settings.has('handler') || stored.settings.has('completion');
   const [failure, leases] = await Promise.all([loadLastFailure(stored.job), canLease ? loadLeases({ job: id }) : []]);

@@ -6,7 +6,8 @@ import { resultOf } from '../executions/execution-table.js';
 import { logOf } from '../executions/worker-views.js';
 import { find, get, hasStatus } from '../lib/api.js';
 import { count, readableLimits } from '../lib/format.js';
-import { executionLink, executionPath, query, queuePath } from '../lib/links.js';
+import { executionLink, executionPath, queuePath } from '../lib/links.js';
+import { scanList } from '../lib/scan.js';
 import { useData } from '../lib/use-data.js';
 
 const FAILURES = ['failed', 'timeout', 'missed', 'unknown'];
@@ -21,7 +22,7 @@ export async function loadLastFailure(job) {
   }
   // A one-time job also fails if it is skipped.
   const status = ['retrying', ...FAILURES, ...job.type === 'one_time' ? ['skipped'] : []].join();
-  const { executions: [last] } = await get(`/executions${query({ job: job.id, status, limit: 1 })}`);
+  const { items: [last] } = await scanList('/executions', 'executions', { job: job.id, status }, { size: 1 });
   return last ? find(executionPath(job.id, last.scheduled_at)) : null;
 }
 

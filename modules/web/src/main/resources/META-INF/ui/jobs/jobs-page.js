@@ -1,7 +1,8 @@
 // The Jobs page: search, and bulk actions on the results.
 import { html, useState } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
-import { Empty, loaded, Page } from '../components/page.js';
+import { loaded, Page } from '../components/page.js';
+import { NoItems } from '../components/paging.js';
 import { redeliverJobs } from '../executions/bulk-repairs.js';
 import { count } from '../lib/format.js';
 import { filterOf, query } from '../lib/links.js';
@@ -41,7 +42,8 @@ export function JobsPage({ route, can }) {
 /** @param {{firstPage: JobList, filter: Filter, can: Rights, onChange: () => void}} props */
 function Results({ firstPage, filter, can, onChange }) {
   const [longer, setLonger] = useState(/** @type {{of: JobList, list: JobList}|null} */ (null));
-  const { items: jobs, next: cursor, searching } = longer?.of === firstPage ? longer.list : firstPage;
+  const list = longer?.of === firstPage ? longer.list : firstPage;
+  const { items: jobs, next: cursor, searching } = list;
   const [selected, setSelected] = useState(/** @type {readonly Api.Job[]} */ ([]));
   const matches = cursor ? Math.max(firstPage.matches ?? 0, jobs.length) : jobs.length;
   const total = `${count(matches)}${cursor && !firstPage.isExact ? ' or more' : ''}`;
@@ -49,7 +51,7 @@ function Results({ firstPage, filter, can, onChange }) {
   const hasTimeRange = Boolean(filter.due_from || filter.due_to);
   const showMore = async () => {
     const page = await searchJobs(filter, () => true, cursor);
-    setLonger({ of: firstPage, list: { ...page, items: withRows(jobs, page.items) } });
+    setLonger({ of: firstPage, list: { ...page, isContinued: false, items: withRows(jobs, page.items) } });
   };
   /** @type {(label: string, text: string, targetsFor: (action: string) => Target[]) => View} */
   const toolbar = (label, text, targetsFor) => html`
@@ -64,7 +66,7 @@ function Results({ firstPage, filter, can, onChange }) {
       })}
     </div>`;
   const empty = isFiltered || hasTimeRange
-    ? `No jobs match${cursor ? ' so far' : ''}.`
+    ? 'No jobs match.'
     : html`There are no jobs yet. ${can.write && !isAll() && html`<a href="#/now">Create your first job</a>`}`;
 
   return html`
@@ -77,7 +79,7 @@ function Results({ firstPage, filter, can, onChange }) {
           && toolbar('All matching jobs', `All ${total}:`, action => matchingTargets(filter, action))}
       </header>
       ${jobs.length === 0
-        ? html`<${Empty}>${empty}<//>`
+        ? html`<${NoItems} list=${list}>${empty}<//>`
         : html`<${JobTable} jobs=${jobs} selected=${selected} onSelect=${can.write && setSelected} />`}
       ${cursor && !searching && html`
         <div class="pager row">

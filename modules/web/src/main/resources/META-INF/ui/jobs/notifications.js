@@ -1,9 +1,9 @@
 // Notification rules, and warnings about notifications that could not be delivered.
 import { html } from '../standalone.module.js';
-import { get } from '../lib/api.js';
 import { duration, plural, relative } from '../lib/format.js';
-import { jobLink, query } from '../lib/links.js';
+import { jobLink } from '../lib/links.js';
 import { currentNamespace, linkOf } from '../lib/namespace.js';
+import { scanList } from '../lib/scan.js';
 
 const MAX_LISTED = 3;
 const MAX_LOADED = 100;
@@ -34,8 +34,8 @@ export const describeRule = ({
  * @returns {Promise<Api.Job[]>}
  */
 async function loadUndelivered(label) {
-  const { jobs } = await get(`/jobs${query({ status: 'failed,timeout', label, sort: '-created', limit: MAX_LOADED })}`);
-  return jobs;
+  const filter = { status: 'failed,timeout', label, sort: '-created' };
+  return (await scanList('/jobs', 'jobs', filter, { size: MAX_LOADED })).items;
 }
 
 /**

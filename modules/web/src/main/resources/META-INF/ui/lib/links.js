@@ -45,6 +45,9 @@ export const jobLink = (id, parameters = {}) => `#${jobPath(id)}${query({ id: id
 /** @type {(id: string, scheduledAt: string) => string} */
 export const executionLink = (id, scheduledAt) => `#/executions/${encodeURIComponent(id)}/${scheduledAt}`;
 
+/** @type {(filter: Record<string, unknown>) => string} the page of the failed attempts that match */
+export const attemptsLink = filter => `#/errors${query({ of: 'attempts', ...filter })}`;
+
 /** @type {(text: string) => {id: string, at: string, href: string}|undefined} its job, scheduled time and page */
 export function parseExecutionId(text) {
   const [, namespace = DEFAULT, job, millis] = EXECUTION_ID.exec(text) ?? [];

@@ -3,40 +3,47 @@ import { html } from '../standalone.module.js';
 import { LoadedCalendarWarnings } from '../calendars/calendar-warnings.js';
 import { namespaceColumn, relativeTime, table, Tile } from '../components/data.js';
 import { Empty, loaded, Page, Panel } from '../components/page.js';
+import { emptyText, useExcerpt } from '../components/paging.js';
 import { ExecutionTable } from '../executions/execution-table.js';
-import { AttemptsChart, DurationChart, RangeTabs, successRate } from '../charts/stats-charts.js';
+import { AttemptsChart, DurationChart, RangeTabs, successBasis, successRate } from '../charts/stats-charts.js';
 import { StateTiles } from '../executions/state-counts.js';
 import { HandlerTable } from '../handlers/handler-stats.js';
 import { loadRecentlyUndelivered, UndeliveredWarning } from '../jobs/notifications.js';
 import { get } from '../lib/api.js';
-import { count, elapsed, plural } from '../lib/format.js';
-import { filterOf, namespacePath, query, queuePath } from '../lib/links.js';
+import { count, elapsed, percent, plural } from '../lib/format.js';
+import { attemptsLink, filterOf, namespacePath, query, queuePath } from '../lib/links.js';
 import { currentNamespace, isAll, linkOf } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
-import { missingWorkers, QueueHold } from '../queues/queue-parts.js';
+import { missingWorkers, QueueHold, retryingCount, stateCount } from '../queues/queue-parts.js';
 import { FirstSteps } from './first-steps.js';
 import { HealthNotice, loadHealth } from './health.js';
 
 const MAX_HANDLERS = 6;
 const MAX_STUCK_QUEUES = 3;
+const MAX_FAILURES = 5;
+/** The server stops counting matches here. */
+const MAX_MATCHES = 10_000;
 
-/** @type {(filter: Record<string, unknown>) => Promise<number>} */
-const countJobs = filter => get(`/jobs${query({ ...filter, limit: 1 })}`).then(page => page.total ?? page.matches);
+/** @type {(filter: Record<string, unknown>) => Promise<{value: number, prefix: string}>} */
+async function countJobs(filter) {
+  const { total, matches, matches_complete: isComplete = true } = await get(`/jobs${query({ ...filter, limit: 1 })}`);
+  const isExact = total !== undefined || (isComplete && matches < MAX_MATCHES);
+  return { value: total ?? matches, prefix: isExact ? '' : 'At least ' };
+}
 
 /** @param {Rights} can */
 async function load(can) {
   // The server keeps totals by status for a whole namespace. Everything else has to be counted.
-  const [health, { queues }, { executions }, total, pending, paused, undelivered, scope] = await Promise.all([
+  const [health, { queues, next_cursor: moreQueues }, total, pending, paused, undelivered, scope] = await Promise.all([
     loadHealth(),
     get('/queues?limit=1000&explain=true'),
-    get('/executions?limit=5'),
     countJobs({ count: !can.all }),
     countJobs({ status: 'pending', count: !can.all }),
     countJobs({ status: 'paused', count: !can.all }),
     loadRecentlyUndelivered(),
     can.overview ? get('/activity') : isAll() ? null : get(namespacePath(currentNamespace())),
   ]);
-  return { health, queues, executions, counts: { total, pending, paused }, undelivered, scope };
+  return { health, queues, moreQueues, counts: { total, pending, paused }, undelivered, scope };
 }
 
 /** @param {PageProps} props */
@@ -44,38 +51,48 @@ export function OverviewPage({ route, user, can }) {
   const source = useData(() => load(can), [can.overview], 5);
   const [{ range = '1h' }, setFilter] = filterOf(route, ['range']);
   const canCreate = can.write && !isAll();
-  const content = loaded(source, ({ health, queues, executions, counts, undelivered, scope }) => {
+  const content = loaded(source, ({ health, queues, moreQueues, counts, undelivered, scope }) => {
     const banner = !source.error && html`<${HealthNotice} health=${health} />`;
-    if (counts.total === 0 && canCreate && can.all) {
+    if (counts.total.value === 0 && canCreate && can.all) {
       return html`${banner}<${FirstSteps} user=${user} />`;
     }
     const limit = scope?.max_jobs;
-    const backlogs = html`<${Backlogs} queues=${queues} />`;
+    const backlogs = html`<${Backlogs} queues=${queues} hasMore=${Boolean(moreQueues)} />`;
     return html`
       <div class="row totals">
         <div class="grow">${banner}</div>
-        <a class=${counts.total >= limit ? 'failing' : ''} href="#/jobs">
-          ${plural(counts.total, 'stored job')}${limit ? ` (limit ${count(limit)})` : ''}
+        <a class=${counts.total.value >= limit ? 'failing' : ''} href="#/jobs">
+          ${counts.total.prefix}${plural(counts.total.value, 'stored job')}${limit ? ` (limit ${count(limit)})` : ''}
         </a>
-        <a href="#/jobs?status=pending">${count(counts.pending)} pending</a>
-        <a href="#/jobs?status=paused">${count(counts.paused)} paused</a>
+        <a href="#/jobs?status=pending">${counts.pending.prefix}${count(counts.pending.value)} pending</a>
+        <a href="#/jobs?status=paused">${counts.paused.prefix}${count(counts.paused.value)} paused</a>
       </div>
       <${UndeliveredWarning} jobs=${undelivered} />
       <${StuckQueues} queues=${queues} />
       <${LoadedCalendarWarnings} />
-      <${StateTiles} since=${range} />
+      <${StateTiles} since=${range} minWaiting=${totalWaiting(queues)} />
       ${can.all && html`<${Statistics} range=${range} onRangeChange=${each => setFilter({ range: each })} />`}
       <${HandlerTable} filter=${{ range }} limit=${MAX_HANDLERS} />
       ${can.overview && scope.hosts.length > 0
         ? html`<div class="columns"><${Receivers} hosts=${scope.hosts} />${backlogs}</div>`
         : backlogs}
-      <${Panel} title="Latest failures" flush
-        actions=${html`<a href="#/executions?status=failed,timeout">All failures</a>`}>
-        <${ExecutionTable} executions=${executions} empty="No failed executions." />
-      <//>`;
+      <${LatestFailures} />`;
   });
   const actions = canCreate && html`<a class="button first" href="#/jobs/new">New job</a>`;
   return html`<${Page} title="Overview" actions=${actions}>${content}<//>`;
+}
+
+/** @type {(queues: Api.Queue[]) => number} */
+const totalWaiting = queues => queues.reduce((sum, queue) => sum + queue.waiting, 0);
+
+function LatestFailures() {
+  const source = useExcerpt('/executions', 'executions', {}, MAX_FAILURES);
+  return html`
+    <${Panel} title="Latest failures" flush
+      actions=${html`<a href="#/executions?status=failed,timeout">All failures</a>`}>
+      ${loaded(source, list => html`
+        <${ExecutionTable} executions=${list.items} empty=${emptyText(list, 'No failed executions.')} />`)}
+    <//>`;
 }
 
 /** @param {{range: string, onRangeChange: (range: string) => void}} props */
@@ -89,9 +106,10 @@ function Statistics({ range, onRangeChange }) {
         return html`
           <div class="tiles bare">
             <${Tile} value=${calls} label="Attempts" />
-            <${Tile} value=${failed}
-              label="Failed attempts" bad=${failed > 0} href="#/errors${query({ since: range })}" />
-            <${Tile} value=${successRate(stats.total)} label="Success rate" />
+            <${Tile} value=${failed} label="Failed attempts" bad=${failed > 0} href=${attemptsLink({ since: range })}
+              note=${calls > 0 && `${percent(failed / calls)} of attempts`} />
+            <${Tile} value=${successRate(stats.total)} label="Successful executions" note=${successBasis(stats.total)}
+              href="#/executions${query({ status: 'finished', since: range })}" />
             <${Tile} value=${lateness === undefined ? '–' : elapsed(lateness)} label="Lateness, p99" />
             ${wait !== undefined && html`<${Tile} value=${elapsed(wait)} label="Queue wait, p99" />`}
           </div>
@@ -121,16 +139,24 @@ const Receivers = ({ hosts }) => html`
           ${each.last_error && html`<div class="sub">${each.last_error}</div>`}`,
       },
       { label: 'Calls', class: 'number', cell: each => count(each.calls) },
-      { label: 'Failed', class: 'number', cell: each => count(each.failed) },
+      {
+        label: 'Failed',
+        class: 'number',
+        cell: ({ host, failed }) => failed === 0 ? '0' : html`
+          <a class="failing" href=${attemptsLink({ since: '1h', contains: host.replace(/:(80|443)$/, '') })}>
+            ${count(failed)}
+          </a>`,
+      },
       { label: 'Mean time', class: 'number', cell: each => elapsed(each.response_time_ms) },
     ])}
   <//>`;
 
-/** @param {{queues: Api.Queue[]}} props */
-function Backlogs({ queues }) {
-  const blocked = queues.filter(queue => queue.waiting > 0 || queue.paused || queue.held_until);
+/** @param {{queues: Api.Queue[], hasMore: boolean}} props */
+function Backlogs({ queues, hasMore }) {
+  const blocked = queues.filter(queue => queue.waiting > 0 || queue.retrying || queue.paused || queue.held_until);
+  const scope = hasMore && html`<a href="#/queues">Only the first ${plural(queues.length, 'queue')}</a>`;
   return html`
-    <${Panel} title="Queue backlogs" flush>
+    <${Panel} title="Queue backlogs" flush actions=${scope}>
       ${blocked.length === 0 ? html`<${Empty}>No queue has a backlog.<//>` : table(blocked, [
         {
           label: 'Queue',
@@ -140,7 +166,8 @@ function Backlogs({ queues }) {
             <${QueueHold} queue=${queue} />`,
         },
         namespaceColumn(),
-        { label: 'Waiting', class: 'number', cell: queue => count(queue.waiting) },
+        { label: 'Retrying', class: 'number', cell: retryingCount },
+        { label: 'Waiting', class: 'number', cell: queue => stateCount(queue, 'queued', queue.waiting) },
         { label: 'Oldest', class: 'time', cell: queue => queue.waiting_since && relativeTime(queue.waiting_since) },
       ])}
     <//>`;

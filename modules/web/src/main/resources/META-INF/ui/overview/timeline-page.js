@@ -68,7 +68,11 @@ export function TimelinePage() {
     return html`
       <${Panel} title=${plural(total, 'upcoming execution')}>
         ${total === 0
-          ? html`<${Empty}>No ${frequent > 0 && 'other '}executions are scheduled in this range.<//>`
+          ? html`
+            <${Empty}>
+              No ${frequent > 0 && 'other '}executions ${timeline.complete ? 'are scheduled' : 'were found so far'} in
+              ${' '}this range.
+            <//>`
           : html`
             <${Chart} label="Upcoming executions over time" series=${[['busy', 'Executions']]} periods=${bars}
               from=${Number(from)} stepMs=${timeline.step_ms} />`}

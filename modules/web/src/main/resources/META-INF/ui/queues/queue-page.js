@@ -3,7 +3,7 @@ import { html, useState } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { facts, relativeTime, table } from '../components/data.js';
 import { asSentence, Empty, loaded, Page, Panel } from '../components/page.js';
-import { usePages } from '../components/paging.js';
+import { NoItems, usePages } from '../components/paging.js';
 import { retryAll } from '../executions/bulk-repairs.js';
 import { LeaseTable } from '../executions/leases.js';
 import { RangeTabs } from '../charts/stats-charts.js';
@@ -55,7 +55,10 @@ export function QueuePage({ route: { rest: [name] }, can }) {
         <${Panel} title="Open leases" flush>
           ${loaded(leases.source, ({ items }) => items.length > 0
             ? html`<${LeaseTable} leases=${items} />`
-            : html`<${Empty}>No worker or callback receiver is working on a job of this queue.<//>`)}
+            : html`
+              <${NoItems} list=${leases.source.data}>
+                No worker or callback receiver is working on a job of this queue.
+              <//>`)}
           ${leases.pager}
         <//>
         <${Settings} queue=${queue} />`)}
@@ -80,8 +83,8 @@ const Obstacles = ({ queue: { name, obstacles = [] }, can, onChange }) => html`
     </div>`)}</div>`;
 
 /** @param {{queue: Api.Queue}} props */
-const Workers = ({ queue: { workers = [] } }) => html`
-  <${Panel} title="Workers" flush>
+const Workers = ({ queue: { name: queue, workers = [] } }) => html`
+  <${Panel} title="Workers" flush actions=${html`<a href="#/workers${query({ queue })}">Failures by worker</a>`}>
     ${workers.length === 0 ? html`
       <${Empty}>No worker is connected. Only jobs with a <code>handler</code> need one.<//>` : table(workers, [
       { label: 'Worker', class: 'lead', cell: each => html`<bdi class="main">${each.worker || 'Unnamed'}</bdi>` },

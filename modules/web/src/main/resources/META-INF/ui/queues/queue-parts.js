@@ -5,8 +5,8 @@ import { toast } from '../components/dialogs.js';
 import { asSentence } from '../components/page.js';
 import { post } from '../lib/api.js';
 import { count, dateTime, describeRate } from '../lib/format.js';
-import { queuePath } from '../lib/links.js';
-import { pathOf } from '../lib/namespace.js';
+import { query, queuePath } from '../lib/links.js';
+import { linkOf, pathOf } from '../lib/namespace.js';
 
 /** @type {(queue: Api.Queue) => string} */
 export const describeQueueLimits = ({ rate, concurrency, key_concurrency: perKey, ...queue }) => [
@@ -17,6 +17,14 @@ export const describeQueueLimits = ({ rate, concurrency, key_concurrency: perKey
   perKey > (queue.order === 'fair' ? 0 : 1) && `${perKey} per concurrency key`,
   queue.key_rate && `${describeRate(queue.key_rate, 'start')} for each key`,
 ].filter(Boolean).join(', ');
+
+/** @type {(queue: Api.Queue, status: string, value?: number, isExact?: boolean) => View} links to the executions */
+export const stateCount = (queue, status, value = 0, isExact = true) => value === 0 && isExact ? '0' : html`
+  <a class=${status === 'retrying' && value > 0 ? 'failing' : ''}
+    href=${linkOf(queue, `#/executions${query({ queue: queue.name, status })}`)}>${count(value)}${!isExact && '+'}</a>`;
+
+/** @type {(queue: Api.Queue) => View} */
+export const retryingCount = queue => stateCount(queue, 'retrying', queue.retrying, queue.retrying_complete);
 
 /** @param {Api.Queue} queue */
 export const missingWorkers = ({ obstacles = [] }) => obstacles.filter(({ code }) => code === 'no_worker');

@@ -4,9 +4,9 @@ import { muted, namespaceColumn, table } from '../components/data.js';
 import { Empty, loaded, Page } from '../components/page.js';
 import { usePages } from '../components/paging.js';
 import { count, relative } from '../lib/format.js';
-import { queuePath } from '../lib/links.js';
+import { query, queuePath } from '../lib/links.js';
 import { isAll, linkOf } from '../lib/namespace.js';
-import { describeQueueLimits, QueueHold, QueuePauseButton } from './queue-parts.js';
+import { describeQueueLimits, QueueHold, QueuePauseButton, retryingCount, stateCount } from './queue-parts.js';
 
 /** @param {PageProps} props */
 export function QueuesPage({ can }) {
@@ -38,13 +38,19 @@ const queueTable = (queues, can, onChange) => table(queues, [
     label: 'Waiting',
     class: 'number',
     cell: queue => html`
-      ${count(queue.waiting)}
+      ${stateCount(queue, 'queued', queue.waiting)}
       ${queue.waiting_since && html`<div class="sub">oldest: ${relative(queue.waiting_since)}</div>`}`,
   },
-  { label: 'Sleeping', class: 'number', cell: queue => count(queue.sleeping ?? 0) },
+  { label: 'Retrying', class: 'number', cell: retryingCount },
+  { label: 'Sleeping', class: 'number', cell: queue => stateCount(queue, 'sleeping', queue.sleeping) },
   { label: 'In flight', class: 'number', cell: queue => queue.in_flight === undefined ? '–' : count(queue.in_flight) },
-  { label: 'Open leases', class: 'number', cell: queue => count(queue.leased ?? 0) },
-  { label: 'Workers', class: 'number', cell: queue => count(queue.workers?.length ?? 0) },
+  { label: 'Open leases', class: 'number', cell: queue => stateCount(queue, 'running', queue.leased) },
+  {
+    label: 'Workers',
+    class: 'number',
+    cell: queue => !queue.workers ? '0' : html`
+      <a href=${linkOf(queue, `#/workers${query({ queue: queue.name })}`)}>${count(queue.workers.length)}</a>`,
+  },
   can.write && {
     label: 'Actions',
     class: 'actions',

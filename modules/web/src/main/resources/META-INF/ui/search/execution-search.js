@@ -23,7 +23,7 @@ const FIELDS = [
   { name: 'payload', hint: 'Text in the payload', takesText: true },
   { name: 'error', hint: 'Text in the error', takesText: true },
   { name: 'job', hint: 'An exact job ID', takesText: true },
-  { name: 'worker', hint: 'The worker of the last attempt' },
+  { name: 'worker', hint: 'The name of a worker' },
   { name: 'concurrency_key', hint: 'Such as a tenant' },
   { name: 'unique_key', hint: 'An exact unique key' },
   { name: 'label', hint: 'A label, as key:value' },
@@ -57,14 +57,16 @@ const qualifierOf = async (text, fields) => fields.find(field => field.values?.i
   ?? (isAll() ? '' : get(jobPath(text)).then(() => 'job', () => ''));
 
 /**
- * @param {import('../components/filters.js').FilterProps & {rows?: Api.SettledExecution[], textField: string}} props
+ * @param {import('../components/filters.js').FilterProps
+ *   & {rows?: Api.SettledExecution[], textField: string, ofAttempts?: boolean}} props
  *   `textField` takes the text that is no known name or ID
  */
-export function ExecutionSearch({ filter, onChange, rows = [], textField }) {
+export function ExecutionSearch({ filter, onChange, rows = [], textField, ofAttempts }) {
   const [isUsed, setUsed] = useState(false);
   const names = useData(async () => isUsed ? loadNames() : undefined, [isUsed]).data;
   const listed = rows.map(namesIn);
-  const available = FIELDS.filter(({ name }) => !isAll() || filter[name] || !['job', 'queue'].includes(name));
+  const available = FIELDS.filter(({ name }) => !isAll() || filter[name] || !['job', 'queue'].includes(name))
+    .filter(({ name }) => !ofAttempts || name !== 'status');
   const fields = available.map(field => ({
     values: [...names?.[field.name] ?? [], ...listed.map(row => row[field.name])].filter(each => each !== undefined),
     ...field,
@@ -87,9 +89,5 @@ export function ExecutionSearch({ filter, onChange, rows = [], textField }) {
       <${SearchBox} label="Search executions" fields=${fields} filter=${filter} onChange=${search}
         onFocus=${() => setUsed(true)} />
       <${TimeFilter} filter=${filter} onChange=${onChange} />
-    <//>
-    ${filter.worker && html`
-      <p class="notice">
-        This matches the worker of the last attempt. Failures that were retried on another worker aren't included.
-      </p>`}`;
+    <//>`;
 }

@@ -53,6 +53,12 @@ export const SECTIONS = [
     load: async () => (await import('../queues/queues-page.js')).QueuesPage,
   },
   {
+    name: 'workers',
+    label: 'Workers',
+    icon: 'chip',
+    load: async () => (await import('../workers/workers-page.js')).WorkersPage,
+  },
+  {
     name: 'handlers',
     label: 'Handlers',
     icon: 'code',

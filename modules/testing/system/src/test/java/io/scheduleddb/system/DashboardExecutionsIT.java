@@ -208,7 +208,10 @@ class DashboardExecutionsIT {
   void aSearchExplainsWhatItCovers() throws Exception {
     browser.open("executions").search("wroker:pod-7").sees("\"wroker:\" isn't a filter");
     browser.click("Search errors instead").sees("error:wroker:pod-7");
-    browser.go("executions?worker=pod-7").sees("Failures that were retried on another worker");
+    browser
+        .go("executions?worker=pod-7")
+        .sees("with their last attempt")
+        .sees("No failed attempts.");
     browser.go("executions?concurrency_key=%20acme").sees("acme\"");
   }
 

@@ -219,6 +219,8 @@ class DashboardIT {
         List.of(
             "now",
             "timeline",
+            "workers",
+            "errors?of=attempts",
             "jobs?q=shown",
             "jobs/shown",
             "jobs/new",

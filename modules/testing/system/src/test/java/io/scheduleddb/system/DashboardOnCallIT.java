@@ -102,6 +102,55 @@ class DashboardOnCallIT {
   }
 
   @Test
+  void aWorkerWhoseFailuresWereRepairedIsFound() throws Exception {
+    create(
+        "sync",
+        "sync",
+        NOW + ",'retry':{'initial_backoff':'1h','max_backoff':'1h','jitter':'none'}");
+    create("orphan", "unserved", NOW);
+    var leases = post("/queues/sync/leases", "{'worker':'pod-3','handlers':['sync']}").json();
+    post(
+        "/leases/" + Json.objects(leases, "leases").getFirst().get("token") + "/fail",
+        "{'error':'ECONNREFUSED'}");
+    browser.open("queues").click("sync", "1").sees("Retry 1 now");
+    post("/jobs/sync/retry", "{}");
+    post(lease("sync") + "/complete", "{}");
+
+    browser.go("executions?error=ECONNREFUSED").sees("pod-3 (1)");
+    browser.go("workers").sees("\"unserved\", which no worker offers").sees("ECONNREFUSED");
+    assertEquals(List.of(), browser.accessibilityViolations());
+    browser
+        .click("pod-3", "1")
+        .sees("Latest failed attempts")
+        .sees("worker:pod-3")
+        .sees("ECONNREFUSED");
+    post("/jobs/orphan/cancel", "{}");
+  }
+
+  @Test
+  void aSearchReportsNoMatchOnlyAfterItsLastStep() throws Exception {
+    create("needle", "needle", NOW);
+    // Responds like a node that runs out of time in a large backlog.
+    browser
+        .open("queues")
+        .sees("New queue")
+        .run(
+            """
+            const send = fetch;
+            window.emptySteps = 3;
+            window.fetch = async (url, init) => url.includes('status=open') && emptySteps-- > 0
+              ? Response.json({executions: [], next_cursor: 'later'})
+              : send(url.replace('&cursor=later', ''), init);
+            """);
+    browser.go("executions?contains=needle").sees("Waiting for a worker");
+    browser.go("executions?contains=absent").sees("No executions match.");
+    browser.run("emptySteps = Infinity");
+    browser.go("executions?contains=unread").sees("before it had read everything");
+    assertFalse(browser.text().contains("No executions match"));
+    post("/jobs/needle/cancel", "{}");
+  }
+
+  @Test
   void anEventIsSentToAWaitingExecution() throws Exception {
     create("refund", "refund", NOW);
     String parent = lease("refund");
