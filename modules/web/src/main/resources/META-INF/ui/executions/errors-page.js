@@ -19,7 +19,8 @@ export function ErrorsPage({ route, can }) {
   const ofAttempts = route.search.get('of') === 'attempts';
   const names = EXECUTION_FILTERS.filter(name => !ofAttempts || name !== 'status');
   const [{ of: view = '', ...filter }, onChange] = filterOf(route, ['of', ...names]);
-  const tabs = html`<${Tabs} label="What to count" options=${VIEWS} value=${view} onChange=${of => onChange({ of })} />`;
+  const tabs = html`
+    <${Tabs} label="What to count" options=${VIEWS} value=${view} onChange=${of => onChange({ of })} />`;
   return html`
     <${Page} title="Errors" actions=${tabs}>
       <${ExecutionSearch} filter=${filter} onChange=${onChange} textField="error" ofAttempts=${ofAttempts} />

@@ -3,7 +3,7 @@ import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { ErrorNotice, loaded, Page } from '../components/page.js';
 import { emptyText, useExcerpt, usePages } from '../components/paging.js';
-import { filterOf, query } from '../lib/links.js';
+import { attemptsLink, filterOf, query } from '../lib/links.js';
 import { isAll } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
 import { EMPTYING_FILTERS, emptyQueue } from '../queues/queue-repairs.js';
@@ -111,7 +111,11 @@ export function ExecutionsPage({ route, can }) {
     <${Page} title="Executions" actions=${actions}>
       <${ExecutionSearch} filter=${hasTab(status) ? search : filter} onChange=${onChange} rows=${list.rows}
         textField="contains" />
-      ${concernsAttempts(filter) && html`<${CausesExcerpt} filter=${filter} />`}
+      ${concernsAttempts(filter) && html`
+        <p class="notice">
+          This list matches the last attempt of each execution. Earlier failures are among the${' '}
+          <a href=${attemptsLink(search)}>failed attempts</a>.
+        </p>`}
       <div class="panel">
         <${StateTabs} filter=${filter} counts=${counts} />
         ${hasFailures && list.rows.length > 0 && html`
@@ -121,5 +125,6 @@ export function ExecutionsPage({ route, can }) {
             empty=${emptyText(list.progress, none)} />`)}
         ${list.footer}
       </div>
+      ${concernsAttempts(filter) && html`<${CausesExcerpt} filter=${filter} />`}
     <//>`;
 }

@@ -51,7 +51,7 @@ export const useCauses = filter => useData(show => {
   }, { size: MAX_GROUPS, show });
 }, [filter], REFRESH_SECONDS);
 
-/** @param {{causes: Causes}} props says how far an unfinished count has come */
+/** @param {{causes: Causes}} props shows how far an unfinished count has come */
 export function CountProgress({ causes: { items, next, searching } }) {
   const [oldest] = items.map(cause => cause.first_at).sort();
   return next && html`
