@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// The input and output of an execution, which are too large for lists.
 ///
 /// @param input null unless the requested attempt is a worker's
+/// @param ownPayload the JSON payload that further attempts get instead of the job's, or null
 /// @param attempts the details of the attempts that were leases, by number
 /// @param omitted the attempts whose details weren't read, to limit the size of the response
 /// @param log the log of the attempt in progress, or null
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param traceId that of the attempt in progress, if it is sampled
 public record ExecutionDetails(
     @Nullable Input input,
+    @Nullable String ownPayload,
     Map<Integer, OfAttempt> attempts,
     Set<Integer> omitted,
     @Nullable String log,

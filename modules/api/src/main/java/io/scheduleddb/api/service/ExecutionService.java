@@ -132,19 +132,21 @@ public interface ExecutionService {
       @Nullable Consumer<Snapshot> preview,
       BooleanSupplier hasTime);
 
+  /// Returns the JSON payload of an execution's latest attempt, or else of its first. Returns null
+  /// if there is none.
+  @Nullable String payload(Snapshot execution);
+
   /// Returns what identifies an execution in a list.
   Subject subject(Snapshot execution);
 
   /// The fields of an execution's job. Each is null if the job lacks it or has been deleted.
   ///
   /// @param queue a local name
-  /// @param payload the JSON payload of the execution's trigger, or else that of the job
   /// @param host the receiver of its calls
   record Subject(
       @Nullable String name,
       @Nullable String queue,
       @Nullable String handler,
-      @Nullable String payload,
       @Nullable String host,
       @Nullable String concurrencyKey,
       @Nullable String uniqueKey,

@@ -61,7 +61,7 @@ record ExecutionDetailsReader(
         details.put(
             attempt.number(),
             new ExecutionDetails.OfAttempt(JobSchema.HANDLER.of(used.spec()), output));
-        input = isRequested ? input(attempt.number(), used.spec(), used.replaced()) : input;
+        input = isRequested ? input(attempt.number(), used) : input;
       }
     }
     SlotEntry open = snapshot.open() == null ? null : snapshot.open().entry();
@@ -72,6 +72,7 @@ record ExecutionDetailsReader(
     StoredLease lease = open == null ? null : reader.leases().lease(open.job(), open.due());
     return new ExecutionDetails(
         input,
+        job == null ? null : new ExecutionPayloads(reader, snapshot).own(job),
         details,
         details.isEmpty() ? Set.of() : omitted,
         open == null ? null : note(ExecutionNote.log(open.attempt())),
@@ -104,10 +105,11 @@ record ExecutionDetailsReader(
             .usedBy(
                 entry.job(),
                 lease != null && lease.phase().isOpen() ? lease.fence() : Long.MAX_VALUE);
-    return used == null ? null : input(entry.attempt(), used.spec(), used.replaced());
+    return used == null ? null : input(entry.attempt(), used);
   }
 
-  private ExecutionDetails.@Nullable Input input(int attempt, JobSpec spec, boolean jobChanged) {
+  private ExecutionDetails.@Nullable Input input(int attempt, PastSpecStore.Used used) {
+    JobSpec spec = used.spec();
     if (!(spec.target() instanceof Target.Worker worker)) {
       return null;
     }
@@ -117,9 +119,9 @@ record ExecutionDetailsReader(
         attempt,
         worker.handler(),
         spec.placement().name(),
-        inputs.payload() == null ? worker.payload() : inputs.payload(),
+        new ExecutionPayloads(reader, snapshot).of(used),
         inputs.after(),
-        jobChanged);
+        used.replaced());
   }
 
   private AttemptOutput output(Attempt attempt) {

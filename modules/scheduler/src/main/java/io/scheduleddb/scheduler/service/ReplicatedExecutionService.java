@@ -300,23 +300,22 @@ public record ReplicatedExecutionService(
   }
 
   @Override
+  public @Nullable String payload(Snapshot listed) {
+    return new ExecutionPayloads(reader(), listed).latest();
+  }
+
+  @Override
   public Subject subject(Snapshot listed) {
     Job job = reader().job(listed.job());
     if (job == null) {
-      return new Subject(null, null, null, null, null, null, null, null);
+      return new Subject(null, null, null, null, null, null, null);
     }
-    Execution execution = listed.execution();
-    String own =
-        execution.origin() == SlotEntry.Origin.SCHEDULED
-            ? null
-            : reader().notes().payload(listed.job(), execution.due());
-    ContentFilter.Fields fields = ContentFilter.Fields.of(job.spec()).withPayload(own);
+    ContentFilter.Fields fields = ContentFilter.Fields.of(job.spec());
     QueuePlacement placement = job.spec().placement();
     return new Subject(
         fields.name(),
         placement.isNamed() ? NamespaceName.local(placement.name()) : null,
         fields.handler(),
-        fields.payload(),
         HttpUrl.receiver(fields.url()),
         fields.concurrencyKey(),
         fields.uniqueKey(),

@@ -133,6 +133,11 @@ record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements Ex
   }
 
   @Override
+  public @Nullable String payload(Snapshot execution) {
+    return all.payload(execution);
+  }
+
+  @Override
   public Subject subject(Snapshot execution) {
     return all.subject(execution);
   }

@@ -39,6 +39,9 @@ public record ExecutionDetailsWriter(
     writePasses(out);
     out.maybeText("trace_id", details.traceId());
     writeTraceUrl(details.traceId(), out);
+    if (details.ownPayload() != null) {
+      out.name("own_payload").raw(details.ownPayload());
+    }
     if (details.input() != null) {
       write(details.input(), out.name("input"));
     }

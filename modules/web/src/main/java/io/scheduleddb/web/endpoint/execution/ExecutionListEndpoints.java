@@ -13,6 +13,7 @@ import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ExecutionWriter;
 import io.scheduleddb.web.resource.StepWriter;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// `GET /executions`, which lists the open executions and then the finished ones.
 public final class ExecutionListEndpoints {
@@ -33,7 +34,7 @@ public final class ExecutionListEndpoints {
             out -> out.name("executions"),
             (it, out) -> {
               ExecutionWriter.open(it, jobs.webhookId(it.id(), it.execution().due()), out);
-              write(executions.subject(it), out);
+              write(executions.subject(it), executions.payload(it), out);
               ExecutionWriter.writeFirstStart(steps.startedAt(it.job(), it.execution().due()), out);
               out.close('}');
             },
@@ -42,7 +43,8 @@ public final class ExecutionListEndpoints {
         .respond(exchange, new ExecutionPager(exchange, query).next(limit));
   }
 
-  private static void write(ExecutionService.Subject subject, JsonBuffer out) {
+  private static void write(
+      ExecutionService.Subject subject, @Nullable String payload, JsonBuffer out) {
     out.maybeText("job_name", subject.name());
     out.maybeText("queue", subject.queue());
     out.maybeText("handler", subject.handler());
@@ -51,8 +53,8 @@ public final class ExecutionListEndpoints {
     if (subject.parent() != null) {
       StepWriter.writeChild(subject.parent(), out);
     }
-    if (subject.payload() != null) {
-      out.name("payload_preview").text(Abbreviation.of(subject.payload(), PREVIEW_CHARS));
+    if (payload != null) {
+      out.name("payload_preview").text(Abbreviation.of(payload, PREVIEW_CHARS));
     }
   }
 }
