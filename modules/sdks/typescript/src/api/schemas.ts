@@ -610,10 +610,14 @@ export interface JobPage {
 }
 
 export interface BulkRequest {
-  action: 'pause' | 'resume' | 'trigger' | 'retry' | 'cancel' | 'delete' | 'move';
+  action: 'pause' | 'resume' | 'trigger' | 'retry' | 'cancel' | 'delete' | 'move' | 'reassign';
   reason?: string;
   /** With `move`: the duration by which to postpone one-time jobs. A negative value moves them earlier */
   by?: string;
+  /** With `reassign`, which needs this or `queue`: the new handler. Jobs without a handler are refused */
+  handler?: string;
+  /** With `reassign`: the new queue */
+  queue?: string;
   /** With `pause`: whether retries wait for the resume too, as for a single job */
   hold_retries?: boolean;
   /** The jobs to change. Can't be combined with a filter, `cursor` or `limit` */
@@ -1032,6 +1036,11 @@ export interface ExecutionDetails {
   result?: unknown;
   /** Present instead of a `result` that was not kept */
   result_truncated?: boolean;
+  /**
+   * Present if its further attempts get this payload instead of the job's: that of its trigger, or one that it keeps
+   * for its steps
+   */
+  own_payload?: unknown;
   /** Present if it has completed a one-time job that hasn't changed or run since, so that its result is the job's */
   completed_job?: boolean;
   /** The deadline of a suspended execution */
@@ -1576,7 +1585,7 @@ export interface SettledExecution {
   job_name?: string;
   queue?: string;
   handler?: string;
-  /** The first 120 characters of the JSON payload of the trigger, or else of the job */
+  /** The first 120 characters of the JSON payload that its latest attempt received, or that its first will receive */
   payload_preview?: string;
   /** The deadline of a suspended execution */
   resumes_at?: string;

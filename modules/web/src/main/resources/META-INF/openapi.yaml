@@ -380,6 +380,7 @@ paths:
       description: |
         Select the jobs with at least one filter parameter, or list them as `ids` in the body. Each job is changed independently: a job
         that can't be changed is reported in `refusals` and doesn't affect the others. The node logs a `bulk-action` event.
+        With `reassign`, a filter without `status` leaves out completed and cancelled jobs.
       parameters:
         - name: dry_run
           in: query
@@ -4239,7 +4240,7 @@ components:
         job_name: {type: string}
         queue: {type: string}
         handler: {type: string}
-        payload_preview: {type: string, description: 'The first 120 characters of the JSON payload of the trigger, or else of the job'}
+        payload_preview: {type: string, description: 'The first 120 characters of the JSON payload that its latest attempt received, or that its first will receive'}
         resumes_at: {type: string, format: date-time, description: 'The deadline of a suspended execution'}
         sleeping: {type: boolean, description: 'Present and true if the execution is suspended for a sleep, an event or children'}
         concurrency_key: {type: string}
@@ -4274,6 +4275,7 @@ components:
         log: {type: array, items: {type: string}, description: The last lines that the attempt in progress has reported}
         result: {description: The result that a worker or callback has completed it with}
         result_truncated: {type: boolean, description: Present instead of a `result` that was not kept}
+        own_payload: {description: 'Present if its further attempts get this payload instead of the job''s: that of its trigger, or one that it keeps for its steps'}
         completed_job: {type: boolean, description: 'Present if it has completed a one-time job that hasn''t changed or run since, so that its result is the job''s'}
         resumes_at: {type: string, format: date-time, description: 'The deadline of a suspended execution'}
         parent: {$ref: '#/components/schemas/ParentExecution'}
@@ -5460,9 +5462,11 @@ components:
       additionalProperties: false
       required: [action]
       properties:
-        action: {type: string, enum: [pause, resume, trigger, retry, cancel, delete, move]}
+        action: {type: string, enum: [pause, resume, trigger, retry, cancel, delete, move, reassign]}
         reason: {type: string, maxLength: 500}
         by: {type: string, description: 'With `move`: the duration by which to postpone one-time jobs. A negative value moves them earlier', example: 1h}
+        handler: {type: string, description: 'With `reassign`, which needs this or `queue`: the new handler. Jobs without a handler are refused'}
+        queue: {type: string, description: 'With `reassign`: the new queue'}
         hold_retries: {type: boolean, description: 'With `pause`: whether retries wait for the resume too, as for a single job'}
         ids:
           type: array

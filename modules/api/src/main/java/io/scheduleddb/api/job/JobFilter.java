@@ -88,6 +88,23 @@ public record JobFilter(
         healthy);
   }
 
+  /// Returns a copy with different statuses.
+  public JobFilter withStatuses(Set<JobStatus> others) {
+    return new JobFilter(
+        others,
+        recurring,
+        labels,
+        queues,
+        text,
+        lastOutcomes,
+        newestFirst,
+        namespace,
+        retrying,
+        after,
+        content,
+        healthy);
+  }
+
   /// Returns whether a job meets every condition.
   ///
   /// @param hasRetry looks up whether the job has a pending retry; called only if the filter sets

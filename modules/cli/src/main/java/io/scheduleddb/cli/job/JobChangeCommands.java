@@ -31,6 +31,7 @@ public final class JobChangeCommands {
     RESUME("resume", "resumed"),
     CANCEL("cancel", "cancelled"),
     MOVE("move", "moved"),
+    REASSIGN("reassign", "reassigned"),
     DELETE("delete", "deleted");
 
     /// The name of the command, and of the action in a request.
@@ -47,7 +48,7 @@ public final class JobChangeCommands {
     /// Returns whether the reason for this action is logged instead of stored with the job. For
     /// such actions, only the bulk endpoint accepts a reason.
     boolean logsReason() {
-      return this == DELETE || this == MOVE;
+      return this == DELETE || this == MOVE || this == REASSIGN;
     }
 
     /// Returns whether repeating the action has no further effect.
@@ -94,6 +95,13 @@ public final class JobChangeCommands {
             .option("--by", "DURATION", "how much later to run, or earlier if negative; required")
             .examples("scheduled-db jobs move -l campaign=spring --by 1h")
             .runsAgainstServer(invocation -> run(Change.MOVE, invocation)),
+        command(Change.REASSIGN, "Move jobs to another handler or queue.")
+            .option("--to-handler", "NAME", "the new handler")
+            .option("--to-queue", "NAME", "the new queue")
+            .examples(
+                "scheduled-db jobs reassign --handler send-mail --to-handler mail.send --dry-run",
+                "scheduled-db jobs reassign --queue default --handler export --to-queue exports")
+            .runsAgainstServer(invocation -> run(Change.REASSIGN, invocation)),
         command(Change.DELETE, "Delete jobs and their history.")
             .runsAgainstServer(invocation -> run(Change.DELETE, invocation)));
   }
@@ -129,6 +137,12 @@ public final class JobChangeCommands {
     }
     if (change == Change.MOVE && invocation.option("--by") == null) {
       throw CliException.usage("missing --by: specify a duration, such as --by 1h");
+    }
+    if (change == Change.REASSIGN
+        && !invocation.has("--to-handler")
+        && !invocation.has("--to-queue")) {
+      throw CliException.usage(
+          "missing --to-handler or --to-queue: specify where to move the jobs");
     }
     if (change == Change.DELETE || change == Change.CANCEL) {
       ids.forEach(id -> invocation.server().ignoreWarnings("the schedule of job " + id + " ends"));
@@ -217,7 +231,7 @@ public final class JobChangeCommands {
   /// Changes one job, and returns whether that ends a sleep.
   private static boolean one(Change change, String id, Invocation invocation) {
     if (change.logsReason() && invocation.has("--reason")) {
-      oneWithLoggedReason(change, id, invocation);
+      oneInBulk(change, id, invocation);
       return false;
     }
     JsonObjectBuilder body = JsonDocuments.JSON.createObjectBuilder();
@@ -225,6 +239,7 @@ public final class JobChangeCommands {
     switch (change) {
       case DELETE -> invocation.server().send("DELETE", RequestUrl.of("jobs", id), null);
       case MOVE -> JobMove.by(String.valueOf(invocation.option("--by")), id, invocation);
+      case REASSIGN -> oneInBulk(change, id, invocation);
       case PAUSE -> {
         String until = invocation.option("--until");
         add(body, "until", until == null ? null : TimeArgument.future(until, invocation));
@@ -253,7 +268,7 @@ public final class JobChangeCommands {
     return triggered;
   }
 
-  private static void oneWithLoggedReason(Change change, String id, Invocation invocation) {
+  private static void oneInBulk(Change change, String id, Invocation invocation) {
     JsonObject body = bulkBody(change, List.of(id), invocation);
     JsonObject result = sendBulk(change, RequestUrl.of("jobs", "bulk"), body, invocation);
     List<JsonObject> refusals = JsonFields.objects(result, "refusals");
@@ -342,6 +357,8 @@ public final class JobChangeCommands {
     JsonObjectBuilder body = JsonDocuments.JSON.createObjectBuilder().add("action", change.verb);
     add(body, "reason", invocation.option("--reason"));
     add(body, "by", invocation.option("--by"));
+    add(body, "handler", invocation.option("--to-handler"));
+    add(body, "queue", invocation.option("--to-queue"));
     if (!ids.isEmpty()) {
       body.add("ids", JsonDocuments.JSON.createArrayBuilder(ids));
     }

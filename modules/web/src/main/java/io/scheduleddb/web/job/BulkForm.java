@@ -21,11 +21,15 @@ import org.jspecify.annotations.Nullable;
 /// The body of `POST /jobs/bulk`.
 ///
 /// @param by how far `move` shifts each job, negative to move it earlier; null for other actions
+/// @param handler the handler that `reassign` sets; null to keep each job's
+/// @param queue the local name of the queue that `reassign` sets; null to keep each job's
 /// @param ids the jobs to change; null if the query selects them with a filter
 public record BulkForm(
     Action action,
     @Nullable String reason,
     @Nullable Duration by,
+    @Nullable String handler,
+    @Nullable String queue,
     @Nullable List<String> ids,
     boolean holdsRetries) {
   private static final int MAX_IDS = 1_000;
@@ -39,7 +43,8 @@ public record BulkForm(
     RETRY,
     CANCEL,
     DELETE,
-    MOVE
+    MOVE,
+    REASSIGN
   }
 
   private static final Map<String, Action> ACTIONS = new LinkedHashMap<>();
@@ -58,6 +63,10 @@ public record BulkForm(
           field(in -> Scalars.text(in, ControlForm.MAX_REASON), (form, v) -> form.reason = v),
           "by",
           field(BulkForm::by, (form, v) -> form.by = v),
+          "handler",
+          field(Scalars::jobName, (form, v) -> form.handler = v),
+          "queue",
+          field(Scalars::name, (form, v) -> form.queue = v),
           "hold_retries",
           field(Scalars::bool, (form, v) -> form.holdsRetries = v),
           "ids",
@@ -67,6 +76,8 @@ public record BulkForm(
     private @Nullable Action action;
     private @Nullable String reason;
     private @Nullable Duration by;
+    private @Nullable String handler;
+    private @Nullable String queue;
     private boolean holdsRetries;
     private @Nullable List<String> ids;
   }
@@ -96,7 +107,27 @@ public record BulkForm(
       errors.add("/hold_retries", "is allowed only with the action pause");
     }
     errors.refuse();
+    checkDestination(form);
     return new BulkForm(
-        Objects.requireNonNull(form.action), form.reason, form.by, form.ids, form.holdsRetries);
+        Objects.requireNonNull(form.action),
+        form.reason,
+        form.by,
+        form.handler,
+        form.queue,
+        form.ids,
+        form.holdsRetries);
+  }
+
+  private static void checkDestination(Draft form) {
+    FieldErrors errors = new FieldErrors();
+    boolean isSet = form.handler != null || form.queue != null;
+    if (form.action == Action.REASSIGN && !isSet) {
+      errors.add("/handler", "or queue is required with the action reassign");
+    } else if (form.action != Action.REASSIGN && isSet) {
+      errors.add(
+          form.handler != null ? "/handler" : "/queue",
+          "is allowed only with the action reassign; to select jobs, use the query parameter");
+    }
+    errors.refuse();
   }
 }

@@ -50,6 +50,7 @@ record BulkChange(
       case RETRY -> deliveries.retryNow(id, true, null, expected);
       case CANCEL -> jobs.cancel(id, form.reason(), expected);
       case DELETE -> jobs.delete(id, expected);
+      case REASSIGN -> new Reassignment(request, form).apply(id, expected);
       case MOVE ->
           JobReplaceEndpoints.patched(request, id, null, expected, this::movePatch, (_, _) -> {});
     }
@@ -65,7 +66,7 @@ record BulkChange(
     JobStatus status = job.status();
     boolean allowed =
         switch (form.action()) {
-          case DELETE, RETRY -> true;
+          case DELETE, RETRY, REASSIGN -> true;
           case RESUME -> status == JobStatus.PAUSED;
           case PAUSE -> status != JobStatus.CANCELLED && isActive(job);
           case TRIGGER -> status != JobStatus.CANCELLED;
@@ -77,7 +78,8 @@ record BulkChange(
       throw switch (form.action()) {
         case MOVE -> notMovable();
         case PAUSE, CANCEL -> new ProblemException(Problem.of(Problem.Code.JOB_FINISHED, detail));
-        case RESUME, TRIGGER, RETRY, DELETE -> new ProblemException(Problem.Kind.CONFLICT, detail);
+        case RESUME, TRIGGER, RETRY, DELETE, REASSIGN ->
+            new ProblemException(Problem.Kind.CONFLICT, detail);
       };
     }
     ExecutionService executions = request.parts().services().executions();
@@ -93,6 +95,7 @@ record BulkChange(
           throw new ProblemException(Problem.Kind.CONFLICT, "a child job can't be moved");
         }
       }
+      case REASSIGN -> new Reassignment(request, form).check(id);
       case RESUME, CANCEL, DELETE -> {}
     }
     return job;

@@ -89,12 +89,11 @@ public final class BulkEndpoints {
     if (form.action() == BulkForm.Action.TRIGGER || form.action() == BulkForm.Action.RETRY) {
       request.rights().require(Permission.TRIGGER);
     }
-    Selection selection = form.ids() == null ? matching(request) : listed(form.ids(), request);
+    Selection selection =
+        form.ids() == null ? matching(request, form) : listed(form.ids(), request);
     List<String> warnings = UnknownNames.ofFilter(request);
-    Map<JobId, List<String>> repeatedSteps =
-        form.action() == BulkForm.Action.TRIGGER
-            ? new StepWarnings(request).ofTriggers(selection.ids)
-            : Map.of();
+    List<String> queueWarnings = new Reassignment(request, form).warnings();
+    Map<JobId, List<String>> repeatedSteps = stepWarnings(request, form, selection.ids);
     NodeServices node = request.parts();
     JobPauser pauser = new JobPauser(node, form.holdsRetries());
     BulkChange change =
@@ -124,7 +123,11 @@ public final class BulkEndpoints {
       selection.ids.forEach(id -> attempt(id, check, refusals));
     } else {
       applyConcurrently(selection.ids, id -> change.apply(id, selection.matched.get(id)), refusals);
-      if (EnumSet.of(BulkForm.Action.PAUSE, BulkForm.Action.DELETE, BulkForm.Action.MOVE)
+      if (EnumSet.of(
+              BulkForm.Action.PAUSE,
+              BulkForm.Action.DELETE,
+              BulkForm.Action.MOVE,
+              BulkForm.Action.REASSIGN)
           .contains(form.action())) {
         TakeoverBarrier.await(request, (long) RESULT_BYTES_PER_JOB * selection.ids.size());
       }
@@ -138,9 +141,20 @@ public final class BulkEndpoints {
     affected.write(out);
     return ApiResponse.ok(out.close('}'))
         .warning(warnings)
+        .warning(queueWarnings)
         .warning(StepWarnings.except(repeatedSteps, refusals.keySet()))
         .warning(pauser.warnings())
         .warning(JobWarnings.ofDeletion(ended, refusals.keySet()));
+  }
+
+  private static Map<JobId, List<String>> stepWarnings(
+      ApiRequest request, BulkForm form, List<JobId> ids) {
+    if (form.handler() != null) {
+      return new StepWarnings(request).ofNewHandler(ids, form.handler());
+    }
+    return form.action() == BulkForm.Action.TRIGGER
+        ? new StepWarnings(request).ofTriggers(ids)
+        : Map.of();
   }
 
   /// Finds the schedules that a deletion ends, except those that its later pages delete.
@@ -152,7 +166,7 @@ public final class BulkEndpoints {
         .endedByDeleting(selection.ids, job -> later != null && later.shows(job));
   }
 
-  private static Selection matching(ApiRequest request) {
+  private static Selection matching(ApiRequest request, BulkForm form) {
     QueryParameters query = request.query();
     if (query.names().stream().noneMatch(FILTER::contains)) {
       throw new ProblemException(
@@ -160,7 +174,9 @@ public final class BulkEndpoints {
           "no jobs are selected: set ids in the body, or at least one of the query parameters "
               + String.join(", ", FILTER));
     }
-    JobFilter filter = JobListEndpoints.filter(request);
+    JobFilter requested = JobListEndpoints.filter(request);
+    JobFilter filter =
+        form.action() == BulkForm.Action.REASSIGN ? Reassignment.narrow(requested) : requested;
     int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
     ResultPage<Job, Long> page =
         request

@@ -210,6 +210,18 @@ public final class JobReplaceEndpoints {
     }
   }
 
+  /// Throws if the caller's rights or the job's state don't allow a patch that keeps the job's
+  /// URLs.
+  static void previewPatch(ApiRequest exchange, JobId id, Function<Job, String> patch) {
+    JobService scheduling = exchange.unmaskedJobs();
+    Job job = scheduling.job(id, Consistency.LOCAL);
+    String changes = patch.apply(job);
+    JobDraft draft = draft(JobPatch.apply(changes, job.spec()), id, JobFields.READER);
+    JobDraft kept = PolicyPatch.keepRetryRule(draft, changes, job.spec());
+    exchange.identityCheck().require(kept);
+    var _ = scheduling.previewReplacement(kept, Precondition.none(), 1);
+  }
+
   /// Stores `draft`, or `fallback` if a rolling upgrade doesn't allow that yet.
   private static Reply.Stored replace(
       JobDraft draft, JobDraft fallback, Function<JobDraft, Reply.Stored> store) {

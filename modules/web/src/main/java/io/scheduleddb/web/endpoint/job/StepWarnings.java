@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.Services;
@@ -15,11 +16,12 @@ import io.scheduleddb.web.http.ApiRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Warns if a new execution starts from the first step, although an earlier one could continue.
+/// Warns if a request repeats stored steps, or leaves behind an execution that could continue.
 record StepWarnings(Services services, JobService jobs) {
   private static final int MAX_NAMED_JOBS = 5;
 
@@ -47,14 +49,51 @@ record StepWarnings(Services services, JobService jobs) {
 
   /// Returns [#ofTrigger] for the first few jobs that have warnings.
   Map<JobId, List<String>> ofTriggers(List<JobId> ids) {
+    return ofFirstJobs(ids, id -> ofTrigger(id, null));
+  }
+
+  /// Returns warnings for the first few jobs whose steps stay with their current handler.
+  Map<JobId, List<String>> ofNewHandler(List<JobId> ids, String handler) {
+    return ofFirstJobs(
+        ids,
+        id -> {
+          try {
+            Job job = jobs.job(id, Consistency.LOCAL);
+            return handler.equals(JobSchema.HANDLER.of(job.spec())) ? List.of() : ofOldHandler(job);
+          } catch (ProblemException e) {
+            return List.of(); // The change reports the problem.
+          }
+        });
+  }
+
+  private List<String> ofOldHandler(Job job) {
+    Execution failed = services.steps().failureWithSteps(job, null);
+    if (failed != null && failed.outcome() != null) {
+      return List.of(
+          "job %s: with another handler, a redelivery of the execution at %s repeats its stored steps, with other idempotency keys"
+              .formatted(job.id().name(), failed.due()));
+    }
+    // A one-time job with such an execution is refused instead.
+    return !job.spec().schedule().recurring()
+        ? List.of()
+        : services.steps().resumableExecutions(job).stream()
+            .limit(1)
+            .map(each ->
+                "job %s: the execution at %s has steps or is suspended, so it keeps its handler; keep a worker for that handler until it ends"
+                    .formatted(job.id().name(), each.due()))
+            .toList();
+  }
+
+  private static Map<JobId, List<String>> ofFirstJobs(
+      List<JobId> ids, Function<JobId, List<String>> warnings) {
     return ids.stream()
-        .map(id -> Map.entry(id, ofTrigger(id, null)))
+        .map(id -> Map.entry(id, warnings.apply(id)))
         .filter(each -> !each.getValue().isEmpty())
         .limit(MAX_NAMED_JOBS)
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
-  /// Returns the warnings of [#ofTriggers] without those about the jobs that were refused.
+  /// Returns the warnings without those about the jobs that were refused.
   static List<String> except(Map<JobId, List<String>> warnings, Set<JobId> refused) {
     return warnings.entrySet().stream()
         .filter(each -> !refused.contains(each.getKey()))
