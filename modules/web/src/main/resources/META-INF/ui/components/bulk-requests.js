@@ -1,5 +1,5 @@
 // Sends the paged requests of a bulk action or its dry run, and reports their totals.
-import { post } from '../lib/api.js';
+import { exchange, post } from '../lib/api.js';
 import { count, plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
 import { toast } from './dialogs.js';
@@ -8,6 +8,7 @@ import { pause } from './job-controls.js';
 /** A dry run stops counting here. */
 const MAX_COUNTED = 10_000;
 const MAX_LISTED_REFUSALS = 3;
+const MAX_WARNINGS = 5;
 
 /**
  * @typedef {{path: string, filter?: Record<string, any>, ids?: string[]}} Target the items of one paged request
@@ -21,6 +22,7 @@ const MAX_LISTED_REFUSALS = 3;
  * @property {number} paused the part of `done` that waits until its job is resumed
  * @property {{job_id: string, detail: string}[]} refusals some of the skipped jobs
  * @property {Api.Affected[]} affected one for each page of a dry run
+ * @property {string[]} warnings those of a reassignment's dry run, which its confirmation shows
  * @property {boolean} [more] a dry run stopped before the end
  * @property {Error} [error] a request failed, so the rest weren't sent
  */
@@ -28,8 +30,17 @@ const MAX_LISTED_REFUSALS = 3;
 /** @type {(targets: Target[], body: Record<string, unknown>|undefined, dryRun: boolean) => Promise<Totals>} */
 export async function send(targets, body, dryRun) {
   /** @type {Totals} */
-  const totals =
-    { done: 0, skipped: 0, recurring: 0, sleeping: 0, completedSince: 0, paused: 0, refusals: [], affected: [] };
+  const totals = {
+    done: 0, skipped: 0, recurring: 0, sleeping: 0, completedSince: 0, paused: 0, refusals: [], affected: [],
+    warnings: [],
+  };
+  /** @type {typeof post} */
+  const collectWarnings = async (url, content) => {
+    const { json, warnings } = await exchange('POST', url, content);
+    totals.warnings = [...new Set([...totals.warnings, ...warnings])].slice(0, MAX_WARNINGS);
+    return JSON.parse(json);
+  };
+  const submit = body?.action === 'pause' ? pause : dryRun && body?.action === 'reassign' ? collectWarnings : post;
   for (const { path, filter, ids } of targets) {
     let cursor;
     do {
@@ -39,7 +50,7 @@ export async function send(targets, body, dryRun) {
       let page;
       try {
         const url = `${path}${query({ ...filter, dry_run: dryRun, cursor })}`;
-        page = await (body?.action === 'pause' ? pause : post)(url, body && { ...body, ids });
+        page = await submit(url, body && { ...body, ids });
       } catch (error) {
         if (dryRun || totals.done === 0 || !(error instanceof Error)) {
           throw error;

@@ -6,14 +6,24 @@ const TOAST_MS = 8_000;
 const MAX_WARNINGS = 5;
 
 /**
+ * @typedef {object} InputOptions
+ * @property {string} label
+ * @property {string} [value] that of a checkbox is empty unless it is checked
+ * @property {boolean} [multiline]
+ * @property {string} [hint]
+ * @property {string[]} [choices] values that one click fills in
+ *
+ * @typedef {InputOptions & Record<string, unknown>} Input a field and its HTML attributes
+ *
  * @typedef {object} Confirmation
  * @property {string} title
  * @property {View} [text] the content below the title
- * @property {string} action the label of the confirm button, which names its effect
+ * @property {string|((...values: string[]) => string)} action the label of the confirm button, which names its effect
+ * @property {(...values: string[]) => string} [caution] describes a likely mistake in the input, which the user must
+ *   then confirm; empty if there is none
  * @property {boolean} [risky] the action destroys or repeats work, so the focus starts on "Back"
  * @property {{action: string, run: () => Promise<unknown>}} [alternative] a second choice
- * @property {{label: string, value?: string, multiline?: boolean, [attribute: string]: unknown}[]} [inputs] fields
- *   and their HTML attributes. The value of a checkbox is empty unless it is checked
+ * @property {Input[]} [inputs]
  * @property {(...values: string[]) => Promise<unknown>} [run] performs the action. If it throws, the dialog stays
  *   open and shows the error, so the user's input isn't lost. Without it, the dialog only informs
  *
@@ -65,10 +75,11 @@ export function Dialogs() {
 }
 
 /** @param {Confirmation & {onClosed: () => void}} props */
-function Dialog({ title, text, action, risky, alternative, inputs = [], run, onClosed }) {
+function Dialog({ title, text, action, caution, risky, alternative, inputs = [], run, onClosed }) {
   const [values, setValues] = useState(inputs.map(input => input.value ?? ''));
   const [error, setError] = useState(/** @type {Error|null} */ (null));
   const [busy, setBusy] = useState(false);
+  const [warning, setWarning] = useState('');
   const dialog = useRef(/** @type {HTMLDialogElement|null} */ (null));
   useLayoutEffect(() => dialog.current?.showModal(), []);
 
@@ -80,6 +91,12 @@ function Dialog({ title, text, action, risky, alternative, inputs = [], run, onC
   /** @type {(event: Event, chosen?: Confirmation['run']) => void} */
   const submit = (event, chosen = run) => {
     event.preventDefault();
+    const mistake = !warning && caution?.(...values);
+    if (mistake) {
+      setError(null);
+      setWarning(mistake);
+      return;
+    }
     setBusy(true);
     Promise.resolve(chosen?.(...values)).then(close, failure => {
       setError(failure);
@@ -89,6 +106,11 @@ function Dialog({ title, text, action, risky, alternative, inputs = [], run, onC
         dialog.current.showModal();
       }
     });
+  };
+  /** @type {(index: number, value: string) => void} */
+  const change = (index, value) => {
+    setValues(all => all.with(index, value));
+    setWarning('');
   };
   /** @param {Event} event */
   const cancel = event => {
@@ -102,18 +124,16 @@ function Dialog({ title, text, action, risky, alternative, inputs = [], run, onC
       <form onSubmit=${submit}>
         <h2 id="question">${title}</h2>
         ${text && html`<div>${text}</div>`}
-        ${inputs.map(({ label, multiline, ...attributes }, i) => attributes.type === 'checkbox' ? html`
-          <label>
-            <input type="checkbox" checked=${values[i] !== ''}
-              onChange=${event => setValues(all => all.with(i, event.target.checked ? 'on' : ''))} /> ${label}
-          </label>` : html`
-          <label class="field">${label}
-            <${multiline ? 'textarea' : 'input'} ...${attributes} value=${values[i]}
-              onInput=${event => setValues(all => all.with(i, event.target.value))} />
-          </label>`)}
+        ${inputs.map((input, i) => field({ ...input, value: values[i] }, value => change(i, value)))}
+        ${warning && html`
+          <div class="notice warn stack compact" role="alert">
+            ${warning}<label><input type="checkbox" required /> This is intended</label>
+          </div>`}
         <${ErrorNotice} error=${error} />
         <div class="row">
-          <button class="first ${risky ? 'danger' : ''}" disabled=${busy}>${action}</button>
+          <button class="first ${risky ? 'danger' : ''}" disabled=${busy}>
+            ${typeof action === 'string' ? action : action(...values)}
+          </button>
           ${alternative && html`
             <button type="button" disabled=${busy}
               onClick=${event => submit(event, alternative.run)}>${alternative.action}</button>`}
@@ -121,4 +141,29 @@ function Dialog({ title, text, action, risky, alternative, inputs = [], run, onC
         </div>
       </form>
     </dialog>`;
+}
+
+/** @type {(input: Input, onChange: (value: string) => void) => View} */
+function field({ label, value, multiline, hint, choices, ...attributes }, onChange) {
+  if (attributes.type === 'checkbox') {
+    return html`
+      <label>
+        <input type="checkbox" checked=${value !== ''}
+          onChange=${event => onChange(event.target.checked ? 'on' : '')} /> ${label}
+      </label>`;
+  }
+  return html`
+    <div class="stack compact">
+      <label class="field">${label}
+        <${multiline ? 'textarea' : 'input'} ...${attributes} value=${value}
+          onInput=${event => onChange(event.target.value)} />
+      </label>
+      ${(hint || choices) && html`
+        <div class="row choices">
+          <small>${hint}</small>
+          ${choices?.map(choice => html`
+            <button type="button" aria-pressed=${String(choice === value)}
+              onClick=${() => onChange(choice)}>${choice}</button>`)}
+        </div>`}
+    </div>`;
 }

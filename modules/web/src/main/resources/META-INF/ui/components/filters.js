@@ -35,14 +35,14 @@ export function FilterBar({ filter, onChange, children }) {
 
 /**
  * A text filter that is applied on Enter or blur. It keeps the typed text while the page refreshes.
- * @param {FilterProps & {name: string, label: string, placeholder?: string}} props
+ * @param {FilterProps & {name: string, label: string, placeholder?: string, type?: string}} props
  */
-export function TextFilter({ name, label, placeholder = label, filter, onChange }) {
+export function TextFilter({ name, label, placeholder = label, type, filter, onChange }) {
   const value = filter[name] ?? '';
   const [text, setText] = useState(value);
   useLayoutEffect(() => setText(value), [value]);
   return html`
-    <input aria-label=${label} placeholder=${placeholder} value=${text} autocapitalize="off"
+    <input type=${type} aria-label=${label} placeholder=${placeholder} value=${text} autocapitalize="off"
       onInput=${event => setText(event.target.value)}
       onChange=${event => onChange({ [name]: event.target.value.trim() })} />`;
 }

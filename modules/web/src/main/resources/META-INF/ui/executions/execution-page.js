@@ -94,7 +94,7 @@ function Actions({ execution, steps, can, onChange }) {
   const openWaits = outcome ? [] : steps.filter(step => !step.done);
   const isSleeping = execution.waiting_for === 'sleep'
     || (Boolean(execution.resumes_at) && openWaits.some(step => step.kind === 'sleep'));
-  const event = openWaits.findLast(step => step.kind === 'event');
+  const events = openWaits.filter(step => step.kind === 'event').map(step => step.name);
   const failedChildren = repairableChildren(execution, steps);
   const hasFailed = outcome && outcome !== 'completed';
   const openChildren = steps.reduce((sum, step) => sum + (step.done ? 0 : step.open ?? 0), 0);
@@ -103,7 +103,7 @@ function Actions({ execution, steps, can, onChange }) {
     toast('The retry was started.');
   };
   const wake = () => confirmWake(execution, onChange);
-  const repeat = () => confirmRedelivery(execution, onChange);
+  const repeat = () => confirmRedelivery(execution, can, onChange);
   const repair = () => confirmChildRepair(execution, failedChildren, onChange);
   const cancel = () => confirmAction({
     title: 'Cancel this execution?',
@@ -120,8 +120,8 @@ function Actions({ execution, steps, can, onChange }) {
   });
   return html`
     ${can.trigger && state === 'retrying' && html`<${ActionButton} class="first" run=${retry}>Retry now<//>`}
-    ${can.trigger && event && html`
-      <${ActionButton} run=${() => confirmEvent(execution, event.name, onChange)}>Send event<//>`}
+    ${can.trigger && events.length > 0 && html`
+      <${ActionButton} run=${() => confirmEvent(execution, events, onChange)}>Send event<//>`}
     ${can.trigger && isSleeping && html`<${ActionButton} run=${wake}>End sleep<//>`}
     ${can.trigger && failedChildren > 0 && html`
       <${ActionButton} class="first" run=${repair}>${childRepairLabel(failedChildren)}<//>`}

@@ -104,7 +104,7 @@ export function ExecutionTable({ executions, empty, showsJob = true, zone, can, 
   const actionOf = row => row.waiting_for === 'sleep'
     ? html`<${ActionButton} class="plain" run=${() => confirmWake(row, onChange)}>End sleep<//>`
     : row.outcome && row.outcome !== 'completed' && html`
-      <${ActionButton} class="plain" run=${() => confirmRedelivery(row, onChange, true)}>Redeliver<//>`;
+      <${ActionButton} class="plain" run=${() => confirmRedelivery(row, can, onChange, true)}>Redeliver<//>`;
   return html`<div class="dense">${table(executions, [
     showsJob ? { label: 'Job', class: 'lead job', cell: jobOf } : {
       label: `Scheduled time${zone ? ` (${zone})` : ''}`,

@@ -2,8 +2,9 @@
 import { html } from '../standalone.module.js';
 import { confirmAction, toast } from '../components/dialogs.js';
 import { statusLabel } from '../components/status.js';
-import { get, post } from '../lib/api.js';
+import { exchange, get, post } from '../lib/api.js';
 import { plural } from '../lib/format.js';
+import { members } from '../lib/json-text.js';
 import { executionPath, jobPath, query } from '../lib/links.js';
 import { pathOf } from '../lib/namespace.js';
 import { loadSteps } from './execution-api.js';
@@ -12,6 +13,7 @@ import { childCount, unsuccessfulChildren } from './steps.js';
 /** @typedef {Pick<Api.SettledExecution, 'job_id'|'scheduled_at'|'namespace'|'outcome'>} Target */
 
 const PAUSE_HINT = 'The execution can\'t start until the paused job is resumed.';
+const RESTART_HINT = 'The job has another handler now, so all steps run again, with other idempotency keys.';
 const UNSUCCESSFUL = ['failed', 'timeout', 'cancelled', 'missed', 'unknown'];
 
 /** @type {(execution: Target) => string} */
@@ -106,10 +108,11 @@ function repetitionWarning(execution, job) {
 /**
  * Asks how to redeliver an execution, offering the options that apply to its job.
  * @param {Target} execution
+ * @param {Rights} [can]
  * @param {() => void} [onChange]
- * @param {boolean} [onlyIfNeeded] skips the question if nothing can be lost or repeated
+ * @param {boolean} [onlyIfNeeded] skips the question if nothing can be lost, repeated or corrected
  */
-export async function confirmRedelivery(execution, onChange, onlyIfNeeded = false) {
+export async function confirmRedelivery(execution, can, onChange, onlyIfNeeded = false) {
   const [job, dependents] = await Promise.all([
     get(pathOf(execution, jobPath(execution.job_id))),
     get(pathOf(execution, `/jobs${query({ after: execution.job_id, limit: 1 })}`)),
@@ -119,30 +122,37 @@ export async function confirmRedelivery(execution, onChange, onlyIfNeeded = fals
   }
   const warning = repetitionWarning(execution, job);
   const canResume = (job.handler || job.completion) && execution.outcome !== 'completed';
-  if (onlyIfNeeded && !warning && !canResume) {
-    return redeliver(execution).then(onChange);
-  }
   const steps = job.handler && canResume ? await loadSteps(pathTo(execution)) : [];
-  if (!warning && repairableChildren(execution, steps) > 0) {
+  const { json } = await exchange('GET', pathTo(execution));
+  const restarts = steps.length > 0 && (JSON.parse(json).input?.handler ?? job.handler) !== job.handler;
+  if (!warning && !restarts && repairableChildren(execution, steps) > 0) {
     return confirmChildRepair(execution, repairableChildren(execution, steps), onChange);
+  }
+  const { loadCorrection } = await import('./payload-correction.js');
+  const correction = warning ? undefined : await loadCorrection(job, members(json).get('own_payload'), can);
+  if (onlyIfNeeded && !warning && !canResume && !correction) {
+    return redeliver(execution).then(onChange);
   }
   const options = [
     ...canResume ? [['resume', 'Resume from the last checkpoint, if the job saved one']] : [],
     ...dependents.jobs.length > 0 ? [['include_dependents', 'Also repeat the jobs that depend on it']] : [],
   ];
+  const risky = Boolean(warning) || restarts;
   return confirmAction({
     title: 'Redeliver this execution?',
     text: html`
-      ${warning && html`<p class="notice warn">${warning}</p>`}
-      ${job.paused && html`<p class="notice warn">${PAUSE_HINT}</p>`}
+      ${[warning, restarts && RESTART_HINT, job.paused && PAUSE_HINT].map(text => text && html`
+        <p class="notice warn">${text}</p>`)}
       It runs again with the same execution ID, using the job's current settings.
-      ${steps.length > 0 && ' Its finished steps aren\'t repeated.'}`,
-    inputs: options.map(([, label]) => ({ label, type: 'checkbox' })),
-    action: warning ? 'Redeliver anyway' : 'Redeliver',
-    risky: Boolean(warning),
-    run: (...checked) => {
+      ${steps.length > 0 && !restarts && ' Its finished steps aren\'t repeated.'}`,
+    inputs: [...correction ? [correction.input] : [], ...options.map(([, label]) => ({ label, type: 'checkbox' }))],
+    action: payload => correction?.isEdited(payload) ? correction.action : `Redeliver${risky ? ' anyway' : ''}`,
+    risky,
+    run: (...values) => {
+      const checked = values.slice(correction ? 1 : 0);
       const chosen = options.filter((_, i) => checked[i]).map(([name]) => [name, true]);
-      return redeliver(execution, Object.fromEntries(chosen)).then(onChange);
+      const send = () => redeliver(execution, Object.fromEntries(chosen));
+      return (correction?.isEdited(values[0]) ? correction.run(values[0], send) : send()).then(onChange);
     },
   });
 }

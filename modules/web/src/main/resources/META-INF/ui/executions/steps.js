@@ -21,12 +21,19 @@ export const unsuccessfulChildren = ({ total = 0, completed = 0, open = 0, timed
 /** @type {(use?: number) => string} */
 export const useSuffix = use => use ? ` (use ${use})` : '';
 
-/** @type {(execution: Api.ExecutionDetails, name: string, onChange: () => void) => Promise<void>} */
-export const confirmEvent = ({ job_id: id, scheduled_at: at }, name, onChange) => confirmAction({
+/** @type {(execution: Api.ExecutionDetails, awaited: string[], onChange: () => void) => Promise<void>} */
+export const confirmEvent = ({ job_id: id, scheduled_at: at }, awaited, onChange) => confirmAction({
   title: 'Send an event',
   text: 'The handler continues with this value. It can\'t be changed afterward.',
-  inputs: [{ label: 'Name', value: name, required: true }, { label: 'Value (JSON, optional)', multiline: true }],
+  inputs: [
+    { label: 'Name', value: awaited.length === 1 ? awaited[0] : '', required: true, hint: 'Waits for', choices: awaited },
+    { label: 'Value (JSON)', multiline: true, rows: 4, class: 'mono' },
+  ],
   action: 'Send event',
+  caution: (chosen, value) => [
+    !awaited.includes(chosen) && `The execution isn't waiting for "${chosen}", so it will keep waiting.`,
+    !value.trim() && 'Without a value, the handler receives null, also in every retry.',
+  ].filter(Boolean).join(' '),
   run: async (chosen, value) => {
     const json = value.trim() || 'null';
     try {

@@ -26,8 +26,8 @@ async function initialDraft(search) {
     }
     return draftOf(settings);
   }
-  const job = search.has('example') ? exampleJob() : { timestamp: defaultTime() };
-  return { ...draftOf(members(JSON.stringify(job))), target: 'webhook_url' };
+  const job = search.has('example') ? exampleJob(search.get('example')) : { timestamp: defaultTime() };
+  return { ...draftOf(members(JSON.stringify(job))), target: 'handler' in job ? 'handler' : 'webhook_url' };
 }
 
 /** @param {PageProps} props */

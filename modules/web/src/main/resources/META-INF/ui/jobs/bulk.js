@@ -3,7 +3,7 @@ import { html } from '../standalone.module.js';
 import { Affected } from '../components/affected.js';
 import { amount, report, send } from '../components/bulk-requests.js';
 import { confirmAction } from '../components/dialogs.js';
-import { count, plural } from '../lib/format.js';
+import { count, inLocalTime, plural } from '../lib/format.js';
 import { pathOf } from '../lib/namespace.js';
 
 const MAX_IDS_PER_REQUEST = 1_000;
@@ -22,6 +22,7 @@ export const JOB_ACTIONS = {
   },
   retry: { label: 'Retry now', verb: 'Retry', past: 'retried', permission: 'trigger' },
   move: { label: 'Move', past: 'moved', permission: 'write' },
+  reassign: { label: 'Reassign', past: 'reassigned', permission: 'write' },
   cancel: { label: 'Cancel', past: 'cancelled', permission: 'write', warning: 'Cancelled jobs stop permanently.' },
   delete: {
     label: 'Delete',
@@ -31,7 +32,7 @@ export const JOB_ACTIONS = {
   },
 };
 
-/** @import { Target } from '../components/bulk-requests.js' */
+/** @import { Target, Totals } from '../components/bulk-requests.js' */
 
 /**
  * Groups selected jobs by namespace.
@@ -53,6 +54,33 @@ export function targetsOf(jobs) {
   return targets;
 }
 
+/** @typedef {Pick<Api.BulkRequest, 'handler'|'queue'>} Destination */
+
+/** @type {(destination: Destination) => View} */
+const describeDestination = ({ handler, queue }) => html`
+  Each job moves to ${handler && html`the handler <b>${handler}</b>`}${handler && queue && ' in '}
+  ${queue && html`the queue <b>${queue}</b>`}. Running attempts continue, and failed jobs still need a redelivery.`;
+
+/** @type {(targets: Target[]) => Promise<{destination?: Destination, preview?: Totals}>} empty after "Back" */
+async function previewReassignment(targets) {
+  const input = { placeholder: 'Unchanged', autocapitalize: 'off' };
+  let result = {};
+  await confirmAction({
+    title: 'Move jobs to another handler or queue',
+    text: targets.some(({ filter }) => filter && !filter.status) && 'Completed and cancelled jobs are left out.',
+    inputs: [{ ...input, label: 'New handler' }, { ...input, label: 'New queue' }],
+    action: 'Preview',
+    run: async (handler, queue) => {
+      const destination = { handler: handler.trim() || undefined, queue: queue.trim() || undefined };
+      if (!destination.handler && !destination.queue) {
+        throw new Error('Enter a handler, a queue or both.');
+      }
+      result = { destination, preview: await send(targets, { action: 'reassign', ...destination }, true) };
+    },
+  });
+  return result;
+}
+
 /**
  * Asks for confirmation, then applies an action to jobs.
  * @param {string} action a key of JOB_ACTIONS
@@ -64,7 +92,11 @@ export async function changeJobs(action, targets, onChange) {
   /** @param {string} by */
   const body = by => action === 'move' ? { action, by: by.trim() } : { action };
   // Whether a job can be moved doesn't depend on the offset.
-  const preview = await send(targets, body('1h'), true);
+  const { destination, preview } =
+    action === 'reassign' ? await previewReassignment(targets) : { preview: await send(targets, body('1h'), true) };
+  if (!preview) {
+    return;
+  }
   if (preview.done === 0 && !preview.more) {
     report(preview, `No jobs can be ${past}.`);
     return;
@@ -72,7 +104,9 @@ export async function changeJobs(action, targets, onChange) {
   await confirmAction({
     title: `${verb} ${amount(preview, 'job')}?`,
     text: html`
+      ${destination && html`<p>${describeDestination(destination)}</p>`}
       <${Affected} pages=${preview.affected} />
+      ${preview.warnings.map(text => html`<p class="notice warn">Warning: ${inLocalTime(text)}.</p>`)}
       ${warning && preview.sleeping > 0 && html`
         <p class="notice warn">
           This includes ${plural(preview.sleeping, 'sleeping job')}, which would continue without your help.
@@ -93,9 +127,9 @@ export async function changeJobs(action, targets, onChange) {
       ? [{ label: 'Move by (such as 1h, or -30m for earlier)', value: '1h', required: true }]
       : [],
     action: `${verb} ${amount(preview, 'job')}`,
-    risky: Boolean(warning),
+    risky: Boolean(warning) || preview.warnings.length > 0,
     run: async by => {
-      const totals = await send(targets, body(by), false);
+      const totals = await send(targets, { ...body(by), ...destination }, false);
       report(totals, `${count(totals.done)} ${past}.`);
       onChange();
     },

@@ -144,7 +144,7 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
   });
   // Triggering a retrying or failed job would add a second execution. A retry or redelivery keeps its ID.
   const repair = job.type === 'one_time' && !active && failure && html`
-    <${ActionButton} class="first" run=${() => confirmRedelivery(failure, onChange)}>Redeliver<//>`;
+    <${ActionButton} class="first" run=${() => confirmRedelivery(failure, can, onChange)}>Redeliver<//>`;
   const run = job.retrying
     ? button('Retry now', () => report(retryNow(job.id, can), 'retry started'))
     : button('Run now', trigger);

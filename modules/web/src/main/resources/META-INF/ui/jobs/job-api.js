@@ -3,6 +3,7 @@ import { exchange, hasStatus, request } from '../lib/api.js';
 import { changedNames, mergePatch } from '../lib/json-merge.js';
 import { memberList, members, objectText } from '../lib/json-text.js';
 import { jobPath } from '../lib/links.js';
+import { pathOf } from '../lib/namespace.js';
 import { loadJobSchema } from './job-schema.js';
 
 /**
@@ -27,9 +28,9 @@ export class EditConflict extends Error {
   }
 }
 
-/** @type {(id: string) => Promise<StoredJob>} */
-export async function loadJob(id) {
-  const [{ json }, schema] = await Promise.all([exchange('GET', jobPath(id)), loadJobSchema()]);
+/** @type {(id: string, namespace?: string) => Promise<StoredJob>} */
+export async function loadJob(id, namespace) {
+  const [{ json }, schema] = await Promise.all([exchange('GET', pathOf({ namespace }, jobPath(id))), loadJobSchema()]);
   const job = JSON.parse(json);
   const settings = new Map(memberList(json).filter(([name]) => !schema.readOnly.includes(name)));
   // The response includes the effective DST rules. Sending a default back would make it an explicit setting.
@@ -77,19 +78,20 @@ export function createJob(json, formId) {
  * failed If-Match is only a conflict if the job's settings differ.
  * @param {StoredJob} original the job as the form loaded it
  * @param {Fields} edited all of its new settings
+ * @param {typeof request} [transport] by default, warnings are shown
  * @throws {EditConflict}
  */
-export async function updateJob(original, edited) {
+export async function updateJob(original, edited, transport = request) {
   let { revision } = original.job;
   for (let attempt = 1; ; attempt++) {
     try {
-      return await send(original, edited, { 'If-Match': `"${revision}"` });
+      return await send(original, edited, { 'If-Match': `"${revision}"` }, transport);
     } catch (error) {
       if (!hasStatus(error, 412) || attempt === MAX_SAVE_ATTEMPTS) {
         throw error;
       }
     }
-    const latest = await loadJob(original.job.id);
+    const latest = await loadJob(original.job.id, original.job.namespace);
     const fields = conflictingFields(original, latest, edited);
     if (fields.length > 0) {
       throw new EditConflict(latest, fields);
@@ -109,13 +111,19 @@ function conflictingFields(original, latest, edited) {
   return original.job.created_at === latest.job.created_at ? fields : [...fields, 'created_at'];
 }
 
-/** @type {(original: StoredJob, edited: Fields, headers: Record<string, string>) => Promise<Api.Job>} */
-function send({ job, settings }, edited, headers) {
+/**
+ * @param {StoredJob} original
+ * @param {Fields} edited
+ * @param {Record<string, string>} headers
+ * @param {typeof request} transport
+ */
+function send({ job, settings }, edited, headers, transport) {
+  const path = pathOf(job, jobPath(job.id));
   // A merge patch can't replace a payload that is an object: it drops null members and doesn't reorder the others.
   const payload = edited.get('payload');
   const replacesPayload = payload !== settings.get('payload') && payload?.startsWith('{');
   // A patch would keep the hidden timeout of a worker job.
   return replacesPayload || settings.has('handler') !== edited.has('handler')
-    ? request('PUT', jobPath(job.id), objectText(edited), headers)
-    : request('PATCH', jobPath(job.id), mergePatch(settings, edited), headers);
+    ? transport('PUT', path, objectText(edited), headers)
+    : transport('PATCH', path, mergePatch(settings, edited), headers);
 }

@@ -14,6 +14,12 @@ const FORMATS = [['curl', 'curl'], ['cli', 'CLI'], ['yaml', 'YAML'], ['json', 'J
 /** @type {(word: string) => string} */
 const shellWord = word => /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll('\'', '\'\\\'\'')}'`;
 
+/** @type {(command: string) => string} a CLI command for this server and the selected namespace */
+export function cliCommand(command) {
+  const namespace = currentNamespace() === DEFAULT ? '' : ` --namespace ${shellWord(currentNamespace())}`;
+  return `scheduled-db ${command} --server ${shellWord(serverUrl())}${namespace}`;
+}
+
 /**
  * @param {string} format one of FORMATS
  * @param {string} json the job
@@ -24,9 +30,7 @@ export function exportJob(format, json, { id, needsKey }) {
     return yamlText(json);
   }
   if (format === 'cli') {
-    const namespace = currentNamespace() === DEFAULT ? '' : ` --namespace ${shellWord(currentNamespace())}`;
-    const command = `scheduled-db ${id ? 'apply' : 'jobs create'} --server ${shellWord(serverUrl())}${namespace}`;
-    return `${command} -f - <<'EOF'\n${yamlText(json)}\nEOF`;
+    return `${cliCommand(id ? 'apply' : 'jobs create')} -f - <<'EOF'\n${yamlText(json)}\nEOF`;
   }
   const body = escapeInvisible(indent(json));
   return format === 'json' ? body : [

@@ -120,11 +120,12 @@ const selectedTargets = (jobs, action) =>
 
 /** @type {(filter: Filter, action: string) => Target[]} */
 function matchingTargets(filter, action) {
-  if (filter.parent && ['trigger', 'move'].includes(action)) {
+  if (filter.parent && ['trigger', 'move', 'reassign'].includes(action)) {
     return [];
   }
   const retrying = filter.retrying === 'true';
-  if (action === (retrying ? 'trigger' : 'retry') || (selectsFailures(filter) && action !== 'delete')) {
+  if (action === (retrying ? 'trigger' : 'retry')
+    || (selectsFailures(filter) && !['reassign', 'delete'].includes(action))) {
     return [];
   }
   const parameters = apiFilter(Object.fromEntries(BULK_FILTERS.map(name => [name, filter[name]])));

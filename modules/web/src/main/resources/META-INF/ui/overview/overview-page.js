@@ -15,6 +15,7 @@ import { attemptsLink, filterOf, namespacePath, query, queuePath } from '../lib/
 import { currentNamespace, isAll, linkOf } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
 import { missingWorkers, QueueHold, retryingCount, stateCount } from '../queues/queue-parts.js';
+import { UnhealthySchedules } from '../schedules/schedule-count.js';
 import { FirstSteps } from './first-steps.js';
 import { HealthNotice, loadHealth } from './health.js';
 
@@ -67,6 +68,7 @@ export function OverviewPage({ route, user, can }) {
         <a href="#/jobs?status=pending">${counts.pending.prefix}${count(counts.pending.value)} pending</a>
         <a href="#/jobs?status=paused">${counts.paused.prefix}${count(counts.paused.value)} paused</a>
       </div>
+      <${UnhealthySchedules} />
       <${UndeliveredWarning} jobs=${undelivered} />
       <${StuckQueues} queues=${queues} />
       <${LoadedCalendarWarnings} />

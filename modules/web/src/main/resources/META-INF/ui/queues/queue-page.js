@@ -72,7 +72,7 @@ const Obstacles = ({ queue: { name, obstacles = [] }, can, onChange }) => html`
       <span class="grow">
         ${asSentence(inLocalTime(text))}.
         ${code === 'no_worker' && html`
-          ${' '}Start a worker or, if the name is wrong, edit the handler of${' '}
+          ${' '}Start a worker or, if the name is wrong, reassign${' '}
           <a href="#/jobs${query({ queue: name, handler })}">these jobs</a>.`}
       </span>
       ${handler && html`<a href="#/executions${query({ queue: name, handler, status: 'queued' })}">Show them</a>`}

@@ -40,6 +40,12 @@ export const SECTIONS = [
     load: async () => (await import('../jobs/jobs-page.js')).JobsPage,
   },
   {
+    name: 'schedules',
+    label: 'Schedules',
+    icon: 'retry',
+    load: async () => (await import('../schedules/schedules-page.js')).SchedulesPage,
+  },
+  {
     name: 'timeline',
     label: 'Timeline',
     icon: 'clock',

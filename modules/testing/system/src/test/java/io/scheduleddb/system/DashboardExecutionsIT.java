@@ -56,7 +56,7 @@ class DashboardExecutionsIT {
   @Test
   void anEmptyNamespaceLeadsToAFirstJobAndItsChart() throws Exception {
     assertEquals(201, api.send("PUT", "/namespaces/fresh", "{}", Map.of()).status());
-    browser.open("fresh", "now").click("Start with an example").type("Delay", "0s");
+    browser.open("fresh", "now").click("Webhook example").type("Delay", "0s");
     browser.click("Create").sees("The job was created.");
     Await.LONG.untilValue(
         "the job completes",

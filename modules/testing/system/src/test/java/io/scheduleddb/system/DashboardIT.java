@@ -218,6 +218,7 @@ class DashboardIT {
     List<String> pages =
         List.of(
             "now",
+            "schedules",
             "timeline",
             "workers",
             "errors?of=attempts",

@@ -163,7 +163,7 @@ class DashboardOnCallIT {
     fail("fraud", "no <b>score</b>");
     post(
         parent + "/suspend",
-        "{'waits':[{'event':'approval','timeout':'3d'},{'name':'remind','delay':'1d'}]}");
+        "{'waits':[{'event':'approval','timeout':'3d'},{'event':'veto','timeout':'3d'},{'name':'remind','delay':'1d'}]}");
     Object at =
         Json.objects(node.api.get("/executions?job=refund&status=open").json(), "executions")
             .getFirst()
@@ -178,12 +178,107 @@ class DashboardOnCallIT {
     assertEquals(List.of(), browser.accessibilityViolations());
     browser
         .click("Send event")
-        .type("Value (JSON, optional)", "yes")
+        .sees("Waits for\napproval\nveto")
+        .type("Name", "aproval")
+        .confirm("Send event")
+        .sees("isn't waiting for \"aproval\"")
+        .sees("the handler receives null")
+        .confirm("Send event");
+    assertEquals(List.of(), browser.accessibilityViolations());
+    String steps = "/jobs/refund/executions/" + at + "/steps";
+    assertFalse(node.api.get(steps).body().contains("aproval"));
+    browser
+        .confirm("veto")
+        .confirm("Send event")
+        .confirm("This is intended")
+        .confirm("Send event")
+        .sees("The event was sent.");
+    browser
+        .open("executions/refund/" + at)
+        .click("Send event")
+        .type("Value (JSON)", "yes")
         .confirm("Send event")
         .sees("isn't valid JSON");
-    browser.type("Value (JSON, optional)", "1234567890123456789").confirm("Send event");
+    browser.type("Value (JSON)", "1234567890123456789").confirm("Send event");
 
     browser.sees("The event was sent.").sees("1234567890123456789").stopsSeeing("Send event");
+  }
+
+  @Test
+  void theOverviewLeadsToABrokenScheduleAndItsFailedRun() throws Exception {
+    create(
+        "backup-logs", "archive", "'rrule':'FREQ=WEEKLY;INTERVAL=2;BYDAY=FR;BYHOUR=9;BYMINUTE=0'");
+    create("backup-db", "backup", "'interval':'24h'");
+    post("/jobs/backup-db/trigger", "{}");
+    fail("backup", "the <b>disk</b> is full");
+
+    browser
+        .open("now")
+        .sees("unhealthy schedule")
+        .click("Schedules")
+        .type("Search schedules", "backup");
+    browser
+        .sees("Clear filters")
+        .sees("Failed")
+        .sees("the <b>disk</b> is full")
+        .sees("Every 2 weeks on Friday at 09:00");
+    assertTrue(browser.text().matches("(?s).*backup-db.*backup-logs.*"), browser::text);
+    assertEquals(List.of(), browser.accessibilityViolations());
+    browser.run("document.querySelector('.runs a[aria-label^=Failed]').click()");
+    browser.sees("Execution of backup-db");
+  }
+
+  @Test
+  void oneDialogCorrectsAPayloadAndRedelivers() throws Exception {
+    create("parcel", "parcel", NOW + ",'payload':{'zip':'none'}");
+    fail("parcel", "unknown zip code");
+    String corrected = "{\"id\":1234567890123456789,\"note\":null}";
+
+    browser.open("executions?handler=parcel&status=failed").click("parcel", "Redeliver");
+    browser.set("Payload", "{").confirm("Save and redeliver").sees("not valid JSON");
+    browser.set("Payload", corrected).confirm("Save and redeliver").sees("queued for redelivery");
+
+    assertFalse(browser.text().contains("Warning"), browser::text);
+    String leased = post("/queues/parcel/leases", "{'handlers':['parcel']}").body();
+    assertTrue(leased.contains(corrected) && leased.contains("\"attempt\":2"), leased);
+  }
+
+  @Test
+  void theCorrectedPayloadOfATriggerRunsAsANewExecution() throws Exception {
+    create("reindex", "reindex", "'manual':true");
+    Object at = post("/jobs/reindex/trigger", "{'payload':41}").json().get("scheduled_at");
+    fail("reindex", "unknown customer");
+
+    browser.open("executions/reindex/" + at).click("Redeliver");
+    assertEquals("41", browser.value("Payload"));
+    browser.set("Payload", "42").confirm("Run as a new execution").sees("was started");
+
+    String leased = post("/queues/reindex/leases", "{'handlers':['reindex']}").body();
+    assertTrue(leased.contains("\"data\":42"), leased);
+  }
+
+  @Test
+  void theJobsOfARenamedHandlerAreReassignedAfterAPreview() throws Exception {
+    create("resize-1", "resize", NOW);
+    String lease = lease("resize");
+    post(lease + "/step", "{'name':'download','result':1}");
+    post(lease + "/fail", "{'final':true}");
+    create("resize-2", "resize", NOW);
+
+    browser
+        .open("jobs?handler=resize")
+        .click("Reassign")
+        .type("New handler", "scale")
+        .type("New queue", "scale");
+    browser
+        .confirm("Preview")
+        .sees("repeats its stored steps")
+        .confirm("Reassign 2 jobs")
+        .sees("2 reassigned.");
+
+    post(lease("scale") + "/complete", "{}");
+    assertEquals("completed", status("resize-2"));
+    browser.open("jobs/resize-1").click("Redeliver").sees("all steps run again").confirm("Back");
   }
 
   @Test
@@ -227,7 +322,7 @@ class DashboardOnCallIT {
     browser
         .go("queues/send-mial")
         .sees("which no worker offers")
-        .sees("edit the handler")
+        .sees("reassign these jobs")
         .click("Pause")
         .sees("is paused.");
     browser

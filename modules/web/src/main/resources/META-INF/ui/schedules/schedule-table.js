@@ -1,0 +1,75 @@
+// A table of schedules with their health and recent runs.
+import { html } from '../standalone.module.js';
+import { briefError, muted, namespaceColumn, relativeTime, table } from '../components/data.js';
+import { titleOf } from '../components/job-summary.js';
+import { JobStatus, statusIcon } from '../components/status.js';
+import { resultOf } from '../executions/execution-table.js';
+import { describeSchedule } from '../jobs/schedule-text.js';
+import { dateTime, humanize, inLocalTime, readableLimits } from '../lib/format.js';
+import { jobLink } from '../lib/links.js';
+import { linkOf } from '../lib/namespace.js';
+import { useData } from '../lib/use-data.js';
+import { loadRuns, RecentRuns } from './recent-runs.js';
+import { REFRESH_SECONDS } from './schedule-count.js';
+
+const FAILURES = ['failed', 'timeout', 'missed', 'unknown'];
+
+/** @type {(job: Api.Job) => string} */
+const keyOf = job => `${job.namespace}/${job.id}`;
+
+/** @type {(runs: Api.Execution[]) => string|undefined} */
+function lastError(runs) {
+  const failure = runs.findLast(run => FAILURES.includes(run.outcome ?? ''));
+  const attempt = failure?.attempts.at(-1);
+  return attempt ? resultOf(attempt) : readableLimits(failure?.reason);
+}
+
+/** @type {(job: Api.Job, runs: Api.Execution[]) => View} */
+function health(job, runs) {
+  const { reason, since, detail } = job.health ?? {};
+  const status = html`<div><${JobStatus} job=${job} /></div>`;
+  if (!reason) {
+    return job.status === 'paused' || job.retrying
+      ? status
+      : html`<span class="state good">${statusIcon('completed')}Healthy</span>`;
+  }
+  const label = reason === 'paused' ? 'Paused by the server' : humanize(reason);
+  const cause = detail ? inLocalTime(detail[0].toUpperCase() + detail.slice(1)) : lastError(runs);
+  return html`
+    <span class="state bad">${statusIcon('failed')}${label}</span>
+    ${since && html` <span class="sub">since ${dateTime(since)}</span>`}
+    ${cause && html`<div class="sub">${briefError(cause)}</div>`}
+    ${job.status === 'paused' && reason !== 'paused' && status}`;
+}
+
+/** @type {(job: Api.Job) => View} */
+function nextRun({ status, next_due: due }) {
+  return due && status !== 'paused' ? html`${Date.parse(due) < Date.now() && 'due '}${relativeTime(due)}` : muted('–');
+}
+
+/** @param {{jobs: Api.Job[]}} props */
+export function ScheduleTable({ jobs }) {
+  const { data: runs } = useData(() => Promise.all(jobs.map(loadRuns)), jobs.map(keyOf), REFRESH_SECONDS);
+  /** @param {Api.Job} job */
+  const runsOf = job => runs?.[jobs.indexOf(job)];
+  return html`<div class="schedules">${table(jobs, [
+    {
+      label: 'Schedule',
+      class: 'lead',
+      cell: job => html`
+        <a class="main" href=${linkOf(job, jobLink(job.id))} title=${job.id}><bdi>${titleOf(job)}</bdi></a>
+        <div class="sub" title=${job.cron_expression ?? job.rrule}>
+          ${describeSchedule(job)}${job.time_zone && ` (${job.time_zone})`}
+        </div>`,
+    },
+    namespaceColumn(),
+    { label: 'Health', class: 'text', cell: job => health(job, runsOf(job) ?? []) },
+    {
+      label: 'Last success',
+      class: 'time',
+      cell: job => job.health?.last_success_at ? relativeTime(job.health.last_success_at) : muted('None recorded'),
+    },
+    { label: 'Next run', class: 'time', cell: nextRun },
+    { label: 'Recent runs', class: 'strip', cell: job => html`<${RecentRuns} job=${job} runs=${runsOf(job)} />` },
+  ], keyOf)}</div>`;
+}
