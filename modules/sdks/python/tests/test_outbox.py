@@ -178,7 +178,7 @@ def test_an_old_pending_row_is_reported_once_a_minute(app, note, engine, url, ca
 
 
 def test_the_relay_sends_what_a_session_has_committed(app, note, engine, url, scheduled_db_url):
-    hostile = "'); -- :value %s $1 \\u0000 \0 \N{SNOWMAN}"
+    hostile = "'); -- :value %s $1 \\u0000 \0 \udc80 \N{SNOWMAN}"
     past = {"timestamp": TestNode(scheduled_db_url).now}
     with Session(engine) as session, session.begin():
         task = note.using(session=session)
