@@ -1331,7 +1331,7 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
-  /failed-attempts:
+  /executions/failed-attempts:
     get:
       tags: [executions]
       operationId: listFailedAttempts
@@ -1371,7 +1371,7 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
-  /failed-attempts/groups:
+  /executions/failed-attempts/groups:
     get:
       tags: [executions]
       operationId: listFailedAttemptGroups
@@ -2047,7 +2047,7 @@ paths:
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
-  /workers:
+  /executions/workers:
     get:
       tags: [leases]
       operationId: listWorkers

@@ -36,7 +36,7 @@ class RepairCommandsTest extends CommandLineTest {
         {"error_group":"g","pattern":"refused","worker":"%s","count":%d,
          "first_at":"2026-01-01T00:00:00Z","last_at":"2026-01-01T00:00:00Z"}\
         """;
-    String path = "GET /failed-attempts/groups";
+    String path = "GET /executions/failed-attempts/groups";
     responses.put(
         path,
         "{\"next_cursor\":\"c\",\"groups\":"

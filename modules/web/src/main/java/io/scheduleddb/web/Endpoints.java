@@ -115,9 +115,11 @@ final class Endpoints {
             StatisticsEndpoints::handlers),
         Endpoint.get("/executions/errors", ErrorGroupEndpoints.QUERY, ErrorGroupEndpoints::list),
         Endpoint.get(
-            "/failed-attempts", FailedAttemptEndpoints.LIST_QUERY, FailedAttemptEndpoints::list),
+            "/executions/failed-attempts",
+            FailedAttemptEndpoints.LIST_QUERY,
+            FailedAttemptEndpoints::list),
         Endpoint.get(
-            "/failed-attempts/groups",
+            "/executions/failed-attempts/groups",
             FailedAttemptEndpoints.GROUPS_QUERY,
             FailedAttemptEndpoints::groups),
         Endpoint.post("/executions/retry", BacklogEndpoints.RETRY_QUERY, BacklogEndpoints::retry)
@@ -182,7 +184,10 @@ final class Endpoints {
         Endpoint.post(
             "/queues/{name}/empty", BacklogEndpoints.EMPTY_QUERY, BacklogEndpoints::empty),
         Endpoint.post("/queues/{name}/leases", Set.of(), leases::poll).needing(Permission.WORK),
-        Endpoint.get("/workers", consistency, exchange -> WorkerEndpoints.list(exchange, workers)),
+        Endpoint.get(
+            "/executions/workers",
+            consistency,
+            exchange -> WorkerEndpoints.list(exchange, workers)),
         Endpoint.get("/leases", LeaseEndpoints.QUERY, LeaseEndpoints::list),
         Endpoint.post("/leases/batch", Set.of(), LeaseReportEndpoints::batch)
             .needing(Permission.NONE),

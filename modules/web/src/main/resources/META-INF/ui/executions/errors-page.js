@@ -33,7 +33,7 @@ export function ErrorsPage({ route, can }) {
 /** @param {{filter: Filter}} props */
 function FailedAttempts({ filter }) {
   const causes = useCauses(filter);
-  const { source, pager } = usePages('/failed-attempts', 'attempts', { filter, size: 20, refreshSeconds: 10 });
+  const { source, pager } = usePages('/executions/failed-attempts', 'attempts', { filter, size: 20, refreshSeconds: 10 });
   const hasNone = causes.data?.items.length === 0 && !causes.data.next;
   return html`
     <${CausesByError} source=${causes} filter=${filter} />

@@ -46,7 +46,7 @@ export function totalsBy(causes, field) {
 export const useCauses = filter => useData(show => {
   const range = withTimeRange(filter);
   return scan(async (cursor, found) => {
-    const page = await get(`/failed-attempts/groups${query({ ...range, cursor })}`);
+    const page = await get(`/executions/failed-attempts/groups${query({ ...range, cursor })}`);
     return { items: [...found, ...page.groups], next: page.next_cursor };
   }, { size: MAX_GROUPS, show });
 }, [filter], REFRESH_SECONDS);

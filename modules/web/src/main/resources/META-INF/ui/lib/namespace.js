@@ -22,7 +22,7 @@ const prefixed = (namespace, path) => `/namespaces/${encodeURIComponent(namespac
 export const pathOf = ({ namespace = DEFAULT }, path) => isAll() ? prefixed(namespace, path) : path;
 
 /** All other paths are cluster-wide or already include a namespace. */
-const NAMESPACED = /^\/(jobs|executions|failed-attempts|workers|queues|calendars|secrets|keys|leases|simulate)\b/;
+const NAMESPACED = /^\/(jobs|executions|queues|calendars|secrets|keys|leases|simulate)\b/;
 
 /** @type {(path: string) => string} an API path in the selected namespace */
 export function inCurrentNamespace(path) {

@@ -43,7 +43,7 @@ function rowsOf(workers, causes, { queue, name = '' }) {
 export function WorkersPage({ route, can }) {
   const [{ range = '1h', ...filter }, onChange] = filterOf(route, ['range', 'queue', 'name']);
   /** @type {Source<Api.ConnectedWorkers>} */
-  const source = useData(() => get('/workers'), [], 5);
+  const source = useData(() => get('/executions/workers'), [], 5);
   const scope = { since: range, queue: filter.queue };
   const causes = useCauses(scope);
   const isCounted = Boolean(causes.data && !causes.data.next);

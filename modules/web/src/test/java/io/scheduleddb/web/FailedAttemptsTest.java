@@ -41,7 +41,7 @@ final class FailedAttemptsTest {
   }
 
   private String jobs(String query) {
-    return column(admin, "/failed-attempts?" + query, "attempts", "job_id");
+    return column(admin, "/executions/failed-attempts?" + query, "attempts", "job_id");
   }
 
   @Test
@@ -57,23 +57,28 @@ final class FailedAttemptsTest {
 
     assertEquals("lost,repaired", jobs("worker=pod-7&error=econnrefused"));
     assertEquals("", jobs("worker=pod-8&error=econnrefused"));
-    assertEquals("pod-7,pod-8", column(admin, "/failed-attempts/groups", "groups", "worker"));
+    assertEquals(
+        "pod-7,pod-8", column(admin, "/executions/failed-attempts/groups", "groups", "worker"));
     admin.expect(
         200,
         "GET",
-        "/failed-attempts/groups",
+        "/executions/failed-attempts/groups",
         "",
         "'pattern':'ECONNREFUSED port *','handler':'mail','worker':'pod-7','count':2");
     assertEquals(
         "repaired",
         jobs(
             "error_group="
-                + column(admin, "/failed-attempts/groups?error=disk", "groups", "error_group")));
+                + column(
+                    admin,
+                    "/executions/failed-attempts/groups?error=disk",
+                    "groups",
+                    "error_group")));
     Object cursor =
-        Json.object(admin.expect(200, "GET", "/failed-attempts?limit=1", "").body())
+        Json.object(admin.expect(200, "GET", "/executions/failed-attempts?limit=1", "").body())
             .get("next_cursor");
     assertEquals("repaired,repaired", jobs("cursor=" + cursor));
-    admin.expect(400, "GET", "/failed-attempts?cursor=x", "", "not a valid cursor");
+    admin.expect(400, "GET", "/executions/failed-attempts?cursor=x", "", "not a valid cursor");
   }
 
   @Test
@@ -92,11 +97,11 @@ final class FailedAttemptsTest {
     poll("/queues/shop", "busy");
     poll("/queues/shpo", "busy");
     poll("/queues/shpo", "idle");
-    assertEquals("[shop, shpo],[shpo]", column(admin, "/workers", "workers", "queues"));
-    admin.expect(200, "GET", "/workers", "", "'complete':true");
+    assertEquals("[shop, shpo],[shpo]", column(admin, "/executions/workers", "workers", "queues"));
+    admin.expect(200, "GET", "/executions/workers", "", "'complete':true");
     shop.pass(61);
-    assertEquals("busy", column(admin, "/workers", "workers", "worker"));
-    admin.expect(200, "GET", "/workers", "", "'leased':1");
+    assertEquals("busy", column(admin, "/executions/workers", "workers", "worker"));
+    admin.expect(200, "GET", "/executions/workers", "", "'leased':1");
   }
 
   @Test
@@ -108,17 +113,22 @@ final class FailedAttemptsTest {
     KeyedClient byLabel = admin.issue("'scopes':['read'],'labels':{'team':'x'}");
     Map.of(byQueue, "", byLabel, "", admin, "/namespaces/b")
         .forEach((client, prefix) -> {
-          client.expect(200, "GET", prefix + "/failed-attempts", "", "{'attempts':[]}");
+          client.expect(200, "GET", prefix + "/executions/failed-attempts", "", "{'attempts':[]}");
           client.expect(
-              200, "GET", prefix + "/failed-attempts/groups?queue=shop", "", "{'groups':[]}");
-          client.expect(200, "GET", prefix + "/workers", "", "{'workers':[],");
+              200,
+              "GET",
+              prefix + "/executions/failed-attempts/groups?queue=shop",
+              "",
+              "{'groups':[]}");
+          client.expect(200, "GET", prefix + "/executions/workers", "", "{'workers':[],");
         });
     poll("/namespaces/b/queues/shop", "theirs");
     poll("/queues/other", "own");
-    assertEquals("own", column(byQueue, "/workers", "workers", "worker"));
-    assertEquals("own,pod-7", column(admin, "/workers", "workers", "worker"));
-    assertEquals("theirs,own,pod-7", column(admin, "/namespaces/-/workers", "workers", "worker"));
-    admin.issue("'scopes':['trigger']").expect(403, "GET", "/failed-attempts", "");
+    assertEquals("own", column(byQueue, "/executions/workers", "workers", "worker"));
+    assertEquals("own,pod-7", column(admin, "/executions/workers", "workers", "worker"));
+    assertEquals(
+        "theirs,own,pod-7", column(admin, "/namespaces/-/executions/workers", "workers", "worker"));
+    admin.issue("'scopes':['trigger']").expect(403, "GET", "/executions/failed-attempts", "");
   }
 
   @Test

@@ -89,13 +89,14 @@ public final class FailureCommands {
   private static int groups(Invocation invocation) {
     return selectsAttempts(invocation)
         ? new FailedAttemptTables()
-            .printGroups(url(invocation, "failed-attempts", "groups"), invocation)
+            .printGroups(url(invocation, "executions", "failed-attempts", "groups"), invocation)
         : new ErrorGroupTable().print(url(invocation, "executions", "errors"), invocation);
   }
 
   private static int list(Invocation invocation) {
     if (selectsAttempts(invocation)) {
-      return FailedAttemptTables.printList(url(invocation, "failed-attempts"), invocation);
+      return FailedAttemptTables.printList(
+          url(invocation, "executions", "failed-attempts"), invocation);
     }
     return invocation.list(
         JobListing.executions(invocation.terminal(), true),

@@ -23,7 +23,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// `GET /workers`, which lists the workers of all queues, including queues that no job has named.
+/// `GET /executions/workers`, which lists the workers of all queues, including queues that no job
+/// has named.
 public final class WorkerEndpoints {
   private static final int MAX_QUEUES = 1_000;
   private static final int MAX_WORKERS = 1_000;

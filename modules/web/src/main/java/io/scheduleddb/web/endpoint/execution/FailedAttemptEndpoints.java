@@ -29,7 +29,8 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// `GET /failed-attempts` and its groups, which include the failures that a retry has repaired.
+/// `GET /executions/failed-attempts` and its groups, which include the failures that a retry has
+/// repaired.
 public final class FailedAttemptEndpoints {
   public static final Set<String> LIST_QUERY =
       ExecutionQuery.parameters("cursor", "limit", QueryParameters.CONSISTENCY);
