@@ -82,6 +82,11 @@ public record BulkForm(
     private @Nullable List<String> ids;
   }
 
+  /// Returns whether the action stores a changed copy of each job.
+  public boolean patchesJobs() {
+    return action == Action.MOVE || action == Action.REASSIGN;
+  }
+
   /// Parses a duration that may be negative.
   private static Duration by(JsonInput in) {
     String text = Scalars.text(in, 64);

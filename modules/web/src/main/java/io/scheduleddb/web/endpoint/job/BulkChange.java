@@ -56,6 +56,17 @@ record BulkChange(
     }
   }
 
+  /// Returns the length of a job that the action patches, or else 0.
+  long patchedLength(JobId id) {
+    try {
+      return form.patchesJobs()
+          ? request.unmaskedJobs().job(id, Consistency.LOCAL).spec().length()
+          : 0;
+    } catch (ProblemException e) {
+      return 0; // The change reports the problem.
+    }
+  }
+
   /// Predicts whether the action would succeed, by repeating the scheduler's status checks.
   /// `DryRunTest` verifies that both give the same result. The caller has already waited for this
   /// node to catch up. Returns the job.

@@ -39,6 +39,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,9 @@ public final class BulkEndpoints {
 
   /// How many jobs are changed at a time. Concurrent changes are batched into shared log entries.
   private static final int MAX_CONCURRENT_JOBS = 64;
+
+  /// A patch holds several copies of its job, so a longer job counts as several.
+  private static final int PATCHED_CHARS_PER_JOB = 8_192;
 
   /// The response lists at most this many refusals and, for a dry run, at most this many affected
   /// jobs.
@@ -122,7 +126,14 @@ public final class BulkEndpoints {
           };
       selection.ids.forEach(id -> attempt(id, check, refusals));
     } else {
-      applyConcurrently(selection.ids, id -> change.apply(id, selection.matched.get(id)), refusals);
+      if (form.patchesJobs()) {
+        request.memory().reserve(JobReplaceEndpoints.PATCH_MEMORY_BYTES);
+      }
+      applyConcurrently(
+          selection.ids,
+          change::patchedLength,
+          id -> change.apply(id, selection.matched.get(id)),
+          refusals);
       if (EnumSet.of(
               BulkForm.Action.PAUSE,
               BulkForm.Action.DELETE,
@@ -207,18 +218,29 @@ public final class BulkEndpoints {
   /// thread-safe.
   public static void applyConcurrently(
       List<JobId> ids, Consumer<JobId> change, Map<JobId, Problem> refusals) {
+    applyConcurrently(ids, _ -> 0, change, refusals);
+  }
+
+  private static void applyConcurrently(
+      List<JobId> ids,
+      ToLongFunction<JobId> patchedLength,
+      Consumer<JobId> change,
+      Map<JobId, Problem> refusals) {
     Semaphore permits = new Semaphore(MAX_CONCURRENT_JOBS);
 
     Consumer<JobId> apply = inheriting(Tracing.REQUEST, inheriting(AuditedRequest.CURRENT, change));
     SharedWorkMeter work = new SharedWorkMeter(WorkMeter.current());
     try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (JobId id : ids) {
-        permits.acquireUninterruptibly();
+        int weight =
+            Math.clamp(
+                1 + patchedLength.applyAsLong(id) / PATCHED_CHARS_PER_JOB, 1, MAX_CONCURRENT_JOBS);
+        permits.acquireUninterruptibly(weight);
         workers.execute(() -> {
           try {
             work.run(() -> attempt(id, apply, refusals));
           } finally {
-            permits.release();
+            permits.release(weight);
           }
         });
       }

@@ -38,6 +38,9 @@ public final class JobReplaceEndpoints {
   /// Every execution of a recurring job changes the job.
   private static final int MAX_TRIES = 10;
 
+  /// A patch holds the current job three times: as text, as a map and as a parsed form.
+  static final int PATCH_MEMORY_BYTES = 2 * RequestMemory.READING;
+
   /// The refusals that can depend on the job's current state.
   private static final Set<Problem.Kind> STATE_CHECKS =
       Set.of(Problem.Kind.PRECONDITION_FAILED, Problem.Kind.INVALID_REQUEST);
@@ -141,9 +144,7 @@ public final class JobReplaceEndpoints {
   public static ApiResponse patch(ApiRequest exchange) {
     JobId id = exchange.id();
     String patch = exchange.content().mergePatch();
-    // A patch needs extra memory, because it holds the current job three times: as text, as a map
-    // and as a parsed form.
-    exchange.memory().reserve(2 * RequestMemory.READING);
+    exchange.memory().reserve(PATCH_MEMORY_BYTES);
     Precondition expected = exchange.ifMatch();
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
