@@ -230,16 +230,16 @@ class DashboardOnCallIT {
 
   @Test
   void oneDialogCorrectsAPayloadAndRedelivers() throws Exception {
-    create("parcel", "parcel", NOW + ",'payload':{'zip':'none'}");
-    fail("parcel", "unknown zip code");
+    create("letter", "letter", NOW + ",'payload':{'zip':'none'}");
+    fail("letter", "unknown zip code");
     String corrected = "{\"id\":1234567890123456789,\"note\":null}";
 
-    browser.open("executions?handler=parcel&status=failed").click("parcel", "Redeliver");
+    browser.open("executions?handler=letter&status=failed").click("letter", "Redeliver");
     browser.set("Payload", "{").confirm("Save and redeliver").sees("not valid JSON");
     browser.set("Payload", corrected).confirm("Save and redeliver").sees("queued for redelivery");
 
     assertFalse(browser.text().contains("Warning"), browser::text);
-    String leased = post("/queues/parcel/leases", "{'handlers':['parcel']}").body();
+    String leased = post("/queues/letter/leases", "{'handlers':['letter']}").body();
     assertTrue(leased.contains(corrected) && leased.contains("\"attempt\":2"), leased);
   }
 
