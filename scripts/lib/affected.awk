@@ -8,7 +8,7 @@ BEGIN {
   reads["modules/server"] = "\\.java$"
   reads["typescript"] = "^modules/sdks/typescript/|^(docs|examples)/|^README|^package|^scripts/test-typescript"
   reads["python"] = "^modules/sdks/python/|^scripts/(test-python|lib/python)"
-  reads["installation"] = "^modules/(sdks|testing/installation)/|^(docs|site|scripts|k8s/helm|jlink/(packages|portable|dev))/|^package"
+  reads["installation"] = "^modules/(sdks|testing/installation)/|^(docs|examples/three-services|site|scripts|k8s/helm|jlink/(packages|portable|dev))/|^package"
   reads["faults"] = "^modules/(scheduler|testing/testkit)/src/|^scripts/mutate"
   # The suites outside Maven, and the modules that they run.
   needs["python", "scheduled-db-image"]

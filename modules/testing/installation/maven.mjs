@@ -17,17 +17,24 @@ import {
 } from './support.mjs';
 
 /** Returns a local repository that shares the user's downloads, except for those of Scheduled-DB. */
-function localRepository() {
+export function localRepository() {
   for (const [parent, omitted] of [
     ['', 'io'],
     ['io', 'scheduleddb'],
   ]) {
     const source = `${homedir()}/.m2/repository/${parent}`;
     for (const name of existsSync(source) ? readdirSync(source) : []) {
-      if (name !== omitted) symlinkSync(`${source}/${name}`, `${directory(`repository/${parent}`)}/${name}`);
+      const link = `${directory(`repository/${parent}`)}/${name}`;
+      if (name !== omitted && !existsSync(link)) symlinkSync(`${source}/${name}`, link);
     }
   }
   return directory('repository');
+}
+
+/** Returns the directory of the wrapper's Maven, or else of an installed one. */
+export async function mavenHome() {
+  const maven = ['sh', '-c', '. scripts/lib/project.sh && maven "$@"', 'scripts/maven'];
+  return /^Maven home: (.*)/m.exec(await run(ROOT, [...maven, '--version']))[1];
 }
 
 const firstXml = (page) => /^```xml\n(.*?)^```/ms.exec(read(`${ROOT}/docs/${page}.md`))[1];
@@ -39,9 +46,7 @@ export function mavenTests() {
     const pom = read(`${project}/pom.xml`).replace(/<!-- From docs\/([\w/-]+)\.md -->/g, (_, page) => firstXml(page));
     writeFileSync(`${project}/pom.xml`, pom.replace('/path/to/release', RELEASE));
     const running = await startNode(t, project, [JAVA, ...JAR_ARGUMENTS, 'dev', '--port=0']);
-    // The function prefers the wrapper, and falls back to an installed Maven.
-    const maven = ['sh', '-c', '. scripts/lib/project.sh && maven "$@"', 'scripts/maven'];
-    const home = /^Maven home: (.*)/m.exec(await run(ROOT, [...maven, '--version']))[1];
+    const home = await mavenHome();
     const options = [
       `-Dmaven.repo.local=${localRepository()}`,
       `-Drunning.url=${running.url}`,

@@ -8,7 +8,7 @@ const TOOLS = process.env.PYTHON_TOOLS;
 const PYTHON = `${TOOLS}/bin/python`;
 
 /** Installs the package in a new virtual environment, and returns the variables that activate it. */
-async function install(name, source, [python, ...flags]) {
+export async function install(name, source, [python, ...flags]) {
   const home = directory(`${name}-environment`);
   await run(home, [python, '-m', 'venv', '--without-pip', ...flags, '.']);
   await run(home, [PYTHON, '-m', 'pip', '--python', 'bin/python', 'install', '--no-index', '--no-cache-dir', source]);
