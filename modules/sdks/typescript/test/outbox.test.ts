@@ -150,16 +150,21 @@ describe('the outbox with node-postgres and the relay', { skip: missingPostgres 
 
   it('stores schedules, predecessors and debounced jobs', async () => {
     const first = outbox.enqueue(echo, 1, { delay: '1d' });
+    const throttled = { id: 'debounced', delay: '1h', max_delay: '1h' };
     await commit(
       first,
       outbox.enqueue(echo, 2, { id: 'second', after: [first], delay: '1h' }),
       outbox.replace(echo, 3, { id: 'nightly', cron_expression: '0 2 * * *' }),
-      outbox.replace(echo, 4, { id: 'debounced', delay: '1h', max_delay: '2h' }),
+      outbox.replace(echo, 4, throttled),
     );
     const { after, delay } = await db.jobs.get('second');
     assert.deepEqual([after, delay], [[first.id], 'PT1H']);
     assert.equal((await db.jobs.get('nightly')).type, 'recurring');
-    assert.equal((await db.jobs.get('debounced')).max_delay, 'PT2H');
+    const { timestamp } = await db.jobs.get('debounced');
+    await node.advance('1m');
+    await commit(outbox.replace(echo, 5, throttled));
+    const replaced = await db.jobs.get('debounced');
+    assert.deepEqual([replaced.timestamp, replaced.payload], [timestamp, 5]);
   });
 
   it('creates one job for a unique key, and refuses to act on an ID that may not exist', async () => {
