@@ -4,9 +4,11 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.interceptor.DelegatingTransactionAttribute;
@@ -24,9 +26,12 @@ import org.springframework.util.ClassUtils;
  * If it returns, the commit fails, so its caller can't take the work for done. A transaction that
  * the handler begins after the stop can commit, because that is how a handler cleans up.
  */
-final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
+final class TransactionGuard implements SmartInstantiationAwareBeanPostProcessor, PriorityOrdered {
   private final Supplier<Duration> stopTimeout;
   private final DirectSendWarnings directSends = new DirectSendWarnings();
+
+  /** The beans that a circular reference has already injected, so that they can't be replaced. */
+  private final Set<String> injectedEarly = ConcurrentHashMap.newKeySet();
 
   TransactionGuard(Supplier<Duration> stopTimeout) {
     this.stopTimeout = stopTimeout;
@@ -56,8 +61,14 @@ final class TransactionGuard implements BeanPostProcessor, PriorityOrdered {
   }
 
   @Override
+  public Object getEarlyBeanReference(Object bean, String name) {
+    injectedEarly.add(name);
+    return bean;
+  }
+
+  @Override
   public Object postProcessAfterInitialization(Object bean, String name) {
-    return bean instanceof AbstractPlatformTransactionManager manager
+    return !injectedEarly.remove(name) && bean instanceof AbstractPlatformTransactionManager manager
         ? JoinWatch.install(manager)
         : IsolationWatch.install(bean, name);
   }

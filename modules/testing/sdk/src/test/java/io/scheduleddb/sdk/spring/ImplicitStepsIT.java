@@ -31,6 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.config.RuntimeBeanReference;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -329,6 +330,22 @@ class ImplicitStepsIT {
 
     assertEquals(List.of("joined", "same database"), entries(main));
     assertEquals(List.of("chosen before", "own transaction"), entries(tenant));
+  }
+
+  @Test
+  void aManagerInACircularReferenceIsKept() {
+    var template = new TransactionTemplate();
+    context.registerBean("manager", JdbcTransactionManager.class, () -> new JdbcTransactionManager(),
+        bean -> bean.getPropertyValues().add("dataSource", new RuntimeBeanReference("source")));
+    context.registerBean("source", DataSource.class, () -> {
+      template.setTransactionManager(context.getBean("manager", PlatformTransactionManager.class));
+      return main;
+    });
+    TestPropertyValues.of("scheduled-db.url=" + NODE.url()).applyTo(context);
+    context.register(ScheduledDbAutoConfiguration.class);
+    context.refresh();
+
+    assertSame(context.getBean("manager"), template.getTransactionManager());
   }
 
   @Test
