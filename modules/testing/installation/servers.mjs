@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-const WAIT_MS = 120_000;
+const WAIT_MS = 300_000;
 const DEBIAN = '/usr/lib/postgresql';
 /** PostgreSQL refuses to run as root. */
 const DATABASE_USER = process.getuid() === 0 ? { uid: 65_534, gid: 65_534 } : undefined;
@@ -40,6 +40,7 @@ export async function until(description, probe) {
     try {
       const value = await probe();
       if (value) return value;
+      cause = undefined;
     } catch (error) {
       cause = error;
     }
