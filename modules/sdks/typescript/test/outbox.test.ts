@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { performance } from 'node:perf_hooks';
 import { after, before, describe, it } from 'node:test';
@@ -68,7 +68,7 @@ describe('the outbox with node-postgres and the relay', { skip: missingPostgres 
   let db: ScheduledDb;
   let postgres: Awaited<ReturnType<typeof startPostgres>>;
   let sql: pg.Client;
-  let relay: ChildProcess;
+  let relay: ChildProcessWithoutNullStreams;
   let relayClosed: Promise<unknown>;
 
   before(async () => {
@@ -80,8 +80,11 @@ describe('the outbox with node-postgres and the relay', { skip: missingPostgres 
     await sql.connect();
     await sql.query(execFileSync(PROGRAM, ['relay', 'schema'], { encoding: 'utf8' }));
     const env = { ...process.env, SCHEDULED_DB_URL: node.url, SCHEDULED_DB_OUTBOX_URL: postgres.url };
-    relay = spawn(PROGRAM, ['relay'], { env, stdio: ['ignore', 'ignore', 'inherit'] });
+    relay = spawn(PROGRAM, ['relay'], { env });
     relayClosed = once(relay, 'close');
+    relay.stderr.pipe(process.stderr);
+    // Its first message says that it has started.
+    await Promise.race([once(relay.stderr, 'data'), relayClosed]);
     await node.work([echo.handler((job) => job.data)]);
   });
 
