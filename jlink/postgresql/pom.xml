@@ -42,9 +42,10 @@
             <configuration>
               <includeGroupIds>org.postgresql</includeGroupIds>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-              <!-- Uses the classes for Java 11 instead of those for Java 8, and omits translations and OSGi. -->
+              <!-- Uses the classes for Java 11 instead of those for Java 8, and omits translations, OSGi and
+                   the packages' annotations, whose types are missing. -->
               <includes>org/**,META-INF/versions/11/org/**/*.class</includes>
-              <excludes>org/postgresql/util/LazyCleanerImpl*,**/translation/**,**/osgi/**</excludes>
+              <excludes>org/postgresql/util/LazyCleanerImpl*,**/translation/**,**/osgi/**,**/package-info.class</excludes>
               <fileMappers>
                 <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                   <pattern>^META-INF/versions/11/</pattern>

@@ -1,5 +1,6 @@
 package io.scheduleddb.junit;
 
+import java.net.InetAddress;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,7 +16,7 @@ class TestNodeHolderTest {
   void aMissingTestNodeNamesTheCommandThatStartsOne() throws IOException {
     var receiver = new CallReceiver(null);
     try (var reserved = new Socket()) {
-      reserved.bind(new InetSocketAddress("127.0.0.1", 0));
+      reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       String url = "http://127.0.0.1:" + reserved.getLocalPort();
       var client = ScheduledDbClient.builder(url).timeLimit(Duration.ofMillis(100)).build();
       var node = new TestNodeHolder.Running(null, url, null, client, receiver);
