@@ -83,7 +83,8 @@ final class RelayMonitor implements AutoCloseable {
   }
 
   private static String metrics(boolean isWorking, @Nullable OutboxStatus rows) {
-    String working = gauge("working", "1 if the latest pass succeeded", isWorking ? 1 : 0);
+    String working =
+        gauge("working", "1 if the latest attempt to send succeeded", isWorking ? 1 : 0);
     return rows == null
         ? working
         : working

@@ -59,7 +59,7 @@ public final class Outbox implements AutoCloseable {
     parts = new OutboxParts(client, table, transactions, confirmations, new Deliveries(), clock);
     thread =
         new OutboxThread(
-            () -> OutboxRelay.sendUnlocked(parts, OutboxRelay.Scope.BACKGROUND),
+            onProgress -> OutboxRelay.sendUnlocked(parts, OutboxRelay.Scope.BACKGROUND, onProgress),
             builder.pollInterval);
     flushTimeout = builder.flushTimeout;
   }

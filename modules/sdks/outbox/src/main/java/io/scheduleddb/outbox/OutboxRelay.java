@@ -81,6 +81,12 @@ final class OutboxRelay {
    * @throws RuntimeException if a temporary failure has left a row in the table
    */
   static boolean sendUnlocked(OutboxParts parts, Scope scope) throws SQLException {
+    return sendUnlocked(parts, scope, () -> {});
+  }
+
+  /** Also runs {@code onProgress} after each page, as long as rows are settled and none fails. */
+  static boolean sendUnlocked(OutboxParts parts, Scope scope, Runnable onProgress)
+      throws SQLException {
     boolean hasProgressed = false;
     OutboxRelay pass;
     do {
@@ -88,6 +94,9 @@ final class OutboxRelay {
       boolean hasMore = true;
       while (hasMore) {
         hasMore = pass.sendPage() && pass.mayContinue();
+        if (pass.settled > 0 && pass.failure == null) {
+          onProgress.run();
+        }
       }
       hasProgressed |= pass.settled > 0;
       // Settling a row can make the next row of its job sendable.

@@ -30,7 +30,7 @@ final class OutboxThread {
 
   @FunctionalInterface
   interface Flush {
-    void run() throws SQLException;
+    void run(Runnable onProgress) throws SQLException;
   }
 
   OutboxThread(Flush flush, Duration interval) {
@@ -90,18 +90,23 @@ final class OutboxThread {
   private void flushOnce() {
     try {
       long count = wakeCount.get();
-      flush.run();
+      // The backlog from an outage can take much longer than the outage.
+      flush.run(this::clearFailure);
       served(count);
-      if (failure != null) {
-        OutboxRelay.LOG.log(Level.INFO, "Sending the outbox works again");
-      }
-      failure = null;
+      clearFailure();
     } catch (SQLException | RuntimeException e) {
       if (failure == null && !isClosed) {
         OutboxRelay.LOG.log(Level.WARNING, "Sending the outbox failed and will be retried: " + e);
       }
       failure = e;
     }
+  }
+
+  private void clearFailure() {
+    if (failure != null) {
+      OutboxRelay.LOG.log(Level.INFO, "Sending the outbox works again");
+    }
+    failure = null;
   }
 
   void close() {

@@ -12,6 +12,7 @@ import io.scheduleddb.outbox.Outbox;
 import io.scheduleddb.outbox.OutboxStatus;
 import io.scheduleddb.outbox.RejectedOperation;
 import io.scheduleddb.sdk.TestDatabase;
+import io.scheduleddb.testkit.cluster.Await;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -29,6 +30,31 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
 /// Tests that the outbox neither loses operations nor affects the application's connections.
 class OutboxSafetyIT extends OutboxTestBase {
+  @Test
+  void aFailureEndsBeforeItsBacklogHasBeenSent() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    for (int i = 0; i <= 100; i++) {
+      outbox.create(connection, job(HOUR));
+    }
+    connection.commit();
+    jdbc.execute(
+        """
+        CREATE OR REPLACE FUNCTION stall() RETURNS trigger LANGUAGE plpgsql
+          AS 'BEGIN PERFORM pg_advisory_xact_lock(OLD.id); RETURN OLD; END';
+        CREATE TRIGGER stall BEFORE DELETE ON scheduled_db_outbox FOR EACH ROW EXECUTE FUNCTION stall();
+        ALTER TABLE scheduled_db_outbox RENAME TO away
+        """);
+    try (var _ = outbox.start();
+        var lock = connection.createStatement()) {
+      lock.execute("SELECT pg_advisory_xact_lock(101)");
+      Await.LONG.until("sending fails", () -> outbox.failure().isPresent());
+      jdbc.execute("ALTER TABLE away RENAME TO scheduled_db_outbox");
+      Await.LONG.until("sending works", () -> outbox.failure().isEmpty());
+      assertEquals(1, outbox.status().pending());
+      connection.rollback();
+    }
+  }
+
   @Test
   void leavesTheIsolationLevelOfPooledSessionsAlone() throws Exception {
     connect(TestDatabase.PGBOUNCER);

@@ -335,12 +335,19 @@ class ImplicitStepsIT {
   @Test
   void aManagerInACircularReferenceIsKept() {
     var template = new TransactionTemplate();
-    context.registerBean("manager", JdbcTransactionManager.class, () -> new JdbcTransactionManager(),
+    context.registerBean(
+        "manager",
+        JdbcTransactionManager.class,
+        () -> new JdbcTransactionManager(),
         bean -> bean.getPropertyValues().add("dataSource", new RuntimeBeanReference("source")));
-    context.registerBean("source", DataSource.class, () -> {
-      template.setTransactionManager(context.getBean("manager", PlatformTransactionManager.class));
-      return main;
-    });
+    context.registerBean(
+        "source",
+        DataSource.class,
+        () -> {
+          template.setTransactionManager(
+              context.getBean("manager", PlatformTransactionManager.class));
+          return main;
+        });
     TestPropertyValues.of("scheduled-db.url=" + NODE.url()).applyTo(context);
     context.register(ScheduledDbAutoConfiguration.class);
     context.refresh();
