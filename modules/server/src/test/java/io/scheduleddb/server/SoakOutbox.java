@@ -35,6 +35,7 @@ final class SoakOutbox implements AutoCloseable {
           AS $$ SELECT statement_timestamp() + (pg_catalog.clock_timestamp() - now()) $$;
         """);
     sql.run(relay("schema"));
+    sql.run("ALTER FUNCTION scheduled_db_write SET search_path = public, pg_catalog;");
   }
 
   /// Writes rows with SQL, and has the relay send them.

@@ -116,7 +116,9 @@ record DatabaseUrl(String address, Map<String, String> properties) {
             "unknown parameter \"%s\"; expected sslmode, sslrootcert, %s, or another one of the PostgreSQL JDBC driver"
                 .formatted(name, String.join(", ", new TreeSet<>(RENAMED.keySet()))));
       }
-      put(properties, name, decode(parts[1]));
+      String value = decode(parts[1]);
+      boolean isOneName = parts[0].equals("schema");
+      put(properties, name, isOneName ? '"' + value.replace("\"", "\"\"") + '"' : value);
     }
   }
 

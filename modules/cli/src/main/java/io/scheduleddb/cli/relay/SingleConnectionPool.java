@@ -1,8 +1,10 @@
 package io.scheduleddb.cli.relay;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Properties;
 import java.util.concurrent.Semaphore;
 import javax.sql.ConnectionEvent;
@@ -20,9 +22,20 @@ final class SingleConnectionPool extends PGSimpleDataSource implements Connectio
   private static final String KEEPALIVES =
       "SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 10; SET tcp_keepalives_count = 3";
 
+  /// Finds the table if row-level security applies to it, and no policy grants this role all rows.
+  private static final String HIDDEN_TABLE =
+      """
+      SELECT FROM to_regclass('scheduled_db_outbox') t WHERE row_security_active(t::oid) AND NOT EXISTS (
+        SELECT FROM pg_policy, unnest(polroles) r
+        WHERE polrelid = t AND polcmd = '*' AND pg_get_expr(polqual, t) = 'true' AND (r = 0 OR pg_has_role(r, 'USAGE')))
+      """;
+
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
+
   private final DatabaseUrl url;
   private final Semaphore permit = new Semaphore(1, true);
   private @Nullable Connection physical;
+  private long nextCheckNanos = System.nanoTime();
 
   SingleConnectionPool(DatabaseUrl url) {
     this.url = url;
@@ -35,6 +48,7 @@ final class SingleConnectionPool extends PGSimpleDataSource implements Connectio
       if (physical == null || physical.isClosed()) {
         physical = connect();
       }
+      requireVisibleRows(physical);
       PGPooledConnection pooled = new PGPooledConnection(physical, true);
       pooled.addConnectionEventListener(this);
       return pooled.getConnection();
@@ -42,6 +56,23 @@ final class SingleConnectionPool extends PGSimpleDataSource implements Connectio
       permit.release();
       throw e;
     }
+  }
+
+  /// Row-level security would make the table look empty, and the relay healthy.
+  private void requireVisibleRows(Connection connection) throws SQLException {
+    if (System.nanoTime() - nextCheckNanos < 0) {
+      return;
+    }
+    try (Statement statement = connection.createStatement();
+        ResultSet hidden = statement.executeQuery(HIDDEN_TABLE)) {
+      if (hidden.next()) {
+        throw new SQLException(
+            "row-level security can hide rows of scheduled_db_outbox from the relay; run"
+                + " CREATE POLICY relay ON scheduled_db_outbox TO its_role USING (true)",
+            "42501");
+      }
+    }
+    nextCheckNanos = System.nanoTime() + CHECK_INTERVAL.toNanos();
   }
 
   private Connection connect() throws SQLException {
@@ -60,10 +91,25 @@ final class SingleConnectionPool extends PGSimpleDataSource implements Connectio
         throw e;
       }
       return connection;
+    } catch (SQLException e) {
+      if (isAboutTheKey(e)) {
+        throw new SQLException(
+            "sslkey must be unencrypted PKCS #8 (convert it with openssl pkey), and an EC key needs"
+                + " the parameter pemKeyAlgorithm=EC: "
+                + e.getMessage(),
+            "28000",
+            e);
+      }
+      throw e;
     } catch (NoClassDefFoundError e) {
       throw new SQLException(
           "Kerberos and SSPI are unsupported; use a password or a certificate", "28000", e);
     }
+  }
+
+  /// The driver gives an unreadable key the SQLSTATE of an outage.
+  private static boolean isAboutTheKey(SQLException e) {
+    return e.getStackTrace()[0].getMethodName().equals("getPrivateKey");
   }
 
   @Override

@@ -128,3 +128,16 @@ CREATE OR REPLACE FUNCTION scheduled_db_replace(
   job anyelement, run_at timestamptz DEFAULT NULL, traceparent text DEFAULT NULL
 ) RETURNS text LANGUAGE sql SET search_path FROM CURRENT
 AS $$ SELECT scheduled_db_write('replace', job::text, run_at, traceparent, false) $$;
+
+-- Binds the functions to this schema by name, because "$user" in a search path depends on the caller.
+DO $$
+DECLARE
+  signature regprocedure;
+BEGIN
+  FOR signature IN
+    SELECT oid FROM pg_proc WHERE pronamespace = quote_ident(current_schema())::regnamespace
+      AND proname ~ '^scheduled_db_(write|enqueue|replace|cancel)$'
+  LOOP
+    EXECUTE format('ALTER FUNCTION %s SET search_path = %I', signature, current_schema());
+  END LOOP;
+END $$;

@@ -34,7 +34,7 @@ class DatabaseUrlTest {
           jdbc:postgresql://h/d?password=a+b                | password       | a b
           postgresql://my_db:1,[::1]:2/d                    | PGPORT         | 1,2
           postgresql://h/d?channel_binding=require          | channelBinding | require
-          postgresql://h/d?schema=shop                      | currentSchema  | shop
+          postgresql://h/d?schema=shop                      | currentSchema  | "shop"
           postgresql://h/d?options=-c%20search_path=shop    | options        | -c search_path=shop
           postgresql://h/d?sslrootcert=system               | sslmode        | verify-full
           postgresql://h/d?sslrootcert=/ca&sslmode=require  | sslmode        | verify-ca

@@ -157,11 +157,15 @@ final class OutboxJobs {
 
   /** Returns the delay that {@link #fixed} has converted, which leaves the field as a JSON null. */
   private static @Nullable Duration convertedDelay(JsonObject job, Instant written) {
+    Instant due = job.asMap().containsKey("delay") ? due(job) : null;
+    return due == null ? null : Duration.between(written, due);
+  }
+
+  /** Returns a job's timestamp as the server stores it, or null unless it is in RFC 3339. */
+  static @Nullable Instant due(JsonObject job) {
     try {
-      return job.asMap().containsKey("delay") && job.value("timestamp") instanceof String due
-          ? Duration.between(written, roundedUp(Instant.parse(due)))
-          : null;
-    } catch (DateTimeParseException notConverted) {
+      return job.value("timestamp") instanceof String text ? roundedUp(Instant.parse(text)) : null;
+    } catch (DateTimeParseException otherFormat) {
       return null;
     }
   }

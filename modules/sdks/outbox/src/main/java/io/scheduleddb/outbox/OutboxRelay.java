@@ -70,7 +70,7 @@ final class OutboxRelay {
     this.scope = scope;
     confirmations = parts.confirmations();
     deliveries = parts.deliveries();
-    sender = new RowSender(parts.client().jobs().async(), deliveries);
+    sender = new RowSender(parts.client(), deliveries);
     table = parts.table();
     transactions = parts.transactions();
   }

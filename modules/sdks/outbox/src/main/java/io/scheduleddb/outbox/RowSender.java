@@ -1,13 +1,16 @@
 package io.scheduleddb.outbox;
 
 import io.scheduleddb.client.ApiException;
+import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.AsyncJobs;
 import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.RequestOption;
+import io.scheduleddb.client.ScheduledDbClient;
 import java.lang.System.Logger.Level;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,14 +33,16 @@ final class RowSender {
   private static final Set<JobStatus> FINISHED =
       Set.of(JobStatus.COMPLETED, JobStatus.FAILED, JobStatus.TIMEOUT, JobStatus.CANCELLED);
 
+  private final ScheduledDbClient client;
   private final AsyncJobs jobs;
   private final Deliveries deliveries;
   private final Set<Runnable> cancellations = ConcurrentHashMap.newKeySet();
   private volatile boolean isAborted;
 
-  RowSender(AsyncJobs jobs, Deliveries deliveries) {
+  RowSender(ScheduledDbClient client, Deliveries deliveries) {
     this.deliveries = deliveries;
-    this.jobs = jobs;
+    this.client = client;
+    jobs = client.jobs().async();
   }
 
   /** Starts the row's requests. The future succeeds if the row can be deleted. */
@@ -75,20 +80,33 @@ final class RowSender {
   }
 
   private CompletableFuture<?> cancel(String id) {
-    return tolerating(
-        tracked(jobs.cancel(id))
-            .whenComplete((cancelled, thrown) -> {
-              if (cause(thrown) instanceof ApiException problem
-                  && Refusal.of(problem) == Refusal.NO_SUCH_JOB
-                  && OutboxJobs.isProvisional(id)) {
-                OutboxRelay.LOG.log(
-                    Level.WARNING,
-                    "Cancelling the job \"%s\" had no effect: it was deleted, or never existed because another job held its unique key. To get that job's ID, use enqueue, and call id() after the commit"
-                        .formatted(id));
-              }
-            }),
-        Refusal.NO_SUCH_JOB,
-        Refusal.FINISHED);
+    return ifRefused(
+        tolerating(tracked(jobs.cancel(id)), Refusal.FINISHED),
+        problem ->
+            Refusal.of(problem) == Refusal.NO_SUCH_JOB
+                ? warnIfJobMayRun(id)
+                : CompletableFuture.failedFuture(problem));
+  }
+
+  /** Warns if a job that a cancellation hasn't found may have another ID, or be hidden. */
+  private CompletableFuture<?> warnIfJobMayRun(String id) {
+    if (OutboxJobs.isProvisional(id)) {
+      OutboxRelay.LOG.log(
+          Level.WARNING,
+          "Cancelling the job \"%s\" had no effect: it was deleted, or never existed because another job held its unique key. To get that job's ID, use enqueue, and call id() after the commit"
+              .formatted(id));
+      return done();
+    }
+    return tracked(client.sendAsync(ApiRequest.get("/session")))
+        .thenAccept(session -> {
+          if (Boolean.TRUE.equals(session.json().value("bound"))) {
+            OutboxRelay.LOG.log(
+                Level.WARNING,
+                "Cancelling the job \"%s\" had no effect: it doesn't exist, or the API key's restrictions hide it"
+                    .formatted(id));
+          }
+        })
+        .exceptionally(onlyForTheWarning -> null);
   }
 
   /** Stops all requests, so that none is retried after its row has been unlocked. */
@@ -121,7 +139,8 @@ final class RowSender {
         row.operation() == Operation.CREATE_IF_ABSENT
             ? tolerating(created, Refusal.ID_TAKEN)
             : ifRefused(
-                created.thenAccept(stored -> warnIfFinished(row, stored)), problem -> repeat(row, problem)),
+                created.thenAccept(stored -> warnIfFinished(row, stored)),
+                problem -> repeat(row, problem)),
         Refusal.PURGED,
         Refusal.APPLIED_AND_DELETED);
   }
@@ -164,17 +183,42 @@ final class RowSender {
             tolerating(
                 tracked(jobs.replace(row.jobId(), job, secondKey, trace(row.body()))),
                 Refusal.APPLIED_AND_DELETED);
+    Supplier<CompletableFuture<Void>> startOver =
+        () -> tracked(jobs.delete(row.jobId())).thenCompose(deleted -> recreate.get());
     return ifRefused(
         tracked(jobs.replace(row.jobId(), job, key(row), trace(row.body())))
-            .thenCompose(stored ->
-                stored.status() == JobStatus.CANCELLED
-                    ? tracked(jobs.delete(row.jobId())).thenCompose(deleted -> recreate.get())
-                    : done()),
+            .thenCompose(
+                stored -> stored.status() == JobStatus.CANCELLED ? startOver.get() : done()),
         // An earlier attempt may have ended between the deletion and the second request.
         problem ->
             Refusal.of(problem) == Refusal.APPLIED_AND_DELETED
                 ? recreate.get()
-                : CompletableFuture.failedFuture(problem));
+                : returnsToCancelledTime(row, problem)
+                    .thenCompose(returns ->
+                        returns ? startOver.get() : CompletableFuture.failedFuture(problem)));
+  }
+
+  /**
+   * Returns whether a refused row gives a cancelled job a time for which it was cancelled without
+   * running. The job may have lost that time only to a placeholder.
+   */
+  private CompletableFuture<Boolean> returnsToCancelledTime(OutboxRow row, ApiException refusal) {
+    Instant due = OutboxJobs.due(row.job());
+    if (refusal.status() != 409 || due == null) {
+      return CompletableFuture.completedFuture(false);
+    }
+    ApiRequest execution = ApiRequest.get("/jobs", row.jobId(), "executions", due.toString());
+    return tracked(client.sendAsync(execution))
+        .thenCombine(
+            tracked(jobs.get(row.jobId())),
+            (found, stored) ->
+                stored.status() == JobStatus.CANCELLED
+                    && "cancelled".equals(found.json().value("outcome"))
+                    && found.json().objects("attempts").isEmpty())
+        .exceptionallyCompose(thrown ->
+            cause(thrown) instanceof ApiException problem && problem.status() <= 404
+                ? CompletableFuture.completedFuture(false)
+                : CompletableFuture.failedFuture(thrown));
   }
 
   /** A row that is resent after a crash finds its own job, which must not be run again. */

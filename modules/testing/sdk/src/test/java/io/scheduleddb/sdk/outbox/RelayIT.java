@@ -40,7 +40,8 @@ class RelayIT extends RelayTestBase {
       throws Exception {
     connect(kind);
     jdbc.execute("BEGIN; SELECT scheduled_db_enqueue('" + job("/never", "") + "'); ROLLBACK");
-    String generated = call("enqueue(?::jsonb)", job("/plain", "'id':null,'timestamp':null,'delay':null"));
+    String generated =
+        call("enqueue(?::jsonb)", job("/plain", "'id':null,'timestamp':null,'delay':null"));
     call("cancel(?)", call("enqueue(?::json)", job("/never", "")));
     call("cancel('missing')");
     call("enqueue(?)", job("/never", "'id':'moved'"));
@@ -169,7 +170,8 @@ class RelayIT extends RelayTestBase {
   void aKilledRelayAndAJavaOutboxShareATableBehindPgBouncer() throws Exception {
     connect(TestDatabase.PGBOUNCER);
     String backlog =
-        "SELECT scheduled_db_cancel(scheduled_db_enqueue('%s', now() + '1 day')) FROM generate_series(1, 150)".formatted(job("/a", ""));
+        "SELECT scheduled_db_cancel(scheduled_db_enqueue('%s', now() + '1 day')) FROM generate_series(1, 150)"
+            .formatted(job("/a", ""));
     Process killed = start();
     jdbc.execute(backlog);
     Await.LONG.until("the relay is sending", () -> !jobs().isEmpty());
@@ -195,7 +197,8 @@ class RelayIT extends RelayTestBase {
   @Test
   void keepsOneConnectionAndReplacesItWhenItBreaks() throws Exception {
     connect(TestDatabase.POSTGRESQL);
-    String sessions = " FROM pg_stat_activity WHERE datname = 'postgres' AND application_name = 'scheduled-db relay'";
+    String sessions =
+        " FROM pg_stat_activity WHERE datname = 'postgres' AND application_name = 'scheduled-db relay'";
     start();
     sendDuplicates();
     int session = jdbc.queryForObject("SELECT pid" + sessions, Integer.class);
@@ -235,6 +238,25 @@ class RelayIT extends RelayTestBase {
     try (var in = URI.create("http://" + address + "/metrics").toURL().openStream()) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }
+  }
+
+  @Test
+  void anotherRoleUsesTheOwnersSchemaAndIsToldAboutHiddenRows() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    jdbc.execute(
+        """
+        CREATE ROLE "Shop"; CREATE ROLE other LOGIN; CREATE SCHEMA AUTHORIZATION "Shop"; SET ROLE "Shop"; %s
+        GRANT USAGE ON SCHEMA "Shop" TO other; GRANT ALL ON scheduled_db_outbox TO other;
+        SET ROLE other; SELECT "Shop".scheduled_db_enqueue('{}'); RESET ROLE;
+        ALTER TABLE "Shop".scheduled_db_outbox ENABLE ROW LEVEL SECURITY
+        """
+            .formatted(relay(0, "schema")));
+    environment.merge("SCHEDULED_DB_OUTBOX_URL", "&user=other&schema=Shop", String::concat);
+    assertTrue(relay(1, "--once").contains("row-level security"));
+    jdbc.execute("CREATE POLICY relay ON \"Shop\".scheduled_db_outbox TO other USING (true)");
+    relay(0, "--once");
+    assertEquals(1, jobs().size());
+    jdbc.execute("DROP SCHEMA \"Shop\" CASCADE");
   }
 
   @Test

@@ -90,6 +90,26 @@ class ReusedIdsIT extends OutboxTestBase {
   }
 
   @Test
+  void aJobThatIsSwitchedOffAndOnRunsOnceHoweverItsRowsAreGrouped() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    // Each bit says whether the rows are sent after one of the operations.
+    for (int flushes = 16; flushes < 32; flushes++) {
+      for (int i = 0; i < 5; i++) {
+        if (i % 2 == 0) {
+          outbox.replace(connection, job(HOUR).id("j" + flushes));
+        } else {
+          outbox.cancel(connection, "j" + flushes);
+        }
+        if (((flushes >> i) & 1) == 1) {
+          commitAndFlush();
+        }
+      }
+    }
+    assertEquals(EMPTY, outbox.status());
+    assertEquals(16, NODE.advance(DAY).size());
+  }
+
+  @Test
   void replaceRevivesACancelledJobWithTheSameSchedule() throws Exception {
     connect(TestDatabase.POSTGRESQL);
     for (NewJob job :
