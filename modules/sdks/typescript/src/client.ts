@@ -66,7 +66,10 @@ export class ScheduledDb {
     return handle;
   }
 
-  /** Returns the handle of a job from the outbox. Its methods wait up to 30 seconds for the relay to send the job. */
+  /**
+   * Returns the handle of a job from `outbox.enqueue`. Its methods wait up to 30 seconds for the relay to send the job.
+   * They throw a `TypeError` for a job with a unique key, and for a statement from `outbox.replace`.
+   */
   job<Payload, Result, ParsedPayload, ParsedResult>(
     task: Task<Payload, Result, ParsedPayload, ParsedResult>,
     statement: { readonly id: string },

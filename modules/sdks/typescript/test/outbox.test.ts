@@ -52,7 +52,7 @@ describe('a statement for the outbox', () => {
     for (const call of [
       () => db.job(echo, outbox.enqueue(echo, 1).id).result(),
       () => db.job(echo, { id: 'of-another-process' }).sendEvent('go'),
-      () => db.job(echo, outbox.replace(echo, 1, { id: 'own' })).cancel(),
+      () => db.job(echo, outbox.replace(echo, 1, { id: 'own' }).id).cancel(),
     ]) {
       const earlier = requests;
       await assert.rejects(call, { name: 'NotFoundError', message: /after 30 seconds.*scheduled-db relay status/ });
@@ -149,6 +149,19 @@ describe('the outbox with node-postgres and the relay', { skip: missingPostgres 
     assert.equal((await db.jobs.get(id)).payload, 'second');
     await commit(outbox.cancel(id));
     assert.equal((await db.jobs.get(id)).status, 'cancelled');
+  });
+
+  it('refuses the handle of a replacement, which would act on the earlier job', async () => {
+    const id = 'taken';
+    await commit(outbox.enqueue(echo, 'old', { id, delay: '1d' }));
+    const statement = outbox.replace(echo, 'new', { id });
+
+    for (const handle of [db.job(echo, statement), db.job(echo, structuredClone(statement))]) {
+      for (const call of [handle.cancel, handle.result, () => handle.sendEvent('go')]) {
+        await assert.rejects(call(), /TypeError: .*"taken" is from outbox.replace/);
+      }
+    }
+    assert.equal(await db.job(echo, id).cancel(), true);
   });
 
   it('stores schedules, predecessors and debounced jobs', async () => {

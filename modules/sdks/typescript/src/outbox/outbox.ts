@@ -5,7 +5,14 @@ import type { JobRequest } from '../api/schemas.js';
 import { encodeJob } from '../resources/job-creator.js';
 import { nextJobId } from '../resources/job-ids.js';
 import { currentSpan } from '../runtime/trace-context.js';
-import { duplicateError, isProvisional, provisionalId, rememberRow, rowOf } from '../tasks/outbox-rows.js';
+import {
+  duplicateError,
+  isProvisional,
+  provisionalId,
+  REPLACE_FUNCTION,
+  rememberRow,
+  rowOf,
+} from '../tasks/outbox-rows.js';
 import { checkTask, type Task, type UntypedTask } from '../tasks/task.js';
 import type { Fixed, OneTimeOptions, TaskArguments, TaskJobOptions } from '../tasks/task-options.js';
 import { delaySeconds } from './delay.js';
@@ -58,7 +65,7 @@ export const outbox = {
     const id = checkedId(request.id);
     const values = valuesOf(request, request.max_delay != null || request.overlap_policy === 'queue');
     rememberRow(id, { mayBeDuplicate: false });
-    return { text: `SELECT scheduled_db_replace(${ARGUMENTS}) AS id`, values, id };
+    return { text: `SELECT ${REPLACE_FUNCTION}(${ARGUMENTS}) AS id`, values, id };
   },
 
   /**

@@ -5,8 +5,12 @@ import { nextJobId } from '../resources/job-ids.js';
 const MAX_REMEMBERED_ROWS = 10_000;
 const PROVISIONAL_ID = /^[\da-f]{8}-[\da-f]{4}-8[-\da-f]{21}$/;
 
+export const REPLACE_FUNCTION = 'scheduled_db_replace';
+
 export interface OutboxRow {
   readonly mayBeDuplicate: boolean;
+  /** Is set only for the statement itself. An ID refers to whichever job the cluster has. */
+  readonly isReplacement?: boolean;
 }
 
 /** The latest statements of this process, by job ID and oldest first. */
@@ -25,6 +29,9 @@ export function rememberRow(id: string, row: OutboxRow): void {
 
 /** Returns the row of a statement, or of an ID for which this process has recently built one. */
 export function rowOf(job: string | { readonly id: string }): OutboxRow | undefined {
+  if (typeof job === 'object' && 'text' in job && String(job.text).includes(REPLACE_FUNCTION)) {
+    return { mayBeDuplicate: false, isReplacement: true };
+  }
   return typeof job === 'object'
     ? (recentRows.get(job.id) ?? { mayBeDuplicate: isProvisional(job.id) })
     : recentRows.get(job);

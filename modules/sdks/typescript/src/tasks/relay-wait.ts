@@ -22,6 +22,11 @@ export async function onceRelayed<T>(
   if (row?.mayBeDuplicate) {
     throw duplicateError(handle.id);
   }
+  if (row?.isReplacement) {
+    throw new TypeError(
+      `The statement for the job "${handle.id}" is from outbox.replace, so its handle can't distinguish the new job from an earlier one with that ID. Use outbox.enqueue with a new ID to follow a job, or outbox.cancel to cancel this one`,
+    );
+  }
   const waitMs = Math.min(RELAY_WAIT_MS, options?.timeoutMs ?? Infinity);
   let deadline: number | undefined;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(MAX_PAUSE_MS, pauseMs * 1.5)) {
