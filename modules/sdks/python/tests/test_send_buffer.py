@@ -1,3 +1,4 @@
+import signal
 import subprocess
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -229,3 +230,41 @@ def test_a_process_sends_or_reports_only_its_own_jobs_at_exit(proxy, app):
     assert notes(app) == ["parent"]
     assert "sending its job child (note) failed" in log
     assert "sending its job parent" not in log
+
+
+SERVING = """
+import signal, sys, uvicorn
+from sqlalchemy.orm import Session
+from scheduled_db import App
+
+app = App("shop")
+app._send_buffer._timeout = int(sys.argv[2])
+note = app.task(name="note")(lambda text: None)
+
+async def lifespan(scope, receive, send):
+    for phase in ("startup", "shutdown"):
+        await receive()
+        if phase == sys.argv[1]:
+            with Session() as session, session.begin():
+                note.using(session=session, id="unsent").enqueue("unsent")
+        await send({"type": f"lifespan.{phase}.complete"})
+    print("stopped", flush=True)
+
+async def terminate():
+    signal.raise_signal(signal.SIGTERM)
+
+uvicorn.Server(uvicorn.Config(lifespan, port=0, callback_notify=terminate)).run()
+"""
+
+
+@pytest.mark.parametrize(("phase", "recovers"), [("startup", True), ("startup", False), ("shutdown", False)])
+def test_uvicorn_sends_or_reports_its_jobs_and_still_ends_by_the_signal(proxy, app, phase, recovers):
+    arguments = "-c", SERVING, phase, "120" if recovers else "0"
+    with python(*arguments, url=proxy.url, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
+        assert process.stdout.readline() == "stopped\n"
+        if recovers:
+            proxy.status = None
+        _, log = process.communicate(timeout=PATIENCE)
+    assert process.returncode == -signal.SIGTERM
+    assert notes(app) == (["unsent"] if recovers else [])
+    assert ("sending its job unsent (note) failed" in log) != recovers

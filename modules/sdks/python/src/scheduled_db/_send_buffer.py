@@ -12,7 +12,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from contextvars import ContextVar
 
-from . import _hooks
+from . import _hooks, _uvicorn
 from ._creates import Create, Creator
 from ._errors import ApiError, UnavailableError, is_temporary
 from ._logs import logger
@@ -111,7 +111,9 @@ class SendBuffer(PerProcess):
                 if isinstance(create.error, UnavailableError):
                     self.outage = create.error
             has_started = not self._has_exited and self._start()
-        if not has_started:
+        if has_started:
+            _uvicorn.run_at_shutdown(self._flush)
+        else:
             self._drop(creates, "the process is exiting")
 
     def _start(self) -> bool:
@@ -185,9 +187,13 @@ class SendBuffer(PerProcess):
         self._changed.notify_all()
 
     def _flush_at_exit(self) -> None:
-        """Wait until the buffer is empty, or has made no progress for the time limit of a request."""
         with self._changed:
             self._has_exited = True
+        self._flush()
+
+    def _flush(self) -> None:
+        """Wait until the buffer is empty, or has made no progress for the time limit of a request."""
+        with self._changed:
             while (count := len(self._jobs)) and self._changed.wait_for(lambda: len(self._jobs) < count, self._timeout):
                 pass
             left = list(self._jobs)
