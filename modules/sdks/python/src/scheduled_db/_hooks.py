@@ -21,13 +21,13 @@ class Framework:
     def in_transaction(self) -> bool:
         return False
 
-    def after_commit(self, send: Callable[[], None]) -> None:
+    def after_commit(self, descriptions: Sequence[str], send: Callable[[], None]) -> None:
         send()
 
-    def defer(self, send: Callable[[], None]) -> bool:
+    def defer(self, descriptions: Sequence[str], send: Callable[[], None]) -> bool:
         """Call `send` after the commit, or return False if there is no transaction."""
         if self.in_transaction():
-            self.after_commit(send)
+            self.after_commit(descriptions, send)
             return True
         self.flush_test_commits()
         return False

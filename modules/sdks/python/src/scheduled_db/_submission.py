@@ -57,13 +57,14 @@ class _Group:
         """Leave the jobs to the commit, or return False if there is no transaction."""
         if self.database:
             return self.database.defer(self.rows, self._send_committed)
+        descriptions = [create.description for create in self.creates]
         if self._session is None:
-            return _hooks.framework.defer(self._send_committed)
+            return _hooks.framework.defer(descriptions, self._send_committed)
         from ._sqlalchemy import sessions
 
         session = sessions.session_of(self._session)
         if session.in_transaction():
-            sessions.defer(session, [create.description for create in self.creates], self._send_committed)
+            sessions.defer(session, descriptions, self._send_committed)
             return True
         warn_once(
             f"A job of {self.creates[0].handler} was sent at once, because its session has no transaction, so it runs "

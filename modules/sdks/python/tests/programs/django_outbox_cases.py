@@ -7,13 +7,14 @@ import pytest
 from asgiref.sync import async_to_sync
 from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
+from django.db import DataError, connections
 from django.db.transaction import atomic, set_rollback
 from django.tasks import task
 from django.tasks.exceptions import TaskResultDoesNotExist
 from outbox_support import committed, query, relay_once
 from support import PATIENCE, until
 
-from scheduled_db import ScheduledDbError, WaitTimeoutError
+from scheduled_db import App, ScheduledDbError, WaitTimeoutError
 from scheduled_db.django import app
 from scheduled_db.testing import TestNode
 
@@ -136,3 +137,21 @@ def test_the_fixture_bypasses_the_table(scheduled_db):
         kept.cancel()
     assert kept.result() == "kept"
     assert app.jobs.get(cancelled.id)["status"] == "cancelled"
+
+
+@pytest.mark.parametrize(("outbox", "failing"), [(False, "default"), (False, "other"), (True, "other")])
+def test_a_commit_after_a_failed_statement_drops_its_jobs(scheduled_db_url, caplog, outbox, failing):
+    TestNode(scheduled_db_url).reset()
+    own = App("aborts", url=scheduled_db_url, outbox=outbox)
+    note = own.task(name="note")(lambda text: None)
+    with atomic(), atomic("other"):
+        note.using(id="aborted").enqueue("aborted")
+        with pytest.raises(DataError):
+            connections[failing].cursor().execute("SELECT 1/0")
+    with atomic(), atomic("other"):
+        note.using(id="savepoint").enqueue("savepoint")
+        with pytest.raises(DataError), atomic(failing):
+            connections[failing].cursor().execute("SELECT 1/0")
+    assert committed(DEFAULT) + [job["id"] for job in own.jobs.list()] == ["savepoint"]
+    [error] = [each.message for each in caplog.records if each.levelname == "ERROR"]
+    assert "aborted (note)" in error

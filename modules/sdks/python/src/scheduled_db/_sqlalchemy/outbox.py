@@ -58,6 +58,7 @@ class _Writer:
         is_autocommit = _open_writes.is_autocommit(connection)
         transaction = connection.get_nested_transaction() or connection.get_transaction()
         for rows, pending in calls:
+            pending.connection = connection
             pending.outlives_session = lambda: bool(transaction and transaction.is_active)
             if is_autocommit:
                 mark_committed(rows)

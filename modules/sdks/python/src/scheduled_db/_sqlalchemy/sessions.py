@@ -9,8 +9,10 @@ from sqlalchemy import Connection, event, util
 from sqlalchemy.orm import Session, SessionTransaction
 
 from .. import _hooks
+from .._aborts import report_aborted
 from .._logs import logger, warn_once
 from .._threads import REQUESTS, PerProcess
+from . import commits
 
 
 @dataclass
@@ -20,6 +22,8 @@ class Pending:
     # Whether a row is in a transaction that continues after the session's.
     outlives_session: Callable[[], bool] = bool
     is_dropped: bool = False
+    # The connection that has written a row. Other operations depend on all connections of the session.
+    connection: Connection | None = None
 
 
 class _Tracker(PerProcess):
@@ -28,6 +32,7 @@ class _Tracker(PerProcess):
     def __init__(self, session: Session) -> None:
         super().__init__()
         self._committed: SessionTransaction | None = None
+        event.listen(session, "after_begin", self._on_begin)
         event.listen(session, "after_commit", self._on_commit)
         event.listen(session, "after_rollback", self._on_rollback)
         event.listen(session, "after_transaction_end", self._on_end)
@@ -39,8 +44,20 @@ class _Tracker(PerProcess):
         """Report the operations of a session that was never closed."""
         _report([each for operations in self.pending.values() for each in operations])
 
+    def _on_begin(self, session: Session, transaction: SessionTransaction, connection: Connection) -> None:
+        if self.pending:
+            commits.watch(connection)
+
     def _on_commit(self, session: Session) -> None:
         self._committed = _innermost(session)
+        if not session.in_nested_transaction() and (aborted := set(filter(commits.was_aborted, _connections(session)))):
+            dropped: list[str] = []
+            for each in self.pending.pop(self._committed, []):
+                if each.connection is None or each.connection in aborted:
+                    dropped += each.descriptions
+                else:
+                    self.pending.setdefault(self._committed, []).append(each)
+            report_aborted(dropped, "session.begin_nested()")
 
     def _on_rollback(self, session: Session) -> None:
         self.pending.pop(_innermost(session), None)
@@ -74,6 +91,12 @@ def _innermost(session: Session) -> SessionTransaction | None:
     return session.get_nested_transaction() or session.get_transaction()
 
 
+def _connections(session: Session) -> set[Connection]:
+    # No public method lists them, and `session.connection()` would open one.
+    transaction = session.get_transaction()
+    return {connection for connection, *_ in transaction._connections.values()} if transaction else set()
+
+
 def session_of(given: Any) -> Session:
     if callable(getattr(given, "registry", None)):  # A scoped session, as in Flask-SQLAlchemy.
         given = given()
@@ -94,6 +117,8 @@ def track(session: Session, pending: Pending) -> None:
     if __name__ not in session.info:
         session.info[__name__] = _Tracker(session)
     session.info[__name__].pending.setdefault(_innermost(session), []).append(pending)
+    for connection in _connections(session):
+        commits.watch(connection)
 
 
 def defer(session: Session, descriptions: Sequence[str], send: Callable[[], None]) -> None:

@@ -162,7 +162,7 @@ class Backend(BaseTaskBackend):
         handle = app._tasks[task.module_path].using(**options_of(task, self.options)).enqueue(*arguments)
         result = self._result(task, handle.id, args, kwargs)
         _update(result, enqueued_at=timezone.now())
-        _hooks.framework.after_commit(lambda: task_enqueued.send(type(self), task_result=result))
+        _hooks.framework.after_commit([], lambda: task_enqueued.send(type(self), task_result=result))
         return result
 
     def get_result(self, result_id: str) -> Any:

@@ -14,6 +14,7 @@ from .._options import checked_name
 from .._outbox.rows import Row
 from .._outbox.table import StoredRow, Table, mark_committed
 from .._threads import is_on_event_loop
+from ._commits import CommitHook
 
 T = TypeVar("T")
 OUTBOX_LABEL = "scheduled_db_outbox"
@@ -89,7 +90,7 @@ class DjangoDatabase:
 
     def _write_after(self, rows: Sequence[Row], uncommitted: list[Any]) -> None:
         aliases = outbox_aliases()
-        hooks: dict[Any, Callable[[], None]] = {}
+        hooks: dict[Any, CommitHook] = {}
 
         def write_if_last() -> None:
             if not hooks:
@@ -110,8 +111,8 @@ class DjangoDatabase:
                 mark_committed(rows)
 
         for connection in uncommitted:
-            hooks[connection] = functools.partial(on_commit, connection)
-            connection.on_commit(hooks[connection])
+            hooks[connection] = CommitHook([row.description for row in rows], functools.partial(on_commit, connection))
+            hooks[connection].register(connection)
         try:
             write_if_last()
         except BaseException:
@@ -125,7 +126,7 @@ class DjangoDatabase:
         self._alias = self._alias or alias
 
     def defer(self, rows: Sequence[Row], send: Callable[[], None]) -> bool:
-        return _hooks.framework.defer(send)
+        return _hooks.framework.defer([row.description for row in rows], send)
 
     def read(self, job_id: str) -> list[StoredRow]:
         def read() -> list[StoredRow]:

@@ -14,6 +14,7 @@ from django.utils.module_loading import autodiscover_modules
 
 from .. import _app, _hooks
 from .._clock import running_timers
+from ._commits import CommitHook
 from ._databases import DjangoDatabase, open_transactions, outbox_aliases
 
 
@@ -74,10 +75,10 @@ class _Django(_hooks.Framework):
     def in_transaction(self) -> bool:
         return bool(open_transactions())
 
-    def after_commit(self, send: Callable[[], None]) -> None:
+    def after_commit(self, descriptions: Sequence[str], send: Callable[[], None]) -> None:
         aliases = {connection.alias for connection in open_transactions()}
         for alias in aliases:
-            connections[alias].on_commit(_AfterCommit(alias, aliases, send))
+            CommitHook(descriptions, _AfterCommit(alias, aliases, send)).register(connections[alias])
         if not aliases:
             send()
 
@@ -91,7 +92,7 @@ class _Django(_hooks.Framework):
         if _hooks.fixture and not self.in_transaction():
             for connection in connections.all(initialized_only=True):
                 for _, callback, _ in connection.run_on_commit:
-                    if isinstance(callback, _AfterCommit):
+                    if isinstance(callback, CommitHook) and isinstance(callback.action, _AfterCommit):
                         callback()
 
     def middleware(self, is_async: bool) -> Sequence[Callable[[Any], Any]]:
