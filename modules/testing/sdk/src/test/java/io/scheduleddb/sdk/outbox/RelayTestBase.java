@@ -10,7 +10,6 @@ import io.scheduleddb.sdk.TestDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +23,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /// Runs the image's relay between a real database and a test node.
 @Timeout(300)
 abstract class RelayTestBase {
-  @RegisterExtension
-  static final ScheduledDbExtension NODE = ScheduledDbExtension.startingAt(Instant.now());
+  @RegisterExtension static final ScheduledDbExtension NODE = ScheduledDbExtension.start();
 
   private static String schema;
 
