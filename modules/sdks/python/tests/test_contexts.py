@@ -1,5 +1,6 @@
 import asyncio
 import decimal
+from collections import defaultdict
 from contextlib import asynccontextmanager
 from contextvars import ContextVar
 
@@ -7,7 +8,7 @@ import flask
 import pytest
 from support import PATIENCE
 
-from scheduled_db import current_job
+from scheduled_db import _contexts, current_job
 
 tenant = ContextVar("tenant", default="none")
 
@@ -100,3 +101,20 @@ def test_asynchronous_middleware_around_a_function_stays_in_one_task(app):
 
     work.enqueue().result()
     assert seen == [(True, "shop")]
+
+
+def test_each_job_has_its_own_nested_containers_but_shares_other_objects():
+    variable, pool = ContextVar("state"), object()
+    state = {"tags": ([],), "groups": defaultdict(set, a=set()), "pool": pool}
+    state["self"] = state
+    first, second = (_contexts.for_job({variable: state})[variable] for _ in range(2))
+    first["tags"][0].append(1)
+    first["groups"]["a"].add(1)
+    assert (second["tags"], second["groups"], second["pool"]) == (([],), {"a": set()}, pool)
+    assert second["self"] is second
+
+
+@pytest.mark.filterwarnings("error")
+def test_the_deprecated_hub_of_sentry_is_not_copied():
+    variable, hub = ContextVar("hub"), pytest.importorskip("sentry_sdk.hub").GLOBAL_HUB
+    assert _contexts.for_job({variable: hub})[variable] is hub

@@ -4,14 +4,18 @@
 """
 
 import decimal
+import operator
 import sys
+from collections import Counter, OrderedDict, defaultdict, deque
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import Context, ContextVar, copy_context
 from typing import Any
 
 Variables = Mapping[ContextVar[Any], Any]
-_COPIED_TYPES = frozenset((dict, list, set, decimal.Context))
+_FLAT_TYPES = frozenset((set, bytearray, decimal.Context))
+_NESTED_TYPES = frozenset((dict, defaultdict, OrderedDict, Counter, list, deque))
+_MAX_COPIED_LEVELS = 100
 
 
 def adopt(variables: Variables) -> None:
@@ -23,20 +27,39 @@ def adopt(variables: Variables) -> None:
 def snapshot(variables: Variables) -> Context:
     """Return a context that is independent of later changes to these variables."""
     context = Context()
+    copies: dict[int, tuple[object, Any]] = {}
     for variable, value in variables.items():
-        context.run(variable.set, _copy(value))
+        context.run(variable.set, _copy(value, copies, _MAX_COPIED_LEVELS))
     return context
 
 
-def _copy(value: Any) -> Any:
+def _copy(value: Any, copies: dict[int, tuple[object, Any]], levels: int) -> Any:
+    """Copy standard containers, but not the application's objects. `copies` preserves cycles and shared parts."""
     kind = type(value)
-    if kind in _COPIED_TYPES:
-        return value.copy()
-    if kind.__module__ == "sentry_sdk.scope" and hasattr(value, "fork"):
-        return value.fork()
-    if kind.__module__ == "sentry_sdk.hub":  # Sentry 1 keeps its scope in a hub.
-        return kind(value)
-    return value
+    if kind is str or kind is int or not levels:
+        return value
+    if id(value) in copies:
+        return copies[id(value)][1]
+    if kind is tuple or (issubclass(kind, tuple) and hasattr(kind, "_make")):
+        items = [_copy(item, copies, levels - 1) for item in value]
+        copy: Any = value if all(map(operator.is_, items, value)) else getattr(kind, "_make", tuple)(items)
+    elif kind in _FLAT_TYPES or kind in _NESTED_TYPES:
+        copy = value.copy()
+    elif kind.__module__ == "sentry_sdk.scope" and hasattr(value, "fork"):
+        copy = value.fork()
+    elif kind.__module__ == "sentry_sdk.hub" and not _isolation_scope_getter():
+        copy = kind(value)  # Sentry 1 keeps its scope in a hub. Later releases don't, and warn about a new hub.
+    else:
+        return value
+    copies[id(value)] = value, copy  # Keeping the original alive keeps its ID unique.
+    if kind in _NESTED_TYPES:
+        for key, item in list(copy.items() if isinstance(copy, dict) else enumerate(copy)):
+            copy[key] = _copy(item, copies, levels - 1)
+    return copy
+
+
+def _isolation_scope_getter() -> Any:
+    return getattr(getattr(sys.modules.get("sentry_sdk"), "Scope", None), "get_isolation_scope", None)
 
 
 def capture_startup() -> Context:
@@ -48,9 +71,8 @@ def capture_startup() -> Context:
 
 def for_job(startup: Variables) -> Context:
     context = snapshot(startup)
-    scope: Any = getattr(sys.modules.get("sentry_sdk"), "Scope", None)
-    if hasattr(scope, "get_isolation_scope"):  # Otherwise all jobs of a process would be one trace.
-        context.run(scope.get_isolation_scope).set_new_propagation_context()
+    if get_scope := _isolation_scope_getter():  # Otherwise all jobs of a process would be one trace.
+        context.run(get_scope).set_new_propagation_context()
     return context
 
 
@@ -63,7 +85,7 @@ def has_flask_context() -> bool:
 def own_flask_context(job: object) -> Iterator[None]:
     """Give a job its own `g`, and thereby its own session of Flask-SQLAlchemy."""
     flask = sys.modules["flask"]
-    inherited = {name: flask.g.get(name) for name in flask.g}
+    inherited = _copy({name: flask.g.get(name) for name in flask.g}, {}, _MAX_COPIED_LEVELS)
     with flask.current_app.app_context() as context:
         vars(context.g).update(inherited)
         try:
