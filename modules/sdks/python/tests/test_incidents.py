@@ -8,6 +8,8 @@ import pytest
 from support import PATIENCE, until
 
 from scheduled_db import JobFailure, _logs, current_job
+from scheduled_db._clock import monotonic
+from scheduled_db._worker.child import Child
 
 
 @pytest.fixture
@@ -53,6 +55,14 @@ def test_a_timeout_reaches_sentry_with_the_context_and_stack_of_its_handler(moni
         event = next(each for each in events if each["extra"]["job_id"] == name)
         assert event["user"] == {"id": name}
         assert event["exception"]["values"][0]["stacktrace"]["frames"][0]["function"] == name
+
+
+def test_a_kill_waits_for_its_own_record_although_an_older_one_is_unconfirmed():
+    child = Child.__new__(Child)
+    child.unlogged = {1: monotonic() - 2 * PATIENCE}
+    assert not child.has_recent_incident(PATIENCE)
+    child.unlogged[2] = monotonic()
+    assert child.has_recent_incident(PATIENCE)
 
 
 def test_the_kill_of_the_last_process_reaches_sentry_during_a_shutdown(monitor, tmp_path):

@@ -93,6 +93,10 @@ class Child:
         """Return whether it has unconfirmed incidents, of which none is older than this."""
         return bool(self.unlogged) and monotonic() < next(iter(self.unlogged.values())) + seconds
 
+    def has_recent_incident(self, seconds: float) -> bool:
+        """Return whether its newest unconfirmed incident is younger than this. A slow Sentry delays the older ones."""
+        return monotonic() < max(self.unlogged.values(), default=-math.inf) + seconds
+
     def read_steps(self) -> None:
         def note(token: str, name: str | None) -> None:
             if attempt := self.attempts.get(token):

@@ -122,7 +122,7 @@ class Supervisor:
             if child.has_exited:
                 self._on_exit(child)
             elif 0 < stuck == len(child.attempts) or monotonic() > child.dismissed_at + _EXIT_SECONDS:
-                if not child.is_logging(_KILL_LOG_SECONDS):
+                if not child.has_recent_incident(_KILL_LOG_SECONDS):
                     child.kill()
             elif child.is_retired and not child.attempts and not child.is_logging(_EXIT_SECONDS):
                 child.dismiss()
