@@ -1,5 +1,6 @@
 import asyncio
 import os
+from dataclasses import make_dataclass
 from datetime import datetime
 
 import pytest
@@ -61,6 +62,18 @@ def test_django(scheduled_db_url, postgres_server, monkeypatch):
     monkeypatch.setenv("RELAY_PROGRAM", os.environ["SCHEDULED_DB"])
     arguments = "-m pytest -q -p scheduled_db._pytest_plugin --ds django_outbox_settings django_outbox_cases.py"
     assert python(*arguments.split(), url=scheduled_db_url, cwd=PROGRAMS).wait(2 * PATIENCE) == 0
+
+
+def test_a_row_keeps_the_label_for_defaulted_fields(app, engine, url):
+    kind = make_dataclass("Purge", [("dry_run", bool, True)])
+
+    def purge(request: kind): ...
+
+    with Session(engine) as session, session.begin():
+        app.task(purge).using(session=session).enqueue(kind())
+    [(body,)] = query(url, "SELECT body FROM scheduled_db_outbox")
+    assert '"python-defaults":' in body
+    assert '"dry_run":true' in body
 
 
 def test_rows_follow_the_transaction_without_any_request(app, note, engine, url, caplog, monkeypatch):

@@ -180,9 +180,9 @@ class Tagged:
     kind: Literal["tagged"] = "tagged"
 
 
-def test_omitted_and_unknown_fields_do_not_confuse_the_members_of_a_union():
-    assert encode(Large(7), Small | Large, "x", omits_defaults=True) == {"id": 7, "size": 1}
-    assert encode(Tagged(), Tagged, "x", omits_defaults=True) == {"kind": "tagged"}
+def test_defaulted_and_unknown_fields_do_not_confuse_the_members_of_a_union():
+    assert encode(Large(7), Small | Large, "x") == {"id": 7, "size": 1}
+    assert encode(Tagged(), Tagged, "x") == {"kind": "tagged"}
     assert decode_stored({"id": 7, "size": 2, "new": 0}, Small | Large, "x") == Large(7, 2)
 
 

@@ -7,14 +7,15 @@ from dataclasses import dataclass, field, make_dataclass
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 from uuid import UUID, uuid4
 
 import pydantic
 import pytest
 from random_values import Code, Color, described
 
-from scheduled_db import App, ConversionError, current_job
+from scheduled_db import App, ConversionError, Task, current_job
+from scheduled_db._defaults_label import IgnorableFields
 from scheduled_db._steps import step_values
 from scheduled_db._values import decode, encode
 
@@ -61,7 +62,28 @@ def released():
 
 
 def argument(value, hint):
-    return encode(value, hint, "x", tags=True, reader_has_defaults=True, omits_defaults=True)
+    return encode(value, hint, "x", tags=True, reader_has_defaults=True)
+
+
+@APP.task(name="task")
+def registered():
+    """Make the application treat the tasks of `task_for` as its own."""
+
+
+def task_for(hint):
+    def function(x: hint): ...
+
+    return Task(APP, function, "task", {"queue": "shop"})
+
+
+def sent(value, sender_hint, worker_hint):
+    job, ignorable = json.loads(json.dumps(task_for(sender_hint).job(value).fields)), IgnorableFields()
+    ignorable.load(job, job["payload"])
+    return task_for(worker_hint)._parameters.arguments(job["payload"], ignorable)[1]["x"]
+
+
+def stepped(value, writer_hint, reader_hint):
+    return step_values.restored(step_values.stored(value, writer_hint, "x", APP), reader_hint, "x", APP)
 
 
 @pytest.mark.parametrize("name", ARGUMENTS)
@@ -98,6 +120,9 @@ CONSTANT = {
     "content": (bytes, {"default": b""}),
     "seen": (frozenset[int], {"default_factory": frozenset}),
     "channels": (list[str], {"default_factory": lambda: ["mail"]}),
+    "until": (date, {"default": date.max}),
+    "version": (Literal[2], {"default": 2}),
+    "colors": (list[Code], {"default_factory": lambda: [Code.RED]}),
     "options": (Options, {"default_factory": Options}),
 }
 SHAPES = [lambda kind: list[kind], lambda kind: list[Point | kind | None]]
@@ -108,7 +133,7 @@ SHAPES = [lambda kind: list[kind], lambda kind: list[Point | kind | None]]
 def test_an_added_field_survives_in_arguments_in_both_directions(define, shape):
     old, new = define(), define(**CONSTANT)
     for sender, reader in ((old, new), (new, old)):
-        assert decode(argument([sender(id=1)], shape(sender)), shape(reader), "x") == [reader(id=1)]
+        assert sent([sender(id=1)], shape(sender), shape(reader)) == [reader(id=1)]
 
 
 @pytest.mark.parametrize("shape", SHAPES)
@@ -123,12 +148,12 @@ def test_a_step_ignores_an_added_field_even_if_it_is_set(define, shape):
 def test_older_code_does_not_drop_a_field_that_the_caller_has_set(define):
     new = define(dry_run=(bool, {"default": False}))
     with pytest.raises(ConversionError, match="dry_run"):
-        decode(argument(new(id=1, dry_run=True), new), define(), "x")
+        sent(new(id=1, dry_run=True), new, define())
 
 
 def test_a_union_gets_only_the_defaults_that_identify_its_member():
-    new = plain(**CONSTANT)
-    assert argument(new(1), plain() | new) == {"id": 1, "note": None}
+    new = model(note=CONSTANT["note"], folder=CONSTANT["folder"])
+    assert argument(new(id=1), model() | new) == {"id": 1, "note": None}
 
 
 def test_an_event_can_have_an_added_field(app):

@@ -1,6 +1,7 @@
 """Stores jobs, and combines concurrent calls into batches."""
 
 import asyncio
+import json
 import os
 import threading
 import time
@@ -10,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from concurrent.futures import Future
 
 from . import _hooks
+from ._defaults_label import LABEL, unlabeled
 from ._dry_runs import DryRuns
 from ._errors import ApiError, UnavailableError, is_temporary
 from ._threads import PerProcess, Threads
@@ -148,7 +150,12 @@ class Creator(PerProcess):
         except ApiError as error:
             if is_temporary(error):
                 raise
-            create.error = error
+            if error.code == "job_exists" and LABEL in ((fields := json.loads(create.body)).get("labels") or ()):
+                # Release 1.3 or another language may have stored the same job, which then lacks the label.
+                create.body, create.key = dumps(unlabeled(fields)), self.transport.retry_key()
+                self._store_alone(create)
+            else:
+                create.error = error
 
 
 def _batches(creates: Sequence[Create]) -> Iterator[list[Create]]:

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Mapping
 
 from ._clock import monotonic
+from ._defaults_label import LABEL
 from ._errors import ApiError, ScheduledDbError, is_temporary
 from ._transport import Transport
 from ._wire import Json
@@ -62,7 +63,7 @@ def _shape(name: str, value: object) -> object:
     if name in ("payload", "after"):
         return bool(value)
     if name == "labels" and isinstance(value, Mapping):
-        return {key: _shape(name, item) for key, item in value.items()}
+        return {key: str if key == LABEL else _shape(name, item) for key, item in value.items()}
     if not isinstance(value, str):
         return value
     if name in _FREE_TEXT and value.strip() and value.isprintable() and len(value) <= _SHORT_TEXT_CHARACTERS:

@@ -5,6 +5,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import cached_property, partial
 from typing import Any
 
+from ._defaults_label import DefaultedFields, IgnorableFields
 from ._errors import ConversionError
 from ._values import decode, encode, resolve, result_hint, signature_of
 
@@ -42,7 +43,9 @@ class Parameters:
             return None
         return convert(value, self._hint(parameter), f"{self._task}: the argument {name}")
 
-    def payload(self, args: Sequence[object], kwargs: Mapping[str, object], *, is_own: bool = False) -> Any:
+    def payload(
+        self, args: Sequence[object], kwargs: Mapping[str, object], defaulted: DefaultedFields, *, is_own: bool
+    ) -> Any:
         try:
             # This finds a misspelled name, which `bind` would report as a missing argument.
             self._signature.bind_partial(*args, **kwargs)
@@ -55,7 +58,7 @@ class Parameters:
             if name in self._all and name != self._kwargs:
                 raise ConversionError(f"{self._task}: the keyword {name!r} is also a positional parameter's name")
             arguments[name] = value
-        write = partial(encode, tags=is_own, reader_has_defaults=is_own, omits_defaults=is_own)
+        write = partial(encode, tags=is_own, reader_has_defaults=is_own, on_record=defaulted.add if is_own else None)
         fields = {name: self._convert(write, name, value) for name, value in arguments.items()}
         if self._whole and fields.get(self._whole, ...) is None:
             parameter = self._all[self._whole]
@@ -66,7 +69,7 @@ class Parameters:
                 )
         return fields.get(self._whole) if self._whole else fields
 
-    def arguments(self, payload: Any) -> tuple[list[Any], dict[str, Any]]:
+    def arguments(self, payload: Any, ignorable: IgnorableFields | None = None) -> tuple[list[Any], dict[str, Any]]:
         if self._whole and (payload is not None or self._all[self._whole].default is inspect.Parameter.empty):
             payload = {self._whole: payload}
         if not isinstance(payload, dict | None):
@@ -74,7 +77,8 @@ class Parameters:
                 f"{self._task}: the payload is a {type(payload).__name__}; expected an object with the arguments. "
                 "To accept any payload, declare one positional-only parameter"
             )
-        kwargs = {name: self._convert(decode, name, value) for name, value in (payload or {}).items()}
+        read = partial(decode, may_ignore=ignorable)
+        kwargs = {name: self._convert(read, name, value) for name, value in (payload or {}).items()}
         args = []
         for name, each in self._all.items():
             if name == self._args:

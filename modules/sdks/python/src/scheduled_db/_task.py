@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any, Generic, ParamSpec, Protocol, Self, TypeVar, Unpack, cast, overload
 
 from ._client import Client, JobControl
+from ._defaults_label import DefaultedFields
 from ._errors import ConversionError
 from ._handle import JobHandle
 from ._options import RECURRENCES, JobOptions, checked_name, fields_of, merged
@@ -79,7 +80,8 @@ class BaseTask(Generic[P, R]):
 
     def job(self, /, *args: P.args, **kwargs: P.kwargs) -> NewJob[R]:
         """Check the arguments, and describe a job for `enqueue_many`, `jobs.put` or `children`."""
-        payload = self._parameters.payload(args, kwargs, is_own=self.name in self._app._tasks)
+        defaulted = DefaultedFields()
+        payload = self._parameters.payload(args, kwargs, defaulted, is_own=self.name in self._app._tasks)
         if (size := len(dumps(payload))) > MAX_VALUE_BYTES:
             raise ConversionError(
                 f"{self.name}: the arguments have {size} bytes as JSON; the limit is {MAX_VALUE_BYTES}"
@@ -91,7 +93,7 @@ class BaseTask(Generic[P, R]):
             # The server's keys apply to the whole namespace, where two tasks would drop each other's jobs.
             fields["unique_key"] = f"{self.queue}/{self.name}/{fields['unique_key']}"
         session = fields.pop("session", None)
-        return NewJob(fields, self._parameters.result, session)
+        return NewJob(defaulted.labeled(fields), self._parameters.result, session)
 
     def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> JobHandle[R]:
         """Store a job. In a transaction of Django or of the `session`, it is sent after the commit.

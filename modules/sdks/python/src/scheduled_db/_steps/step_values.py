@@ -81,7 +81,7 @@ def stored(value: object, hint: Any, subject: str, app: TaskApp) -> Any:
     if hint is type(None):
         return None
     if hint is not Any:
-        return encode(value, hint, subject, tags=True, reader_has_defaults=True)
+        return encode(value, hint, subject, tags=True, tags_subsets=True, reader_has_defaults=True)
     try:
         return _UntypedStep(app).write(value, subject, keeps_tuples=True)
     except RecursionError:

@@ -1,5 +1,6 @@
 """Converts values to and from JSON. Only type hints choose the application's classes; a payload never does."""
 
+from collections.abc import Callable
 from typing import Any
 
 from .._errors import ConversionError
@@ -18,18 +19,20 @@ def encode(
     subject: str,
     *,
     tags: bool = False,
+    tags_subsets: bool = False,
     reader_has_defaults: bool = False,
-    omits_defaults: bool = False,
+    on_record: Callable[[Any], None] | None = None,
 ) -> Any:
     """Return a JSON copy of a value that `decode` can read. Errors begin with `subject`.
 
     Args:
         tags: Whether to tag the parts that plain JSON would change.
+        tags_subsets: Whether to also tag a union's member with defaults if a larger member reads its JSON.
         reader_has_defaults: Whether to omit the unset fields of Pydantic models.
-        omits_defaults: Whether to omit the fields of records that have their constant default.
+        on_record: Gets each dataclass, named tuple and model that isn't inside a model.
     """
     conversion = Conversion(
-        to_json=True, tags=tags, reader_has_defaults=reader_has_defaults, omits_defaults=omits_defaults
+        to_json=True, tags=tags, tags_subsets=tags_subsets, reader_has_defaults=reader_has_defaults, on_record=on_record
     )
     try:
         return conversion.convert(value, hint, subject)
@@ -37,8 +40,10 @@ def encode(
         raise ConversionError(f"{subject} contains itself, or is nested too deeply") from None
 
 
-def decode(data: object, hint: Any, subject: str) -> Any:
-    return DECODING.convert(data, hint, subject)
+def decode(data: object, hint: Any, subject: str, may_ignore: Callable[[Any, str], bool] | None = None) -> Any:
+    """Read JSON. An unknown field is an error, unless `may_ignore` accepts its class and its name."""
+    is_nested = may_ignore and isinstance(data, dict | list)
+    return (Conversion(to_json=False, may_ignore=may_ignore) if is_nested else DECODING).convert(data, hint, subject)
 
 
 def decode_stored(data: object, hint: Any, subject: str) -> Any:

@@ -12,7 +12,6 @@ import types
 import typing
 from collections import abc, deque
 from collections.abc import Callable
-from contextlib import suppress
 from enum import Enum
 from typing import Any, get_args, get_origin
 
@@ -40,9 +39,12 @@ class Conversion:
 
     to_json: bool
     tags: bool = False
+    tags_subsets: bool = False
     reader_has_defaults: bool = False
-    omits_defaults: bool = False
+    on_record: Callable[[Any], None] | None = None
     ignores_unknown: bool = False
+    # Decides on single unknown fields, by their class and name.
+    may_ignore: Callable[[Any, str], bool] | None = None
     # Whether the value is in a set or a key, where a tuple must stay one.
     is_hashed: bool = False
     # Iterators by their ID, with their items, because a union or a record can write a value several times.
@@ -53,7 +55,7 @@ class Conversion:
         return DECODING
 
     def with_defaults(self) -> "Conversion":
-        return dataclasses.replace(self, omits_defaults=False, reader_has_defaults=False)
+        return dataclasses.replace(self, reader_has_defaults=False)
 
     def convert(self, value: Any, hint: Any, path: str) -> Any:
         if type(value) is hint and hint in JSON_TYPES:
@@ -206,13 +208,15 @@ class Conversion:
             raise mismatch(value, kind, path)
         try:
             if not self.to_json:
-                return models.read(value, kind, self.convert, ignores_unknown=self.ignores_unknown)
+                return models.read(value, kind, self.convert, self.may_ignore, ignores_unknown=self.ignores_unknown)
             encode = self.convert if self.tags else None
             data = models.write(value, kind, encode, DECODING.convert, reader_has_defaults=self.reader_has_defaults)
         except Exception as error:
             raise ConversionError(f"{path} is not a valid {kind.__name__}: {error}") from error
         if is_tagged(data):
             raise mismatch(value, f"a value without the field {TAG}", path)
+        if self.on_record:
+            self.on_record(value)
         return data
 
     def _record(self, value: Any, kind: Any, arguments: tuple[Any, ...], path: str) -> Any:
@@ -226,6 +230,8 @@ class Conversion:
             known = {name: item for name, item in value.items() if name in hints}
             # An instance is stored with all its fields, so data with none of them belongs to another class.
             value = known if known or is_dict or not hints else value
+        elif self.may_ignore and not is_dict and not is_tagged(value):
+            value = {name: item for name, item in value.items() if name in hints or not self.may_ignore(kind, name)}
         if unknown := [name for name in value if name not in hints]:
             raise ConversionError(f"{path} has the unknown field {unknown[0]!r}; expected {', '.join(hints) or 'none'}")
         if is_dict and (missing := required_keys(kind) - value.keys()):
@@ -246,15 +252,8 @@ class Conversion:
             fields = {name: getattr(value, name) for name in hints}
         except AttributeError as error:
             raise ConversionError(f"{path} lacks a field: {error}") from None
-        if self.omits_defaults and (defaults := records.constant_defaults(kind)):
-            needed = {
-                name: item
-                for name, item in fields.items()
-                if name not in defaults or not is_same(item, defaults[name]) or name in discriminators_of(kind)
-            }
-            data = self._fields(needed, hints, path)
-            with suppress(ConversionError):
-                return _verified(data, value, hints, path)
+        if self.on_record:
+            self.on_record(value)
         return _verified(self._fields(fields, hints, path), value, hints, path)
 
 
@@ -265,7 +264,7 @@ def _verified(data: dict[str, Any], record: Any, hints: dict[str, Any], path: st
         copy = records.construct(kind, DECODING._fields(data, hints, path), path)
         for name, hint in hints.items():
             given, arrived = getattr(record, name), getattr(copy, name, dataclasses.MISSING)
-            if is_same(given, arrived) or (name in data and is_same(DECODING.convert(data[name], hint, path), arrived)):
+            if is_same(given, arrived) or is_same(DECODING.convert(data[name], hint, path), arrived):
                 continue
             raise ConversionError(
                 f"{path}.{name} is {reprlib.repr(given)}, but would arrive as {reprlib.repr(arrived)}; "

@@ -19,8 +19,10 @@ from .sets import builtin_type, stable_set
 
 # Repeats the fields in which Pydantic would choose an equal value of another member of a union, as for `str | Code`.
 _EXACT_FIELDS = "$python.fields"
+_UNKNOWN_FIELD_ERRORS = ("extra_forbidden", "unexpected_keyword_argument")
 # Converts a value by a hint, with tags.
 Convert = Callable[[Any, Any, str], Any]
+MayIgnore = Callable[[Any, str], bool] | None
 
 
 @functools.lru_cache(maxsize=1024)
@@ -28,10 +30,14 @@ def _adapter(kind: Any) -> Any:
     return sys.modules["pydantic"].TypeAdapter(kind)
 
 
-def read(data: object, kind: Any, decode: Convert, *, ignores_unknown: bool = False) -> Any:
+def read(
+    data: object, kind: Any, decode: Convert, may_ignore: MayIgnore = None, *, ignores_unknown: bool = False
+) -> Any:
     if not isinstance(data, dict) or _EXACT_FIELDS not in data:
-        return _validated(data, kind, ignores_unknown)
-    model = _validated({name: item for name, item in data.items() if name != _EXACT_FIELDS}, kind, ignores_unknown)
+        return _validated(data, kind, may_ignore, ignores_unknown)
+    model = _validated(
+        {name: item for name, item in data.items() if name != _EXACT_FIELDS}, kind, may_ignore, ignores_unknown
+    )
     for name, hint in _hints_of(kind).items():
         if name in data[_EXACT_FIELDS]:
             exact = decode(data[_EXACT_FIELDS][name], hint, name)
@@ -40,11 +46,14 @@ def read(data: object, kind: Any, decode: Convert, *, ignores_unknown: bool = Fa
     return model
 
 
-def _validated(data: object, kind: Any, ignores_unknown: bool) -> Any:
+def _validated(data: object, kind: Any, may_ignore: MayIgnore, ignores_unknown: bool) -> Any:
     adapter, text = _adapter(kind), json.dumps(data)
     try:
         return _with_stable_sets(adapter.validate_json(text))
-    except ValueError:
+    except sys.modules["pydantic"].ValidationError as error:
+        unknown = [each["loc"][-1] for each in error.errors() if each["type"] in _UNKNOWN_FIELD_ERRORS]
+        if may_ignore and unknown:
+            ignores_unknown = all(may_ignore(kind, name) for name in unknown)
         # The option applies to all nested models, so it would also drop the extra fields that one of them allows.
         if ignores_unknown and "'extra_fields_behavior': 'allow'" not in str(adapter.core_schema):
             with suppress(TypeError):  # Pydantic has it since 2.12.

@@ -1,14 +1,19 @@
-"""Converts unions. The reader takes the first member that fits, so the writer tags a value that it would misread."""
+"""Converts unions. The reader takes the first member that fits, so the writer tags a value that it would misread.
+
+A class can gain a field with a default between the writing and the reading, and then fit the JSON of another member.
+The writer tags the values of such a class, and the reader rejects untagged JSON that either could have written.
+"""
 
 import reprlib
 import types
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from datetime import datetime
 from typing import Any, Protocol, get_args
 
 from .._errors import ConversionError
 from .comparison import is_interchangeable, is_same
+from .defaults import declared_fields, is_optional
 from .hints import class_of, name_of
 from .scalars import JSON_TYPES, mismatch
 from .sets import builtin_type
@@ -23,9 +28,10 @@ class Converter(Protocol):
 
     to_json: bool
     tags: bool
+    tags_subsets: bool
     reader_has_defaults: bool
-    omits_defaults: bool
     ignores_unknown: bool
+    may_ignore: Callable[[Any, str], bool] | None
 
     @property
     def reader(self) -> "Converter": ...
@@ -44,9 +50,19 @@ def convert(conversion: Converter, value: Any, hint: Any, path: str) -> Any:
         is_misread = conversion.tags and converted is None and value is not None  # An enum's value can be None.
         return tagged(name_of(members[0]), None) if is_misread else converted
     if not conversion.to_json:
-        return _read(conversion, value, hint, path)[1]
+        member, read = _read(conversion, value, hint, path)
+        if rival := next(_rivals(conversion, value, member, members, path), None):
+            raise ConversionError(
+                f"{path} is {reprlib.repr(value)}, which fits both {name_of(member)} and {name_of(rival)}; "
+                "expected the classes that it was stored with, or a Literal field that tells them apart"
+            )
+        return read
     member, data = _best_member(conversion, value, hint, path)
-    for form in _forms(conversion, value, member, data, path):
+    if conversion.tags and _is_fragile(conversion, data, member, _members(data, hint), path):
+        forms: Iterable[Any] = [tagged(name_of(member), data)]
+    else:
+        forms = _forms(conversion, value, member, data, path)
+    for form in forms:
         chosen, read = _read(conversion.reader, form, hint, path)
         is_alike = is_same if conversion.tags else is_interchangeable
         if chosen is member or is_alike(read, conversion.reader.convert(data, member, path)):
@@ -66,16 +82,79 @@ def _read(conversion: Converter, data: Any, hint: Any, path: str) -> tuple[Any, 
         # With pairs as its content, the tag belongs to the dictionary itself.
         has_pairs = data[TAG] == "dict" and isinstance(data["value"], list)
         members, data = named, data if has_pairs else data["value"]
-    elif conversion.ignores_unknown:
+    elif conversion.ignores_unknown or conversion.may_ignore:
         with suppress(ConversionError):
-            return _read(conversion.reader, data, hint, path)
-        members.sort(key=lambda each: -_known_fields(data, each))
+            member, read = _read(conversion.reader, data, hint, path)
+            if conversion.may_ignore and _lacks_fields(data, member):
+                # Senders write all fields of a record, so the data may be from another one that has gained a field.
+                for other in members:
+                    is_narrower = _is_complete(data, other) and len(_fields(other)) < len(data)
+                    if is_narrower and _fits(conversion, data, other, path):
+                        return other, conversion.convert(data, other, path)
+            return member, read
+        members.sort(key=lambda each: (_lacks_fields(data, each), -_known_fields(data, each)))
     for member in members:
         try:
             return member, conversion.convert(data, member, path)
         except ConversionError as error:
             problem = problem or error
     raise mismatch(data, hint, path) from problem
+
+
+def _fields(member: Any) -> dict[str, Any]:
+    """Return the fields of a class that rejects unknown ones. Adding one doesn't widen what other classes read."""
+    kind = class_of(member)
+    is_open = hasattr(kind, "model_fields") and kind.model_config.get("extra") != "forbid"
+    return {} if is_open else declared_fields(kind)
+
+
+def _is_complete(data: Any, member: Any) -> bool:
+    return type(data) is dict and not is_tagged(data) and set() < _fields(member).keys() <= data.keys()
+
+
+def _lacks_fields(data: Any, member: Any) -> bool:
+    """Return whether data is too small for this version of a record. A model may omit its unset fields."""
+    return bool(_fields(member)) and not hasattr(member, "model_fields") and not _is_complete(data, member)
+
+
+def _fits(conversion: Converter, data: Any, member: Any, path: str) -> bool:
+    try:
+        conversion.convert(data, member, path)
+    except ConversionError:
+        return False
+    return True
+
+
+def _shadowed(reader: Converter, data: Any, member: Any, members: list[Any], path: str) -> Iterator[Any]:
+    """Yield the later members whose JSON a member reads only thanks to a field that has a default."""
+    own = _fields(member)
+    for other in members[members.index(member) + 1 :]:
+        if _is_complete(data, other) and any(is_optional(own[name]) for name in own.keys() & _fields(other)):
+            shared = {name: data[name] for name in _fields(other)}
+            if _fits(reader, shared, other, path) and _fits(reader, shared, member, path):
+                yield other
+
+
+def _is_fragile(writer: Converter, data: Any, member: Any, members: list[Any], path: str) -> bool:
+    """Return whether code that lacks a defaulted field of the member would take its JSON for another member's."""
+    if type(data) is not dict or not any(is_optional(each) for name, each in _fields(member).items() if name in data):
+        return False
+    larger = (each for each in members if each is not member and data.keys() < _fields(each).keys())
+    if writer.tags_subsets and any(_fits(writer.reader, data, each, path) for each in larger):
+        return True
+    return any(_shadowed(writer.reader, data, member, members, path))
+
+
+def _rivals(conversion: Converter, data: Any, member: Any, members: list[Any], path: str) -> Iterator[Any]:
+    """Yield the members that another version of the application could have meant, instead of the one that reads."""
+    if not _fields(member) or type(data) is not dict or is_tagged(data):
+        return
+    if data.keys() <= _fields(member).keys():
+        exact = [each for each in members if each is member or _fields(each).keys() == data.keys()]
+        yield from _shadowed(conversion.reader, data, member, exact, path)
+    elif not _fits(conversion.reader, data, member, path):
+        later = members[members.index(member) + 1 :]
+        yield from (each for each in later if _is_complete(data, each) and _fits(conversion, data, each, path))
 
 
 def _best_member(conversion: Converter, value: Any, hint: Any, path: str) -> tuple[Any, Any]:
@@ -98,7 +177,7 @@ def _best_member(conversion: Converter, value: Any, hint: Any, path: str) -> tup
 def _forms(conversion: Converter, value: Any, member: Any, data: Any, path: str) -> Iterator[Any]:
     """Yield ever more explicit JSON. Omitted fields return one by one, because older code lacks the last ones."""
     yield data
-    if conversion.omits_defaults or conversion.reader_has_defaults:
+    if conversion.reader_has_defaults:
         with suppress(ConversionError):
             whole = conversion.with_defaults().convert(value, member, path)
             if isinstance(whole, dict) and data.keys() < whole.keys():

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextvars
+import functools
 import inspect
 import re
 import sys
@@ -31,10 +32,11 @@ from .._send_buffer import handler_sends
 from .._steps import outcomes
 from .._steps.async_steps import AsyncSteps
 from .._steps.states import frames_of
-from .._task import AsyncTask
+from .._task import AsyncTask, BaseTask
 from .._threads import WORK
 from .._values import encode
 from .._wire import Duration, Json, delay_text, dumps, present, printable
+from .arguments import ArgumentReader, Arguments
 from .bridge import Bridge, RunAsync
 from .incidents import Incident
 
@@ -94,7 +96,8 @@ class Invocation:
                 with self._suspendable():
                     self._job._async_steps = AsyncSteps(handler_pass)
                     module = self._task.function.__module__ if self._task else ""
-                    self._keep(await self._job._async_steps.run(self._create_coroutine, str(module).partition(".")[0]))
+                    create = functools.partial(self._create_coroutine, await self._argument_reader().aread())
+                    self._keep(await self._job._async_steps.run(create, str(module).partition(".")[0]))
         except BaseException as error:
             raised = error
         if (
@@ -126,23 +129,29 @@ class Invocation:
         if kind and not self._failure_context:
             self._failure_context = _contexts.snapshot(contextvars.copy_context())
 
-    def _create_coroutine(self) -> Any:
-        self._coroutine = self._call()
+    def _create_coroutine(self, arguments: Arguments) -> Any:
+        self._coroutine = self._call(*arguments)
         return self._coroutine
 
-    def _call(self) -> Any:
+    def _existing_task(self) -> BaseTask[..., Any]:
         if self._task is None:
             raise LookupError(f"the task {self._job.handler} was removed after the worker started; restart the worker")
-        args, kwargs = self._task._parameters.arguments(self._job.data)
-        self._result_hint = self._task._parameters.result
+        return self._task
+
+    def _argument_reader(self) -> ArgumentReader:
+        return ArgumentReader(self._existing_task()._parameters, self._job.data, self.lease)
+
+    def _call(self, args: list[Any], kwargs: dict[str, Any]) -> Any:
+        task = self._existing_task()
+        self._result_hint = task._parameters.result
         _open_writes.watch()
-        return self._task.function(*args, **kwargs)
+        return task.function(*args, **kwargs)
 
     def _call_interruptibly(self) -> Any:
         try:
             self.lease.thread = threading.get_ident()
             self.lease.raise_if_stopped()
-            value = self._call()
+            value = self._call(*self._argument_reader().read())
             if self.lease.was_interrupted and self.lease.stop_reason == "shutdown":
                 raise JobStopped("shutdown")  # The handler has swallowed its interrupt, and may not have finished.
             return value
