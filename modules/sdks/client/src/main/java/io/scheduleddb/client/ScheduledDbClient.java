@@ -182,7 +182,9 @@ public final class ScheduledDbClient {
 
   /** Runs {@link #send} asynchronously. */
   public CompletableFuture<ApiResponse> sendAsync(ApiRequest request) {
-    return requests.send(request, Function.identity());
+    // The caller's session belongs to no namespace.
+    boolean isSession = request.target().equals("/session");
+    return (isSession ? clusterWide : requests).send(request, Function.identity());
   }
 
   /** Configures a client. Each setter returns the same instance. */
