@@ -28,7 +28,11 @@ import org.jspecify.annotations.Nullable;
 final class OutboxRelay {
   static final System.Logger LOG = System.getLogger("io.scheduleddb.outbox");
 
-  private static final int PAGE_ROWS = 100;
+  /** Small, because every pass reads it during an outage. */
+  private static final int FIRST_PAGE_ROWS = 100;
+
+  /** Large enough for several batches, so that the relay and the cluster work at the same time. */
+  private static final int PAGE_ROWS = 500;
 
   private final RowSender sender;
   private final OutboxTable table;
@@ -121,8 +125,9 @@ final class OutboxRelay {
 
   private boolean sendAndCommitPage() throws SQLException {
     return transactions.run(connection -> {
+      int limit = settled == 0 ? FIRST_PAGE_ROWS : PAGE_ROWS;
       List<OutboxTable.Position> candidates =
-          table.pending(connection, lastId, scope.maxId(), previousJobs, PAGE_ROWS);
+          table.pending(connection, lastId, scope.maxId(), previousJobs, limit);
       if (candidates.isEmpty()) {
         return false;
       }
@@ -149,7 +154,7 @@ final class OutboxRelay {
           send(connection, List.of(row));
         }
       }
-      return (candidates.size() == PAGE_ROWS || page.size() < candidates.size()) && !isUnreachable;
+      return (candidates.size() == limit || page.size() < candidates.size()) && !isUnreachable;
     });
   }
 

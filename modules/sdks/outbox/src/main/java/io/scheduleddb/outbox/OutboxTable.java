@@ -288,8 +288,12 @@ final class OutboxTable {
     delete(connection, rows.stream().map(OutboxRow::id).toList());
   }
 
-  /** Deletes rows one by one, so that no query plan can scan and wait for other locked rows. */
   private void delete(Connection connection, List<Long> ids) throws SQLException {
+    if (!ids.isEmpty() && connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+      update(connection, "DELETE FROM {table} WHERE id IN " + list(ids), ids.toArray());
+      return;
+    }
+    // In MySQL, a plan that scans for several rows would wait for other locked ones.
     try (PreparedStatement statement = prepare(connection, "DELETE FROM {table} WHERE id = ?")) {
       for (long id : ids) {
         statement.setLong(1, id);
