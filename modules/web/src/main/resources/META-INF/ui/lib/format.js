@@ -2,6 +2,8 @@
 import { BROWSER_ZONE, isRepeated, offsetName } from './time.js';
 
 const numberFormat = new Intl.NumberFormat();
+/** @type {Map<string, Intl.DateTimeFormat>} by style and zone, because creating a formatter is slow */
+const dateFormats = new Map();
 const relativeFormats = {
   long: new Intl.RelativeTimeFormat(undefined, { numeric: 'auto' }),
   narrow: new Intl.RelativeTimeFormat(undefined, { numeric: 'auto', style: 'narrow' }),
@@ -25,7 +27,10 @@ export const plural = (value, noun) => `${count(value)} ${noun}${value === 1 ? '
  */
 export function dateTime(instant, zone = BROWSER_ZONE, withSeconds = false) {
   const timeStyle = withSeconds ? 'medium' : 'short';
-  const text = new Date(instant).toLocaleString(undefined, { dateStyle: 'medium', timeStyle, timeZone: zone });
+  const format = dateFormats.get(timeStyle + zone)
+    ?? new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle, timeZone: zone });
+  dateFormats.set(timeStyle + zone, format);
+  const text = format.format(new Date(instant));
   return isRepeated(instant, zone) ? `${text} (${offsetName(instant, zone)})` : text;
 }
 

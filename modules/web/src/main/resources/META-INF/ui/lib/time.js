@@ -36,8 +36,9 @@ export function offsetName(instant, zone) {
 
 /** @type {(instant: Date|number|string, zone: string) => number} */
 function offsetMs(instant, zone) {
-  const [hours = 0, minutes = 0, seconds = 0] = offsetName(instant, zone).match(/\d+/g)?.map(Number) || [];
-  const sign = /^UTC[-−]/.test(offsetName(instant, zone)) ? -1 : 1;
+  const name = offsetName(instant, zone);
+  const [hours = 0, minutes = 0, seconds = 0] = name.match(/\d+/g)?.map(Number) || [];
+  const sign = /^UTC[-−]/.test(name) ? -1 : 1;
   return sign * ((hours * 60 + minutes) * 60 + seconds) * 1_000;
 }
 
