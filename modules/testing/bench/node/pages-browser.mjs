@@ -13,14 +13,24 @@ const OBSERVER = `
     pending++;
     return send(...args).finally(() => { pending--; complete = performance.now(); });
   };
-  globalThis.timing = new Promise(resolve => setInterval(() => {
+  let resolve;
+  globalThis.timing = new Promise(each => { resolve = each; });
+  globalThis.follow = async hash => {
+    const start = complete = performance.now();
+    location.hash = hash;
+    await new Promise(each => addEventListener('hashchange', each, { once: true }));
+    wasLoading = true;
+    const { error } = await new Promise(each => { resolve = each; });
+    return { shown: shown - start, complete: complete - start, error };
+  };
+  setInterval(() => {
     const isLoading = !document.querySelector('main h1') || document.querySelector('.loading') !== null;
     if (isLoading || wasLoading) shown = complete = performance.now();
     wasLoading = isLoading;
     if (pending === 0 && performance.now() > complete + 300) {
       resolve({ shown, complete, error: document.querySelector('main .notice.bad[role=alert]')?.textContent });
     }
-  }, 10));`;
+  }, 10);`;
 const TIMEOUT_MS = 120_000;
 
 export class Browser {
@@ -70,9 +80,19 @@ export class Browser {
   async load(url) {
     await this.navigate('about:blank');
     await this.navigate(url);
+    return this.#timing('timing', url);
+  }
+
+  /** @param {string} hash a page to open within the loaded dashboard, as a link does */
+  follow(hash) {
+    return this.#timing(`follow(${JSON.stringify(hash)})`, hash);
+  }
+
+  /** @type {(expression: string, url: string) => Promise<{shown: number, complete: number}>} */
+  async #timing(expression, url) {
     const {
       result: { value },
-    } = await this.send('Runtime.evaluate', { expression: 'timing', awaitPromise: true, returnByValue: true });
+    } = await this.send('Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true });
     if (value.error) {
       throw new Error(`${url} shows an error: ${value.error}`);
     }

@@ -65,15 +65,21 @@ async function measure(browser, url, dataset) {
   const {
     executions: [failed],
   } = await dataset.request('/executions?limit=1');
-  console.log('     shown  complete     first  page (times in ms)');
+  console.log(
+    '       in a new tab       through a link\n     shown  complete     shown  complete     first  page (ms)',
+  );
   for (const page of options.figures?.split(' ') ?? [...PAGES, `executions/${failed.job_id}/${failed.scheduled_at}`]) {
     await dataset.connectWorkers();
     const first = await browser.load(`${url}/ui/#/${page}`);
     const loads = [];
+    const links = [];
     while (loads.length < Number(options.rounds)) {
       loads.push(await browser.load(`${url}/ui/#/${page}`));
+      await browser.follow(page === 'secrets' ? '#/calendars' : '#/secrets');
+      links.push(await browser.follow(`#/${page}`));
     }
-    const columns = [loads.map((each) => each.shown), loads.map((each) => each.complete), [first.complete]];
+    const columns = [loads, links].flatMap((all) => [all.map((each) => each.shown), all.map((each) => each.complete)]);
+    columns.push([first.complete]);
     console.log(`${columns.map(column).join('')}  ${page}`);
   }
 }
