@@ -4465,8 +4465,8 @@ components:
         attempt: {type: integer, format: int64}
         ended_at: {type: string, format: date-time}
         error: {type: string}
-        queue: {type: string, description: 'The current queue of the job'}
-        handler: {type: string, description: 'The current handler of the job'}
+        queue: {type: string, description: 'The queue of the job when the attempt started'}
+        handler: {type: string, description: 'The handler of the job when the attempt started'}
         worker: {type: string, description: 'Omitted for a call, and for a worker without a name'}
     FailedAttemptGroups:
       type: object

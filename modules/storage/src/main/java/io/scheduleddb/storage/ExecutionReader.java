@@ -28,6 +28,7 @@ import io.scheduleddb.storage.table.PastSpecTable;
 import io.scheduleddb.storage.table.RollupTable;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Reads open executions, statistics and past specs through the reader pool.
@@ -126,8 +127,9 @@ record ExecutionReader(SqliteJobStore store)
 
   @Override
   public ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
-      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit) {
+      HistoryEntry.Filter filter, Set<String> queues, AttemptFailure.Place after, int limit) {
     return store.search(
-        filter.namespace(), session -> new FailedAttemptSearch(session, filter).page(after, limit));
+        filter.namespace(),
+        session -> new FailedAttemptSearch(session, filter, queues).page(after, limit));
   }
 }

@@ -147,7 +147,7 @@ final class ExecutionStoreTest extends StoreContract {
             new ErrorFilter(Set.of(), error));
     List<String> found = new ArrayList<>();
     for (AttemptFailure.Place after = AttemptFailure.Place.START; after != null; ) {
-      var page = store.reader().openExecutions().failedAttempts(filter, after, limit);
+      var page = store.reader().openExecutions().failedAttempts(filter, Set.of(), after, limit);
       page.items()
           .forEachRemaining(each -> found.add(each.place().job() + "#" + each.place().attempt()));
       after = page.next();

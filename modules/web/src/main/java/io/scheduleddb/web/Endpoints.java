@@ -75,7 +75,8 @@ final class Endpoints {
             "/jobs/batch", Set.of("atomic", "dry_run", "separate"), BatchEndpoints::create),
         Endpoint.post("/jobs/confirm", Set.of(), JobWriteEndpoints::confirm),
         Endpoint.post("/jobs/test", Set.of(), TestCallEndpoints::test),
-        Endpoint.post("/jobs/bulk", BulkEndpoints.QUERY, BulkEndpoints::run),
+        Endpoint.post(
+            "/jobs/bulk", BulkEndpoints.QUERY, exchange -> BulkEndpoints.run(exchange, workers)),
         Endpoint.get("/jobs", JobListEndpoints.QUERY, JobListEndpoints::list),
         Endpoint.get("/jobs/{id}", consistency, JobReadEndpoints::job),
         Endpoint.put("/jobs/{id}", Set.of("dry_run"), JobReplaceEndpoints::put),

@@ -45,10 +45,12 @@ final class ReassignmentTest {
     worker.create("waiting", "");
     http.advance(1);
 
-    assertEquals(
-        "",
+    String warnings =
         reassign(
-            http.client(), "handler=h", "'handler':'new','queue':'other'", "'done':4,'refused':0"));
+            http.client(), "handler=h", "'handler':'new','queue':'other'", "'done':4,'refused':0");
+
+    assertTrue(
+        warnings.matches(".*running executions keep the handler h .* queue other .*"), warnings);
 
     assertEquals("'q' 'h'", placement("done"));
     assertEquals("failed", worker.status("failed"));
@@ -100,6 +102,150 @@ final class ReassignmentTest {
             "(?s).*job daily.*keeps its handler.*job failed.*repeats its stored steps.*"),
         warnings);
     assertEquals(next, at(http.get("/jobs/daily"), "/next_due"));
+  }
+
+  private void failAfterStep(String id) {
+    JsonObject lease = worker.start(id, "");
+    http.report(200, lease, "step", "{'name':'charge','result':1}");
+    worker.fail(lease);
+  }
+
+  private String redelivery(String id) {
+    return "/jobs/%s/executions/%s/redeliver"
+        .formatted(id, http.get("/jobs/" + id).getString("timestamp"));
+  }
+
+  @Test
+  void aRedeliveryWarnsIfItRepeatsStepsWithoutARequestedRestart() {
+    List.of("single", "restarted", "bulk").forEach(this::failAfterStep);
+    worker.fail(worker.start("plain", ""));
+    assertEquals("", worker.warning(200, "/executions/redeliver?queue=q&dry_run"));
+    reassign(http.client(), "handler=h", "'handler':'new'", "'done':4");
+
+    assertTrue(worker.warning(202, redelivery("single")).contains("(single) run again"));
+    var restart = http.client().expect(202, "POST", redelivery("restarted"), "{'restart':true}");
+    assertEquals(List.of(), restart.headers().allValues("Warning"));
+    String preview = worker.warning(200, "/executions/redeliver?queue=q&dry_run");
+    assertTrue(preview.contains("steps of 1 execution (bulk) run again"), preview);
+    assertEquals(preview, worker.warning(202, "/executions/redeliver?queue=q"));
+  }
+
+  @Test
+  void leavingAPauseOrALimitCausesAWarning() {
+    http.send(201, "PUT", "/queues/q", "{'concurrency':1}");
+    http.send(201, "PUT", "/queues/limited", "{'concurrency':2}");
+    worker.post("/queues/q/pause", "");
+    worker.create("a", "");
+
+    assertEquals("", reassign(http.client(), "q=a", "'handler':'new'", "'done':1"));
+    assertTrue(
+        reassign(http.client(), "q=a", "'queue':'limited'", "'done':1")
+            .contains("by the pause of queue q"));
+    assertTrue(
+        reassign(http.client(), "q=a", "'queue':'free'", "'done':1")
+            .contains("by the concurrency limit of queue limited"));
+    assertEquals("", reassign(http.client(), "q=a", "'queue':'limited'", "'done':1"));
+  }
+
+  @Test
+  void aHandlerThatTheQueuesWorkersLackCausesAWarning() {
+    assertEquals("", worker.payloads());
+    worker.create("a", "");
+
+    assertTrue(
+        reassign(http.client(), "q=a", "'handler':'typo'", "'done':1")
+            .contains("no worker of queue q offers the handler typo"));
+    assertEquals("", reassign(http.client(), "q=a", "'handler':'h'", "'done':1"));
+  }
+
+  @Test
+  void aKeyForOneQueueIsWarnedAboutItsWorkers() {
+    http.send(201, "PUT", "/namespaces/team", "{}");
+    http.send(201, "PUT", "/namespaces/team/jobs/a", "{'delay':'1h','queue':'q','handler':'h'}");
+    worker.post("/namespaces/team/queues/q/leases", "{'handlers':['h'],'wait':'0s'}");
+    KeyedClient key =
+        http.client().issue("'scopes':['read','write'],'queues':['q'],'namespaces':['team']");
+
+    var result =
+        key.expect(
+            200, "POST", "/namespaces/team/jobs/bulk?q=a", "{'action':'reassign','handler':'x'}");
+
+    assertTrue(
+        result.headers().firstValue("Warning").orElseThrow().contains("no worker of queue q "));
+  }
+
+  @Test
+  void aRefusalNamesTheWorkerThatTheJobStillNeeds() {
+    worker.sleep(worker.start("a", ""), "1h");
+
+    assertEquals(
+        "",
+        reassign(
+            http.client(),
+            "q=a",
+            "'handler':'new'",
+            "it needs a worker with the handler \\'h\\' in queue \\'q\\'"));
+  }
+
+  @Test
+  void theHealthOfAStalledJobNamesItsNewHandler() {
+    http.send(201, "PUT", "/jobs/a", "{'interval':'24h','queue':'q','handler':'h'}");
+    http.send(202, "POST", "/jobs/a/trigger", "");
+    http.advance(7_200);
+    assertEquals("'no_worker'", at(http.get("/jobs/a"), "/health/reason"));
+
+    reassign(http.client(), "q=a", "'handler':'new'", "'done':1");
+
+    String detail = http.get("/jobs/a").getJsonObject("health").getString("detail");
+    assertTrue(detail.endsWith("the handler \"new\""), detail);
+  }
+
+  @Test
+  void aFailedAttemptKeepsItsNamesButAccessFollowsItsJob() {
+    failAfterStep("a");
+    reassign(http.client(), "q=a", "'handler':'new','queue':'other'", "'done':1");
+    String path = "/executions/failed-attempts?";
+
+    for (String filter : List.of("queue=q&handler=h", "queue=other&handler=new")) {
+      assertEquals(
+          "'q' 'h'", at(http.get(path + filter), "/attempts/0/queue", "/attempts/0/handler"));
+    }
+    for (String filter : List.of("queue=third", "handler=third")) {
+      assertEquals("[]", at(http.get(path + filter), "/attempts"));
+    }
+    KeyedClient former = http.client().issue("'scopes':['read'],'queues':['q']");
+    for (String filter : List.of("queue=q", "queue=other", "handler=h")) {
+      assertEquals("{\"attempts\":[]}", former.expect(200, "GET", path + filter, "").body());
+    }
+  }
+
+  @Test
+  void anExecutionIsFoundByTheHandlerThatItHasKept() {
+    JsonObject lease = worker.start("a", "");
+    reassign(http.client(), "q=a", "'handler':'new'", "'done':1");
+    worker.sleep(lease, "10s");
+    http.advance(20);
+
+    assertEquals(
+        "'a'",
+        at(http.get("/executions?handler=h&status=queued&payload=a"), "/executions/0/job_id"));
+  }
+
+  @Test
+  void aRefusalNamesQueuesWithoutTheirNamespace() {
+    http.send(201, "PUT", "/namespaces/team", "{}");
+    http.send(201, "PUT", "/namespaces/team/jobs/a", "{'delay':'1h','queue':'q','handler':'h'}");
+    KeyedClient key =
+        http.client().issue("'scopes':['read','write'],'queues':['q'],'namespaces':['team']");
+
+    String move =
+        key.expect(
+                200, "POST", "/namespaces/team/jobs/bulk?q=a", "{'action':'reassign','queue':'x'}")
+            .body();
+    String read = key.expect(403, "GET", "/namespaces/team/queues/x", "").body();
+
+    assertTrue(move.contains("queue \\\"q"), move);
+    assertTrue(read.contains("queue \\\"x"), read);
   }
 
   @Test

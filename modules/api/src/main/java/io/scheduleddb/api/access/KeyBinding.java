@@ -81,7 +81,8 @@ public record KeyBinding(
     StringBuilder text = new StringBuilder();
     if (!queues.isEmpty()) {
       text.append(queues.size() == 1 ? "queue \"" : "one of the queues \"")
-          .append(String.join("\", \"", queues))
+          .append(
+              String.join("\", \"", queues.stream().map(NamespaceName::local).distinct().toList()))
           .append('"');
     }
     labels.forEach((name, value) ->

@@ -1,14 +1,18 @@
 package io.scheduleddb.api.delivery;
 
+import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A failed attempt in a list that spans many jobs, whatever became of its execution.
 ///
 /// @param worker null for a call, or for a worker without a name
-/// @param queue the qualified name of the job's current queue
+/// @param queue the qualified name of the job's queue when the attempt started
+/// @param handler the job's handler at that time
 /// @param host the receiver of the job's calls
 public record AttemptFailure(
     Place place,
@@ -45,13 +49,26 @@ public record AttemptFailure(
     return error.group(host);
   }
 
-  /// Returns whether the attempt itself has the time, worker and error that a filter asks for.
+  /// Where a job runs.
   ///
-  /// @param url the URL of its job
-  public boolean matches(HistoryEntry.Filter filter, @Nullable String url) {
+  /// @param queue a qualified name
+  public record Target(@Nullable String queue, @Nullable String handler, @Nullable String url) {
+    public static Target of(JobSpec spec) {
+      return new Target(
+          spec.placement().queue(), ContentFilter.Fields.of(spec).handler(), spec.target().url());
+    }
+  }
+
+  /// Returns whether the attempt has the time, worker and error that a filter asks for, and whether
+  /// it or its job has the handler and one of the queues.
+  public boolean matches(HistoryEntry.Filter filter, Set<String> queues, Target job) {
     String wanted = filter.content().worker();
+    String name = filter.content().handler();
     return filter.includes(endedAt)
+        && (name == null || name.equals(handler) || name.equals(job.handler))
+        && (queues.isEmpty()
+            || queues.stream().anyMatch(each -> each.equals(queue) || each.equals(job.queue)))
         && (wanted == null || wanted.equals(worker))
-        && filter.errors().matches(error, null, url);
+        && filter.errors().matches(error, null, job.url);
   }
 }

@@ -100,18 +100,18 @@ public record HistoryEntry(long job, JobId id, Execution execution) {
       return new Filter(others, jobs, labels, queues, from, to, namespace, errors, content);
     }
 
-    /// Returns a copy for any error and any worker.
+    /// Returns a copy for any error, handler and worker.
     public Filter ofAnyAttempt() {
-      ContentFilter anyWorker =
+      ContentFilter ofJob =
           new ContentFilter(
-              content.handler(),
+              null,
               content.payload(),
               content.anywhere(),
               content.concurrencyKey(),
               content.uniqueKey(),
               null);
       return new Filter(
-          outcomes, jobs, labels, queues, from, to, namespace, ErrorFilter.ANY, anyWorker);
+          outcomes, jobs, labels, queues, from, to, namespace, ErrorFilter.ANY, ofJob);
     }
 
     /// Returns a copy with different labels and queues.

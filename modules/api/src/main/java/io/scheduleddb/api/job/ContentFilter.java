@@ -85,6 +85,11 @@ public record ContentFilter(
     }
   }
 
+  /// Returns a copy for any handler.
+  public ContentFilter ofAnyHandler() {
+    return new ContentFilter(null, payload, anywhere, concurrencyKey, uniqueKey, worker);
+  }
+
   public boolean readsPayload() {
     return payload != null || anywhere != null;
   }

@@ -58,8 +58,11 @@ public interface ExecutionService {
 
   /// Returns the failed attempts in this node's store, newest first, including those that a retry
   /// has repaired. A page can be empty even if more follow.
+  ///
+  /// @param queues the attempt or its job must have one of these; empty for any. Those of the
+  ///   filter apply only to the job, so they can restrict access
   ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
-      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit);
+      HistoryEntry.Filter filter, Set<String> queues, AttemptFailure.Place after, int limit);
 
   /// What "retry now" does to a job.
   enum RetryEffect {

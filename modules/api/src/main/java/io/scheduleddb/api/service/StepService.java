@@ -66,6 +66,14 @@ public interface StepService {
   ///   manual job that have another one do other work, and are ignored
   @Nullable Execution failureWithSteps(Job job, @Nullable String payload);
 
+  /// Returns whether a redelivery would repeat the steps of an unsuccessful execution, because its
+  /// job has another handler or delivery now.
+  boolean losesSteps(ExecutionService.Snapshot execution);
+
+  /// Returns whether a job that the caller may read has a running attempt that has no steps yet,
+  /// but can store some.
+  boolean mayStoreFirstStep(Job job);
+
   /// Returns the key that a job has in its parent's group, or null if it isn't a child.
   @Nullable String childKey(Job job);
 

@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +44,11 @@ public interface OpenExecutionStore {
   /// Returns the failed attempts of open and finished executions that follow a position. The
   /// filter's time range, worker and errors apply to each attempt. A page can be empty even if more
   /// follow.
+  ///
+  /// @param queues the attempt or its job must have one of these; empty for any. Those of the
+  ///   filter apply only to the job, so they can restrict access
   ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
-      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit);
+      HistoryEntry.Filter filter, Set<String> queues, AttemptFailure.Place after, int limit);
 
   /// Returns the executions of a queue that are queued, parked, or due to start by `now`. Leaves
   /// out those that their recurring job hasn't advanced past, which can't be cancelled.

@@ -7,11 +7,14 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -63,6 +66,30 @@ public record OpenState(ExecutionProgress progress, String activity) {
     return "its execution of " + JsonText.MILLIS.format(due) + " " + activity;
   }
 
+  /// Returns a job's health, with the handler that its stalled execution waits for now. The stored
+  /// detail names the one that it had when the stall was found.
+  public static @Nullable JobHealth currentHealth(Job job, JobStore.Reader reader) {
+    JobHealth health = JobHealth.of(job);
+    Stall stall = job.healthRecord().stall();
+    if (health == null || stall == null || stall.reason() != JobHealth.Reason.NO_WORKER) {
+      return health;
+    }
+    // A later execution may have replaced the stalled one.
+    SlotEntry entry =
+        OpenExecutions.of(reader, job.number()).after(stall.due().minusMillis(1)).first();
+    QueueTicket ticket = entry == null ? null : ticket(entry, reader.queues());
+    if (ticket == null
+        || ticket.stage() != QueueTicket.Stage.READY
+        || stall.detail().contains(worker(ticket))) {
+      return health;
+    }
+    return new JobHealth(
+        health.reason(),
+        health.since(),
+        detail(ticket.due(), "is waiting for " + worker(ticket)),
+        health.lastSuccess());
+  }
+
   /// Returns the execution's `waiting_for` in the API, or null.
   @Nullable String waitingFor() {
     return switch (progress) {
@@ -84,8 +111,16 @@ public record OpenState(ExecutionProgress progress, String activity) {
     };
   }
 
+  private static @Nullable QueueTicket ticket(SlotEntry entry, QueueStore.Reader queues) {
+    return queues.standing(QueuePlacement.NONE, entry.job(), entry.due()).ticket();
+  }
+
+  private static String worker(QueueTicket ticket) {
+    return "a worker with the handler \"" + ResumableHandlers.plain(ticket.handler()) + "\"";
+  }
+
   private static String inQueue(SlotEntry entry, QueueStore.Reader queues) {
-    QueueTicket ticket = queues.standing(QueuePlacement.NONE, entry.job(), entry.due()).ticket();
+    QueueTicket ticket = ticket(entry, queues);
     if (ticket == null) {
       return "its turn";
     }
@@ -97,12 +132,9 @@ public record OpenState(ExecutionProgress progress, String activity) {
     if (!ticket.isPromoted() && ticket.placement().jobKey() != null) {
       return "concurrency_key \"" + ticket.placement().jobKey() + "\"";
     }
-    QueueTicket.Work work = ticket.work();
-    return work == null
+    return ticket.work() == null
         ? "the limits of " + name
-        : "a worker with the handler \""
-            + ResumableHandlers.plain(work.handler())
-            + "\""
+        : worker(ticket)
             + (queue != null && queue.limitsStarts() ? ", or for the limits of " + name : "");
   }
 }

@@ -95,8 +95,8 @@ public record ReplicatedExecutionService(
 
   @Override
   public ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
-      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit) {
-    return reader().openExecutions().failedAttempts(filter, after, limit);
+      HistoryEntry.Filter filter, Set<String> queues, AttemptFailure.Place after, int limit) {
+    return reader().openExecutions().failedAttempts(filter, queues, after, limit);
   }
 
   @Override

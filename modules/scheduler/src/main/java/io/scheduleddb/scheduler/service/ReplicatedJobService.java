@@ -41,6 +41,7 @@ import io.scheduleddb.scheduler.coordination.DeletedTimes;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
+import io.scheduleddb.scheduler.notification.OpenState;
 import io.scheduleddb.scheduler.policy.DependencyRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.ExecutionTimes;
@@ -660,7 +661,7 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public @Nullable JobHealth health(Job job) {
-    return log.isKnownToLack(LogFeature.JOB_HEALTH) ? null : JobHealth.of(job);
+    return log.isKnownToLack(LogFeature.JOB_HEALTH) ? null : OpenState.currentHealth(job, reader);
   }
 
   @Override

@@ -205,8 +205,8 @@ public record ReplicatedStepService(
 
   @Override
   public @Nullable Execution failureWithSteps(Job job, @Nullable String payload) {
-    if (!(job.spec().target() instanceof Target.Worker worker)
-        || job.spec().policies().delivery() == Policies.Guarantee.AT_MOST_ONCE) {
+    String handler = resumableHandler(job);
+    if (handler == null) {
       return null;
     }
     Execution last = lastAttempted(job, payload);
@@ -219,9 +219,7 @@ public record ReplicatedStepService(
         last.outcome() == null
             ? retry != null && retry.due().equals(last.due()) && retry.state() != LEASED
             : last.outcome() == Outcome.FAILED || last.outcome() == Outcome.TIMEOUT;
-    return hasFailed
-            && records.state().hasSteps()
-            && records.state().handler.equals(worker.handler())
+    return hasFailed && records.state().hasSteps() && records.state().handler.equals(handler)
         ? last
         : null;
   }
@@ -238,6 +236,33 @@ public record ReplicatedStepService(
                 || Objects.equals(payload, reader.notes().payload(job.number(), each.due())))
         .findFirst()
         .orElse(null);
+  }
+
+  @Override
+  public boolean losesSteps(ExecutionService.Snapshot execution) {
+    StepRecords records = records(execution.job(), execution.execution().due());
+    if (records == null || records.state().isCompleted || !records.state().hasSteps()) {
+      return false;
+    }
+    Job job = commandClient.reader().job(execution.job());
+    return job != null && !records.state().handler.equals(resumableHandler(job));
+  }
+
+  @Override
+  public boolean mayStoreFirstStep(Job job) {
+    JobStore.Reader reader = commandClient.reader();
+    return resumableHandler(job) != null
+        && OpenExecutions.of(reader, job.number()).in(LEASED).stream()
+            .limit(MAX_EXAMINED_EXECUTIONS)
+            .anyMatch(entry -> !StepRecords.stateOf(reader.notes(), entry).hasProgress());
+  }
+
+  /// Returns the handler of a job that can have steps, or else null.
+  private static @Nullable String resumableHandler(Job job) {
+    return job.spec().target() instanceof Target.Worker worker
+            && job.spec().policies().delivery() != Policies.Guarantee.AT_MOST_ONCE
+        ? worker.handler()
+        : null;
   }
 
   @Override

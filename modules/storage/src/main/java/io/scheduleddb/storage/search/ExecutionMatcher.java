@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.step.ParentLink;
+import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
@@ -52,7 +53,13 @@ final class ExecutionMatcher {
       "error_type, http_status, " + AttemptTable.ERROR_MESSAGE + ", " + AttemptTable.EXCERPT;
 
   private static final String LAST_ERROR = AttemptTable.selectLast(ERROR);
-  private static final String HANDLER = "SELECT 1 FROM spec WHERE number = ? AND handler = ?";
+
+  /// An execution with steps keeps its handler when its job gets another.
+  private static final String HANDLER =
+      "SELECT 1 FROM spec WHERE number = ?1 AND handler = ?3 UNION ALL"
+          + " SELECT 1 FROM slot_entry INDEXED BY slot_entry_by_occurrence"
+          + " WHERE job = ?1 AND due = ?2 AND handler IN (?3, ?4)";
+
   private static final String CONTENT =
       "SELECT size, "
           + ContentScan.COLUMNS
@@ -115,7 +122,7 @@ final class ExecutionMatcher {
             && (jobs.isEmpty() || jobs.contains(job))
             && filter.labels().entrySet().stream().allMatch(label -> hasLabel(job, label))
             && (filter.queues().isEmpty() || isInQueue(job))
-            && hasHandler(job)
+            && hasHandler(job, due)
             && hasContent(job, due)
             && hasWorker(job, due)
             && (filter.errors().equals(ErrorFilter.ANY) || hasError(job, due, reason));
@@ -136,9 +143,16 @@ final class ExecutionMatcher {
     return queue != null && filter.queues().contains(queue);
   }
 
-  private boolean hasHandler(long job) {
+  private boolean hasHandler(long job, Instant due) {
     String handler = filter.content().handler();
-    return handler == null || query(HANDLER).number(job).text(handler).first(Row::number) != null;
+    return handler == null
+        || query(HANDLER)
+                .number(job)
+                .instant(due)
+                .text(handler)
+                .text(ResumableHandlers.marked(handler))
+                .first(Row::number)
+            != null;
   }
 
   private boolean hasWorker(long job, Instant due) {
@@ -165,11 +179,11 @@ final class ExecutionMatcher {
       return false;
     }
     if (!filter.content().readsPayload()) {
-      return filter.content().matches(ofJob);
+      return filter.content().ofAnyHandler().matches(ofJob);
     }
     String own = ExecutionInputTable.note(session, job, due, ExecutionNote.PAYLOAD);
     queries += 1 + (own == null ? 0 : own.length() / ContentScan.BYTES_PER_LOOKUP);
-    return filter.content().matches(ofJob.withPayload(own));
+    return filter.content().ofAnyHandler().matches(ofJob.withPayload(own));
   }
 
   private boolean hasError(long job, Instant due, @Nullable String reason) {

@@ -4,18 +4,22 @@ import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.AttemptFailure.Place;
+import io.scheduleddb.api.delivery.AttemptFailure.Target;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.LastError;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.store.AttemptNames;
 import io.scheduleddb.storage.sqlite.LongColumn;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.table.JobNumbers;
+import io.scheduleddb.storage.table.PastSpecTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +34,7 @@ public final class FailedAttemptSearch {
 
   private static final String RANGE =
       """
-      SELECT %1$s, job, due, number, %2$s, node, %3$s FROM %4$s INDEXED BY %4$s_failed
+      SELECT %1$s, job, due, number, %2$s, fence, node, %3$s FROM %4$s INDEXED BY %4$s_failed
       WHERE error_type IS NOT NULL AND %1$s >= ?5 AND (%1$s, job, due) <= (?1, ?2, ?3)
         AND (+%1$s, job, due, number) < (?1, ?2, ?3, ?4)
       ORDER BY %1$s DESC, job DESC, due DESC%5$s LIMIT ?6\
@@ -45,15 +49,16 @@ public final class FailedAttemptSearch {
 
   private final Session session;
   private final HistoryEntry.Filter filter;
+  private final Set<String> queues;
   private final ExecutionMatcher matcher;
+  private long pastSpecWork;
 
-  private record Line(Place place, Instant endedAt, String names, LastError error) {}
+  private record Line(Place place, Instant endedAt, long fence, String names, LastError error) {}
 
-  private record Target(@Nullable String queue, @Nullable String handler, @Nullable String url) {}
-
-  public FailedAttemptSearch(Session session, HistoryEntry.Filter filter) {
+  public FailedAttemptSearch(Session session, HistoryEntry.Filter filter, Set<String> queues) {
     this.session = session;
     this.filter = filter;
+    this.queues = queues;
     this.matcher = new ExecutionMatcher(session, filter.ofAnyAttempt());
   }
 
@@ -66,7 +71,7 @@ public final class FailedAttemptSearch {
     while (hasMore) {
       List<Line> lines = linesAfter(place);
       for (Line line : lines) {
-        if (rows++ + matcher.queries() >= MAX_WORK) {
+        if (rows++ + matcher.queries() + pastSpecWork >= MAX_WORK) {
           return new ResultPage<>(found, cursor(place));
         }
         AttemptFailure failure = match(line);
@@ -116,7 +121,8 @@ public final class FailedAttemptSearch {
 
   private static Line readLine(Row row) {
     Place place = new Place(row.instant(), row.number(), row.instant(), row.number());
-    return new Line(place, row.instant(), row.text(), ExecutionMatcher.readError(row));
+    return new Line(
+        place, row.instant(), row.number(), row.text(), ExecutionMatcher.readError(row));
   }
 
   private @Nullable AttemptFailure match(Line line) {
@@ -133,6 +139,9 @@ public final class FailedAttemptSearch {
     if (target == null) {
       return null;
     }
+    JobSpec past = PastSpecTable.replacedAfter(session, job, line.fence);
+    pastSpecWork += past == null ? 0 : 1 + past.length() / ContentScan.BYTES_PER_LOOKUP;
+    Target used = past == null ? target : Target.of(past);
     AttemptFailure failure =
         new AttemptFailure(
             line.place,
@@ -140,9 +149,9 @@ public final class FailedAttemptSearch {
             line.endedAt,
             line.error,
             AttemptNames.parse(line.names).worker(),
-            target.queue,
-            target.handler,
-            HttpUrl.receiver(target.url));
-    return failure.matches(filter, target.url) ? failure : null;
+            used.queue(),
+            used.handler(),
+            HttpUrl.receiver(target.url()));
+    return failure.matches(filter, queues, target) ? failure : null;
   }
 }

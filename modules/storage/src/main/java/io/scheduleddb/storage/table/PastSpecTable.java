@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.api.store.PastSpecStore;
 import io.scheduleddb.api.store.StoredSize;
@@ -155,6 +156,12 @@ public final class PastSpecTable implements PastSpecStore.Writer {
     }
     Job current = new JobTable(session).job(job);
     return current == null ? null : new PastSpecStore.Used(current.spec(), false, isTracked);
+  }
+
+  /// Returns the spec that an attempt used, or null if that is the job's current one.
+  public static @Nullable JobSpec replacedAfter(Session session, long job, long fence) {
+    PastSpec past = firstAfter(session, job, fence);
+    return past == null ? null : JobSpecCodec.read(past.body);
   }
 
   private static @Nullable PastSpec firstAfter(Session session, long job, long index) {

@@ -134,7 +134,8 @@ class SchemaTest {
     StoreSamples.open(file).close();
     var filter = HistoryEntry.Filter.of(ContentFilter.ANY);
     Consumer<Session> read =
-        session -> new FailedAttemptSearch(session, filter).page(AttemptFailure.Place.START, 9);
+        session ->
+            new FailedAttemptSearch(session, filter, Set.of()).page(AttemptFailure.Place.START, 9);
     assertSeeks("attempt_failed (ended_at>? AND (ended_at,job,due)<(?,?,?))", read);
     assertSeeks("ledger_failed (recorded_at>? AND (recorded_at,job,due)<(?,?,?))", read);
   }

@@ -180,11 +180,11 @@ record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements Ex
 
   @Override
   public ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
-      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit) {
+      HistoryEntry.Filter filter, Set<String> queues, AttemptFailure.Place after, int limit) {
     HistoryEntry.Filter within = jobs.within(filter);
     return within == null
         ? new ResultPage<>(List.of(), null)
-        : all.failedAttempts(within, after, limit);
+        : all.failedAttempts(within, queues, after, limit);
   }
 
   @Override

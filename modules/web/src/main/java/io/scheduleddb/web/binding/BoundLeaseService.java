@@ -1,5 +1,6 @@
 package io.scheduleddb.web.binding;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.lease.GrantedLease;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 record BoundLeaseService(LeaseService all, KeyBinding binding) implements LeaseService {
   static void requireWholeQueue(KeyBinding binding, String name) {
     if (!binding.covers(name, Map.of())) {
-      throw BoundJobs.forbidden("it doesn't cover all jobs of queue \"" + name + "\"");
+      throw BoundJobs.forbidden(
+          "it doesn't cover all jobs of queue \"" + NamespaceName.local(name) + "\"");
     }
   }
 

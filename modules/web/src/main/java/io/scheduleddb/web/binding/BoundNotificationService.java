@@ -41,7 +41,8 @@ record BoundNotificationService(BoundJobs jobs, NotificationService all, SortedS
       case Subject.OfJob(var id) -> jobs.require(id);
       case Subject.OfQueue(String name) -> {
         if (!queues.contains(name)) {
-          throw BoundJobs.forbidden("it doesn't cover all jobs of queue \"" + name + "\"");
+          throw BoundJobs.forbidden(
+              "it doesn't cover all jobs of queue \"" + NamespaceName.local(name) + "\"");
         }
       }
       case Subject.Inherited _ -> jobs.requireAll();

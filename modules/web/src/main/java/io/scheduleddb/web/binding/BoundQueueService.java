@@ -21,7 +21,9 @@ record BoundQueueService(QueueService all, SortedSet<String> names) implements Q
     if (!names.contains(name)) {
       throw new ProblemException(
           Problem.Kind.FORBIDDEN,
-          "the API key doesn't allow this: it doesn't cover all jobs of queue \"" + name + "\"");
+          "the API key doesn't allow this: it doesn't cover all jobs of queue \""
+              + NamespaceName.local(name)
+              + "\"");
     }
   }
 

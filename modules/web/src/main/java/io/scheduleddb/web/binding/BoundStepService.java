@@ -73,6 +73,16 @@ record BoundStepService(BoundJobs jobs, StepService all) implements StepService 
   }
 
   @Override
+  public boolean losesSteps(ExecutionService.Snapshot execution) {
+    return all.losesSteps(execution);
+  }
+
+  @Override
+  public boolean mayStoreFirstStep(Job job) {
+    return all.mayStoreFirstStep(job);
+  }
+
+  @Override
   public boolean hasFailedChildren(ExecutionService.Snapshot execution) {
     return all.hasFailedChildren(execution);
   }

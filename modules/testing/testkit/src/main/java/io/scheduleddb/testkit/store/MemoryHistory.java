@@ -6,9 +6,11 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.LastError;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.testkit.store.Tables.Ending;
 import io.scheduleddb.testkit.store.Tables.ExecutionKey;
 import java.time.Instant;
@@ -63,6 +65,12 @@ final class MemoryHistory {
     Job job = tables.jobs.get(it.job());
     Map.Entry<Tables.Try, Attempt> last = tables.attempts(it.job(), it.due(), it.due()).lastEntry();
     LastError error = last == null ? LastError.ofReason(reason) : LastError.of(last.getValue());
+    QueueTicket ticket = tables.tickets.get(it);
+    ContentFilter content =
+        ticket != null
+                && ResumableHandlers.plain(ticket.handler()).equals(filter.content().handler())
+            ? filter.content().ofAnyHandler()
+            : filter.content();
     return job != null
         && (filter.namespace() == null || filter.namespace().has(job.id().value()))
         && (filter.jobs().isEmpty() || filter.jobs().contains(job.id()))
@@ -71,11 +79,9 @@ final class MemoryHistory {
         && filter.errors().matches(error, reason, job.spec().target().url())
         && (filter.content().worker() == null
             || filter.content().worker().equals(worker(tables, it)))
-        && filter
-            .content()
-            .matches(
-                ContentFilter.Fields.of(job.spec())
-                    .withPayload(tables.dependencies.payload(it.job(), it.due())));
+        && content.matches(
+            ContentFilter.Fields.of(job.spec())
+                .withPayload(tables.dependencies.payload(it.job(), it.due())));
   }
 
   private static HistoryEntry settled(Tables tables, ExecutionKey it) {
@@ -119,7 +125,11 @@ final class MemoryHistory {
   }
 
   static ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
-      Tables tables, HistoryEntry.Filter filter, AttemptFailure.Place after, int limit) {
+      Tables tables,
+      HistoryEntry.Filter filter,
+      Set<String> queues,
+      AttemptFailure.Place after,
+      int limit) {
     List<AttemptFailure> found = new ArrayList<>();
     for (Job job : tables.jobs.values()) {
       tables
@@ -129,7 +139,7 @@ final class MemoryHistory {
             if (failure.error().type() != null
                 && AttemptFailure.Place.NEWEST_FIRST.compare(failure.place(), after) > 0
                 && matches(tables, filter.ofAnyAttempt(), key.execution(), null)
-                && failure.matches(filter, job.spec().target().url())) {
+                && failure.matches(filter, queues, AttemptFailure.Target.of(job.spec()))) {
               found.add(failure);
             }
           });
@@ -146,15 +156,21 @@ final class MemoryHistory {
     boolean isLast =
         tables.attempts(it.job(), it.due(), it.due()).lastKey().number() == attempt.number();
     Instant at = ending != null && isLast ? ending.recordedAt() : endedAt;
-    ContentFilter.Fields fields = ContentFilter.Fields.of(job.spec());
+    AttemptFailure.Target used =
+        AttemptFailure.Target.of(
+            tables.pastSpecs.getOrDefault(job.number(), List.of()).stream()
+                .filter(past -> past.untilIndex() > attempt.fence())
+                .map(MemoryPastSpecs.PastSpec::spec)
+                .findFirst()
+                .orElse(job.spec()));
     return new AttemptFailure(
         new AttemptFailure.Place(at, it.job(), it.due(), attempt.number()),
         job.id(),
         endedAt,
         LastError.of(attempt),
         attempt.worker(),
-        job.spec().placement().queue(),
-        fields.handler(),
-        HttpUrl.receiver(fields.url()));
+        used.queue(),
+        used.handler(),
+        HttpUrl.receiver(job.spec().target().url()));
   }
 }

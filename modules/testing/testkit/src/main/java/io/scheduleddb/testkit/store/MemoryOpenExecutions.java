@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -78,8 +79,9 @@ record MemoryOpenExecutions(MemoryJobStore store) implements OpenExecutionStore 
 
   @Override
   public ResultPage<AttemptFailure, AttemptFailure.Place> failedAttempts(
-      HistoryEntry.Filter filter, AttemptFailure.Place after, int limit) {
-    return store.committed(tables -> MemoryHistory.failedAttempts(tables, filter, after, limit));
+      HistoryEntry.Filter filter, Set<String> queues, AttemptFailure.Place after, int limit) {
+    return store.committed(
+        tables -> MemoryHistory.failedAttempts(tables, filter, queues, after, limit));
   }
 
   @Override

@@ -99,7 +99,8 @@ public final class FailedAttemptEndpoints {
     ScanBudget budget = new ScanBudget();
     do {
       ResultPage<AttemptFailure, Place> page =
-          executions.failedAttempts(filter, next, room.getAsInt());
+          executions.failedAttempts(
+              filter.in(filter.labels(), Set.of()), filter.queues(), next, room.getAsInt());
       ChildFilter.ofJobs(request, page, AttemptFailure::id).items().forEachRemaining(each);
       next = page.next();
     } while (next != null && room.getAsInt() > 0 && budget.hasTime());

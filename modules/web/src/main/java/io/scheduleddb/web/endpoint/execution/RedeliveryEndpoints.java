@@ -4,6 +4,7 @@ import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -48,12 +49,17 @@ public final class RedeliveryEndpoints {
     JobId id = exchange.id();
     JobService scheduling = exchange.parts().scheduling();
     Instant due = ExecutionEndpoints.scheduledTime(exchange);
+    List<String> restarts =
+        form.redelivery().steps() == RedeliveryOptions.Steps.RESTART
+            ? List.of()
+            : RestartWarnings.of(exchange, id, due);
     Reply.Placed placed =
         exchange
             .parts()
             .redeliveries()
             .redeliver(id, due, form.redelivery(), exchange.key(body), exchange.ifMatch());
     return JobControlEndpoints.placed(placed, scheduling)
+        .warning(restarts)
         .warning(omittedDependents(placed.job(), scheduling))
         .warning(PauseWarnings.ofRepetition(exchange, placed.job()));
   }
@@ -93,13 +99,24 @@ public final class RedeliveryEndpoints {
     boolean dryRun = query.bool("dry_run");
     HistoryEntry.Filter filter = ExecutionQuery.readFinished(exchange);
     AffectedWork affected = new AffectedWork(exchange);
+    RestartWarnings restarts = new RestartWarnings(exchange);
     RedeliveryService service = exchange.parts().redeliveries();
     BiFunction<HistoryEntry.Filter, Integer, RedeliveryService.Redelivered> action =
-        (selected, most) ->
-            dryRun
-                ? service.preview(
-                    selected, Cursor.place(query), most, form.redelivery(), affected::add)
-                : service.redeliver(selected, Cursor.place(query), most, form.redelivery());
+        (selected, most) -> {
+          RedeliveryService.Redelivered preview =
+              service.preview(
+                  selected,
+                  Cursor.place(query),
+                  most,
+                  form.redelivery(),
+                  each -> {
+                    affected.add(each);
+                    restarts.add(each);
+                  });
+          return dryRun
+              ? preview
+              : service.redeliver(selected, Cursor.place(query), most, form.redelivery());
+        };
     RedeliveryService.Redelivered result =
         query.one("parent") == null
             ? action.apply(filter, limit)
@@ -119,6 +136,7 @@ public final class RedeliveryEndpoints {
     String cursor = result.next() == null ? null : Cursor.of(result.next());
     return ApiResponse.json(
             dryRun ? Status.OK_200 : Status.ACCEPTED_202, BulkResponse.close(out, dryRun, cursor))
+        .warning(restarts.texts())
         .warning(UnknownNames.ofFilter(exchange));
   }
 

@@ -26,6 +26,7 @@ import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.http.SharedWorkMeter;
 import io.scheduleddb.web.job.BulkForm;
 import io.scheduleddb.web.json.Scalars;
+import io.scheduleddb.web.lease.WorkerDirectory;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -87,7 +88,7 @@ public final class BulkEndpoints {
   /// @param next the position of the next page, or null on the last page
   private record Selection(List<JobId> ids, Map<JobId, SelectedJob> matched, @Nullable Long next) {}
 
-  public static ApiResponse run(ApiRequest request) {
+  public static ApiResponse run(ApiRequest request, WorkerDirectory workers) {
     boolean dryRun = request.query().bool("dry_run");
     BulkForm form = BulkForm.read(request.content().requiredText());
     if (form.action() == BulkForm.Action.TRIGGER || form.action() == BulkForm.Action.RETRY) {
@@ -98,6 +99,7 @@ public final class BulkEndpoints {
     List<String> warnings = UnknownNames.ofFilter(request);
     List<String> queueWarnings = new Reassignment(request, form).warnings();
     Map<JobId, List<String>> repeatedSteps = stepWarnings(request, form, selection.ids);
+    DestinationWarnings destination = new DestinationWarnings(request, form, selection.ids);
     NodeServices node = request.parts();
     JobPauser pauser = new JobPauser(node, form.holdsRetries());
     BulkChange change =
@@ -153,6 +155,7 @@ public final class BulkEndpoints {
     return ApiResponse.ok(out.close('}'))
         .warning(warnings)
         .warning(queueWarnings)
+        .warning(destination.except(refusals.keySet(), workers))
         .warning(StepWarnings.except(repeatedSteps, refusals.keySet()))
         .warning(pauser.warnings())
         .warning(JobWarnings.ofDeletion(ended, refusals.keySet()));

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
@@ -8,6 +9,7 @@ import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.web.endpoint.common.UnknownNames;
 import io.scheduleddb.web.http.ApiRequest;
@@ -29,19 +31,45 @@ record Reassignment(ApiRequest request, BulkForm form) {
   }
 
   void apply(JobId id, Precondition expected) {
-    var _ =
-        JobReplaceEndpoints.patched(
-            request,
-            id,
-            null,
-            expected,
-            this::patch,
-            (_, draft) -> request.identityCheck().require(draft));
+    try {
+      var _ =
+          JobReplaceEndpoints.patched(
+              request,
+              id,
+              null,
+              expected,
+              this::patch,
+              (_, draft) -> request.identityCheck().require(draft));
+    } catch (ProblemException refusal) {
+      throw withRemedy(id, refusal);
+    }
   }
 
   /// Throws the [ProblemException] that [#apply] would throw now.
   void check(JobId id) {
-    JobReplaceEndpoints.previewPatch(request, id, this::patch);
+    try {
+      JobReplaceEndpoints.previewPatch(request, id, this::patch);
+    } catch (ProblemException refusal) {
+      throw withRemedy(id, refusal);
+    }
+  }
+
+  /// Adds which worker a job still needs if its state keeps it from moving.
+  private ProblemException withRemedy(JobId id, ProblemException refusal) {
+    Problem problem = refusal.problem();
+    if (problem.kind() != Problem.Kind.CONFLICT || !request.rights().mayRead()) {
+      return refusal;
+    }
+    Job job = request.parts().scheduling().job(id, Consistency.LOCAL);
+    String handler = JobSchema.HANDLER.of(job.spec());
+    if (handler == null || job.status().isFinal()) {
+      return refusal;
+    }
+    String detail =
+        "%s; to finish, it needs a worker with the handler \"%s\" in queue \"%s\""
+            .formatted(
+                problem.detail(), handler, NamespaceName.local(job.spec().placement().name()));
+    return new ProblemException(problem.reworded(detail, problem.errors()));
   }
 
   /// Returns a warning if the new queue looks misspelled. Call it before any job is in that queue.

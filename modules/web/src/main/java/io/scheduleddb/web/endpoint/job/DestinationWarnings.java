@@ -1,0 +1,162 @@
+package io.scheduleddb.web.endpoint.job;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.lease.WorkerStatus;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.service.QueueService;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.job.BulkForm;
+import io.scheduleddb.web.lease.WorkerDirectory;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Warns if reassigned jobs escape a pause or a limit, or may find no worker.
+final class DestinationWarnings {
+  /// Leaves room in the response for the warnings about steps.
+  private static final int MAX_WARNINGS = 5;
+
+  private final ApiRequest request;
+  private final Map<JobId, Move> moves = new LinkedHashMap<>();
+  private final Map<String, List<WorkerStatus>> holders = new HashMap<>();
+
+  /// @param queue a qualified name
+  private record Place(String queue, @Nullable String handler) {}
+
+  private record Move(Place from, Place to, boolean mayKeepHandler) {}
+
+  /// Notes where the jobs are, before they are changed. Other actions have no such warnings.
+  DestinationWarnings(ApiRequest request, BulkForm form, List<JobId> ids) {
+    this.request = request;
+    if (form.action() == BulkForm.Action.REASSIGN) {
+      for (JobId id : ids) {
+        Move move = move(id, form);
+        if (move != null && !move.from.equals(move.to)) {
+          moves.put(id, move);
+        }
+      }
+    }
+  }
+
+  private @Nullable Move move(JobId id, BulkForm form) {
+    try {
+      Job job = request.parts().scheduling().job(id, Consistency.LOCAL);
+      Place from = new Place(job.spec().placement().name(), JobSchema.HANDLER.of(job.spec()));
+      Place to =
+          new Place(
+              form.queue() == null ? from.queue : request.namespace().qualify(form.queue()),
+              form.handler() == null ? from.handler : form.handler());
+      return new Move(
+          from,
+          to,
+          !Objects.equals(from.handler, to.handler)
+              && request.parts().services().steps().mayStoreFirstStep(job));
+    } catch (ProblemException e) {
+      return null; // The change reports the problem.
+    }
+  }
+
+  /// Returns the warnings about the jobs that weren't refused.
+  List<String> except(Set<JobId> refused, WorkerDirectory workers) {
+    List<Move> made =
+        moves.entrySet().stream()
+            .filter(each -> !refused.contains(each.getKey()))
+            .map(Map.Entry::getValue)
+            .distinct()
+            .toList();
+    if (made.isEmpty()) {
+      return List.of();
+    }
+    return Stream.of(
+            made.stream().flatMap(this::ofLimits),
+            ofWorkers(made, workers),
+            made.stream().filter(Move::mayKeepHandler).map(DestinationWarnings::ofRunning))
+        .flatMap(texts -> texts)
+        .distinct()
+        .limit(MAX_WARNINGS)
+        .toList();
+  }
+
+  private Stream<String> ofLimits(Move move) {
+    // A key that covers a job may learn what holds the job, even if it can't read the queue.
+    QueueService queues = Objects.requireNonNull(request.node()).services().queues();
+    List<String> lost = restraints(queues.settings(move.from.queue));
+    lost.removeAll(restraints(queues.settings(move.to.queue)));
+    return lost.isEmpty()
+        ? Stream.empty()
+        : Stream.of(
+            "jobs that move to queue %s are no longer held by the %s of queue %s"
+                .formatted(
+                    NamespaceName.local(move.to.queue),
+                    String.join(" and the ", lost),
+                    NamespaceName.local(move.from.queue)));
+  }
+
+  private static List<String> restraints(Queue queue) {
+    List<String> all = new ArrayList<>();
+    if (queue.paused()) {
+      all.add("pause");
+    }
+    if (queue.concurrency() > 0) {
+      all.add("concurrency limit");
+    }
+    if (queue.rate() != null) {
+      all.add("rate limit");
+    }
+    if (queue.keyRate() != null) {
+      all.add("rate limit per key");
+    }
+    return all;
+  }
+
+  private Stream<String> ofWorkers(List<Move> made, WorkerDirectory workers) {
+    List<Place> places =
+        made.stream()
+            .map(Move::to)
+            .filter(to -> to.handler != null && request.rights().mayRead())
+            .filter(
+                to -> request.rights().binding().covers(NamespaceName.local(to.queue), Map.of()))
+            .toList();
+    WorkerDirectory.Pollers pollers =
+        workers.pollers(
+            places.stream().map(Place::queue).collect(Collectors.toSet()), request.parts(), true);
+    return places.stream()
+        .filter(to ->
+            pollers.isComplete()
+                && isUnserved(to, pollers.byQueue().getOrDefault(to.queue, List.of())))
+        .map(to ->
+            "no worker of queue %s offers the handler %s; check the name, or start such a worker"
+                .formatted(NamespaceName.local(to.queue), to.handler));
+  }
+
+  /// A queue without workers says nothing about a name, and a worker that is too busy to poll may
+  /// offer any handler.
+  private boolean isUnserved(Place place, List<WorkerStatus> pollers) {
+    Set<String> names = pollers.stream().map(WorkerStatus::name).collect(Collectors.toSet());
+    return !pollers.isEmpty()
+        && pollers.stream().noneMatch(worker -> worker.handlers().contains(place.handler))
+        && holders
+            .computeIfAbsent(
+                place.queue, queue -> request.parts().services().leases().leasesOf(queue).holders())
+            .stream()
+            .allMatch(holder ->
+                names.contains(holder.name()) && !holder.handlers().contains(place.handler));
+  }
+
+  private static String ofRunning(Move move) {
+    return "running executions keep the handler %s if they store a step or suspend; if it is resumable, keep a worker for it in queue %s until they end"
+        .formatted(move.from.handler, NamespaceName.local(move.to.queue));
+  }
+}
