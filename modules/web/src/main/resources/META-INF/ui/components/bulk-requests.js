@@ -1,6 +1,7 @@
 // Sends the paged requests of a bulk action or its dry run, and reports their totals.
+import { html } from '../standalone.module.js';
 import { exchange, post } from '../lib/api.js';
-import { count, plural } from '../lib/format.js';
+import { count, inLocalTime, plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
 import { toast } from './dialogs.js';
 import { pause } from './job-controls.js';
@@ -8,7 +9,7 @@ import { pause } from './job-controls.js';
 /** A dry run stops counting here. */
 const MAX_COUNTED = 10_000;
 const MAX_LISTED_REFUSALS = 3;
-const MAX_WARNINGS = 5;
+const MAX_WARNINGS = 10;
 
 /**
  * @typedef {{path: string, filter?: Record<string, any>, ids?: string[]}} Target the items of one paged request
@@ -22,7 +23,7 @@ const MAX_WARNINGS = 5;
  * @property {number} paused the part of `done` that waits until its job is resumed
  * @property {{job_id: string, detail: string}[]} refusals some of the skipped jobs
  * @property {Api.Affected[]} affected one for each page of a dry run
- * @property {string[]} warnings those of a reassignment's dry run, which its confirmation shows
+ * @property {string[]} warnings those of a dry run, which its confirmation shows
  * @property {boolean} [more] a dry run stopped before the end
  * @property {Error} [error] a request failed, so the rest weren't sent
  */
@@ -40,7 +41,7 @@ export async function send(targets, body, dryRun) {
     totals.warnings = [...new Set([...totals.warnings, ...warnings])].slice(0, MAX_WARNINGS);
     return JSON.parse(json);
   };
-  const submit = body?.action === 'pause' ? pause : dryRun && body?.action === 'reassign' ? collectWarnings : post;
+  const submit = body?.action === 'pause' ? pause : dryRun ? collectWarnings : post;
   for (const { path, filter, ids } of targets) {
     let cursor;
     do {
@@ -74,12 +75,17 @@ export async function send(targets, body, dryRun) {
 /** @type {(totals: Totals, noun: string) => string} */
 export const amount = ({ done, more }, noun) => `${more ? 'at least ' : ''}${plural(done, noun)}`;
 
+/** @type {(preview: Totals) => View} */
+export const warningsOf = ({ warnings }) =>
+  warnings.map(text => html`<p class="notice warn">Warning: ${inLocalTime(text)}.</p>`);
+
 /** @type {(totals: Totals, summary: string) => void} */
-export function report({ skipped, refusals: [first], error }, summary) {
+export function report({ skipped, refusals: [first], warnings, error }, summary) {
   const reason = first ? ` (${first.job_id}: ${first.detail})` : '';
   toast([
     summary,
     skipped > 0 && `${count(skipped)} skipped${reason}.`,
+    ...warnings.map(text => `Warning: ${inLocalTime(text)}.`),
     error && `The action stopped before it was complete. ${error.message}`,
   ].filter(Boolean).join(' '));
 }

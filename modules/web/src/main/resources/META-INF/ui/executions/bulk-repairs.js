@@ -1,7 +1,7 @@
 // Redelivers or retries many executions.
 import { html } from '../standalone.module.js';
 import { Affected } from '../components/affected.js';
-import { amount, report, send } from '../components/bulk-requests.js';
+import { amount, report, send, warningsOf } from '../components/bulk-requests.js';
 import { confirmAction } from '../components/dialogs.js';
 import { withTimeRange } from '../components/filters.js';
 import { OUTCOMES } from '../components/status.js';
@@ -48,6 +48,7 @@ async function confirmRedeliveries(targets, onChange, subject) {
     text: html`
       ${subject}
       <${Affected} pages=${preview.affected} />
+      ${warningsOf(preview)}
       ${fanOutHints(parents, children)}
       ${preview.paused > 0 && html`<p class="notice warn">${pauseHint(preview)}</p>`}
       Each runs again with its original ID. ${repaired}
@@ -58,6 +59,7 @@ async function confirmRedeliveries(targets, onChange, subject) {
       ...parents > 0 ? [{ label: 'Also redeliver the failed children', type: 'checkbox', value: 'on' }] : [],
     ],
     action: `Redeliver ${amount(preview, 'execution')}`,
+    risky: preview.warnings.length > 0,
     run: async (resume, withChildren) => {
       const options = { ...resume && { resume: true }, ...withChildren && { failed_children: true } };
       const totals = await send(targets, options, false).finally(onChange);
@@ -90,6 +92,7 @@ export async function retryAll(filter, onChange, subject) {
     text: html`
       ${subject}
       <${Affected} pages=${preview.affected} />
+      ${warningsOf(preview)}
       Each starts its next attempt without waiting for the backoff. Queue limits still apply.`,
     action: `Retry ${amount(preview, 'execution')}`,
     run: async () => {

@@ -2,7 +2,7 @@
 import { html } from '../standalone.module.js';
 import { confirmAction, toast } from '../components/dialogs.js';
 import { statusLabel } from '../components/status.js';
-import { exchange, get, post } from '../lib/api.js';
+import { exchange, get, request } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { members } from '../lib/json-text.js';
 import { executionPath, jobPath, query } from '../lib/links.js';
@@ -19,10 +19,31 @@ const UNSUCCESSFUL = ['failed', 'timeout', 'cancelled', 'missed', 'unknown'];
 /** @type {(execution: Target) => string} */
 const pathTo = execution => pathOf(execution, executionPath(execution.job_id, execution.scheduled_at));
 
-/** @type {(execution: Target, options?: Api.RedeliveryRequest) => Promise<void>} */
-async function redeliver(execution, options) {
-  const { paused } = await get(pathOf(execution, jobPath(execution.job_id)));
-  await post(`${pathTo(execution)}/redeliver`, options);
+/**
+ * Throws if the work has been redelivered or done since the user saw it.
+ * @param {Target} execution
+ * @param {Api.Job} [shown] the job as the dialog described it
+ * @returns {Promise<Api.Job>} the job as it was before the check
+ */
+async function requireUnrepaired(execution, shown) {
+  const job = await get(pathOf(execution, jobPath(execution.job_id)));
+  const { outcome } = await get(pathTo(execution));
+  if (execution.outcome && outcome !== execution.outcome && (!outcome || outcome === 'completed')) {
+    throw new Error(`This execution has ${outcome ?? 'been redelivered'} in the meantime, so it wasn't run again.`);
+  }
+  const warning = shown && !repetitionWarning(execution, shown) && repetitionWarning(execution, job);
+  if (warning) {
+    throw new Error(`${warning} To redeliver anyway, open this dialog again.`);
+  }
+  return job;
+}
+
+/** @type {(execution: Target, options?: Api.RedeliveryRequest, shown?: Api.Job) => Promise<void>} */
+async function redeliver(execution, options, shown) {
+  const { paused, type, revision } = await requireUnrepaired(execution, shown);
+  // The revision of a recurring job also changes with its other executions.
+  const headers = type === 'one_time' && execution.outcome ? { 'If-Match': `"${revision}"` } : undefined;
+  await request('POST', `${pathTo(execution)}/redeliver`, options ?? {}, headers);
   const hint = paused ? ` ${PAUSE_HINT}` : '';
   toast(`${options?.failed_children ? 'The children were' : 'The execution was'} queued for redelivery.${hint}`);
 }
@@ -49,7 +70,7 @@ async function confirmBypass(execution, onChange) {
   const repair = {
     action: `Redeliver ${failed.length === 1 ? failed[0].id : plural(failed.length, 'predecessor')}`,
     run: () => Promise.all(failed.map(job =>
-      redeliver({ namespace, job_id: job.id, scheduled_at: job.scheduled_at ?? '' }))).finally(onChange),
+      redeliver({ namespace, job_id: job.id, scheduled_at: job.scheduled_at ?? '', outcome: 'failed' }))).finally(onChange),
   };
   await confirmAction({
     title: `Run ${id} regardless of its predecessors?`,
@@ -107,12 +128,14 @@ function repetitionWarning(execution, job) {
 
 /**
  * Asks how to redeliver an execution, offering the options that apply to its job.
- * @param {Target} execution
+ * @param {Target} listed
  * @param {Rights} [can]
  * @param {() => void} [onChange]
  * @param {boolean} [onlyIfNeeded] skips the question if nothing can be lost, repeated or corrected
  */
-export async function confirmRedelivery(execution, can, onChange, onlyIfNeeded = false) {
+export async function confirmRedelivery(listed, can, onChange, onlyIfNeeded = false) {
+  const { json } = await exchange('GET', pathTo(listed));
+  const execution = { ...listed, outcome: JSON.parse(json).outcome ?? listed.outcome };
   const [job, dependents] = await Promise.all([
     get(pathOf(execution, jobPath(execution.job_id))),
     get(pathOf(execution, `/jobs${query({ after: execution.job_id, limit: 1 })}`)),
@@ -123,7 +146,6 @@ export async function confirmRedelivery(execution, can, onChange, onlyIfNeeded =
   const warning = repetitionWarning(execution, job);
   const canResume = (job.handler || job.completion) && execution.outcome !== 'completed';
   const steps = job.handler && canResume ? await loadSteps(pathTo(execution)) : [];
-  const { json } = await exchange('GET', pathTo(execution));
   const restarts = steps.length > 0 && (JSON.parse(json).input?.handler ?? job.handler) !== job.handler;
   if (!warning && !restarts && repairableChildren(execution, steps) > 0) {
     return confirmChildRepair(execution, repairableChildren(execution, steps), onChange);
@@ -148,11 +170,15 @@ export async function confirmRedelivery(execution, can, onChange, onlyIfNeeded =
     inputs: [...correction ? [correction.input] : [], ...options.map(([, label]) => ({ label, type: 'checkbox' }))],
     action: payload => correction?.isEdited(payload) ? correction.action : `Redeliver${risky ? ' anyway' : ''}`,
     risky,
-    run: (...values) => {
+    run: async (...values) => {
       const checked = values.slice(correction ? 1 : 0);
       const chosen = options.filter((_, i) => checked[i]).map(([name]) => [name, true]);
-      const send = () => redeliver(execution, Object.fromEntries(chosen));
-      return (correction?.isEdited(values[0]) ? correction.run(values[0], send) : send()).then(onChange);
+      const send = () => redeliver(execution, Object.fromEntries(chosen), job);
+      if (!correction?.isEdited(values[0])) {
+        return send().then(onChange);
+      }
+      await requireUnrepaired(execution, job);
+      return correction.run(values[0], send).then(onChange);
     },
   });
 }

@@ -22,8 +22,15 @@ export const hasTab = status => STATES.some(state => statusOf(state) === status)
 export const useCounts = filter => useData(() => get(`/executions/counts${query(withTimeRange(filter))}`), [filter], 5);
 
 /** @type {(source: Source<Api.ExecutionCounts>, state: State) => string} */
-const countOf = ({ data, error }, state) =>
-  data && !error ? `${count(data[state])}${data.incomplete?.includes(state) ? '+' : ''}` : '–';
+function countOf({ data, error }, state) {
+  if (!data || error) {
+    return '–';
+  }
+  if (!data.incomplete?.includes(state)) {
+    return count(data[state]);
+  }
+  return data[state] > 0 ? `${count(data[state])}+` : '?';
+}
 
 /** @param {{filter: Filter, counts: Source<Api.ExecutionCounts>}} props */
 export function StateTabs({ filter, counts }) {

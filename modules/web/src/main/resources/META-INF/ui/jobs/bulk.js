@@ -1,9 +1,9 @@
 // Bulk actions on jobs. A dry run provides the counts for the confirmation dialog.
 import { html } from '../standalone.module.js';
 import { Affected } from '../components/affected.js';
-import { amount, report, send } from '../components/bulk-requests.js';
+import { amount, report, send, warningsOf } from '../components/bulk-requests.js';
 import { confirmAction } from '../components/dialogs.js';
-import { count, inLocalTime, plural } from '../lib/format.js';
+import { count, plural } from '../lib/format.js';
 import { pathOf } from '../lib/namespace.js';
 
 const MAX_IDS_PER_REQUEST = 1_000;
@@ -106,7 +106,7 @@ export async function changeJobs(action, targets, onChange) {
     text: html`
       ${destination && html`<p>${describeDestination(destination)}</p>`}
       <${Affected} pages=${preview.affected} />
-      ${preview.warnings.map(text => html`<p class="notice warn">Warning: ${inLocalTime(text)}.</p>`)}
+      ${warningsOf(preview)}
       ${warning && preview.sleeping > 0 && html`
         <p class="notice warn">
           This includes ${plural(preview.sleeping, 'sleeping job')}, which would continue without your help.

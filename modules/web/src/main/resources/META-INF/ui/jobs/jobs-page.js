@@ -12,6 +12,7 @@ import { changeJobs, JOB_ACTIONS, targetsOf } from './bulk.js';
 import { EXACT_FILTERS, JobFilters } from './job-filters.js';
 import { apiFilter, searchJobs, withRows } from './job-search.js';
 import { JobTable } from './job-table.js';
+import { KeptHandler } from './kept-handler.js';
 
 /** The filters that bulk actions support. */
 const BULK_FILTERS =
@@ -66,7 +67,7 @@ function Results({ firstPage, filter, can, onChange }) {
       })}
     </div>`;
   const empty = isFiltered || hasTimeRange
-    ? 'No jobs match.'
+    ? html`No jobs match. <${KeptHandler} filter=${filter} />`
     : html`There are no jobs yet. ${can.write && !isAll() && html`<a href="#/now">Create your first job</a>`}`;
 
   return html`

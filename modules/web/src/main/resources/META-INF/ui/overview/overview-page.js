@@ -14,7 +14,7 @@ import { count, elapsed, percent, plural } from '../lib/format.js';
 import { attemptsLink, filterOf, namespacePath, query, queuePath } from '../lib/links.js';
 import { currentNamespace, isAll, linkOf } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
-import { missingWorkers, QueueHold, retryingCount, stateCount } from '../queues/queue-parts.js';
+import { missingWorkers, NO_VISIBLE_QUEUES, QueueHold, retryingCount, stateCount } from '../queues/queue-parts.js';
 import { UnhealthySchedules } from '../schedules/schedule-count.js';
 import { FirstSteps } from './first-steps.js';
 import { HealthNotice, loadHealth } from './health.js';
@@ -58,7 +58,7 @@ export function OverviewPage({ route, user, can }) {
       return html`${banner}<${FirstSteps} user=${user} />`;
     }
     const limit = scope?.max_jobs;
-    const backlogs = html`<${Backlogs} queues=${queues} hasMore=${Boolean(moreQueues)} />`;
+    const backlogs = html`<${Backlogs} queues=${queues} hasMore=${Boolean(moreQueues)} seesAll=${can.all} />`;
     return html`
       <div class="row totals">
         <div class="grow">${banner}</div>
@@ -126,7 +126,12 @@ function Statistics({ range, onRangeChange }) {
 function StuckQueues({ queues }) {
   const lines = queues.flatMap(queue => missingWorkers(queue).slice(0, 1).map(({ text }) => html`
     <div><a href=${linkOf(queue, `#${queuePath(queue.name)}`)}>Queue ${queue.name}</a>: ${text}.</div>`));
-  return lines.length > 0 && html`<div class="notice warn">${lines.slice(0, MAX_STUCK_QUEUES)}</div>`;
+  const shown = lines.slice(0, MAX_STUCK_QUEUES);
+  const more = queues.flatMap(missingWorkers).length - shown.length;
+  return shown.length > 0 && html`
+    <div class="notice warn">
+      ${shown}${more > 0 && html`<a href="#/workers">${plural(more, 'more handler')} without a worker</a>`}
+    </div>`;
 }
 
 /** @param {{hosts: Api.ActivityHost[]}} props */
@@ -153,13 +158,16 @@ const Receivers = ({ hosts }) => html`
     ])}
   <//>`;
 
-/** @param {{queues: Api.Queue[], hasMore: boolean}} props */
-function Backlogs({ queues, hasMore }) {
+/** @param {{queues: Api.Queue[], hasMore: boolean, seesAll: boolean}} props */
+function Backlogs({ queues, hasMore, seesAll }) {
   const blocked = queues.filter(queue => queue.waiting > 0 || queue.retrying || queue.paused || queue.held_until);
+  const none = seesAll
+    ? `${hasMore ? 'None of these queues' : 'No queue'} has a backlog.`
+    : queues.length > 0 ? 'None of your key\'s queues has a backlog.' : NO_VISIBLE_QUEUES;
   const scope = hasMore && html`<a href="#/queues">Only the first ${plural(queues.length, 'queue')}</a>`;
   return html`
     <${Panel} title="Queue backlogs" flush actions=${scope}>
-      ${blocked.length === 0 ? html`<${Empty}>No queue has a backlog.<//>` : table(blocked, [
+      ${blocked.length === 0 ? html`<${Empty}>${none}<//>` : table(blocked, [
         {
           label: 'Queue',
           class: 'lead',

@@ -4,9 +4,13 @@ import { ActionButton } from '../components/controls.js';
 import { toast } from '../components/dialogs.js';
 import { asSentence } from '../components/page.js';
 import { post } from '../lib/api.js';
-import { count, dateTime, describeRate } from '../lib/format.js';
+import { count, dateTime, describeRate, plural } from '../lib/format.js';
 import { query, queuePath } from '../lib/links.js';
 import { linkOf, pathOf } from '../lib/namespace.js';
+
+const MAX_MISSING_WORKERS = 2;
+
+export const NO_VISIBLE_QUEUES = 'Your key can\'t see queues, because it covers only some of their jobs.';
 
 /** @type {(queue: Api.Queue) => string} */
 export const describeQueueLimits = ({ rate, concurrency, key_concurrency: perKey, ...queue }) => [
@@ -31,8 +35,12 @@ export const missingWorkers = ({ obstacles = [] }) => obstacles.filter(({ code }
 
 /** @param {{queue: Api.Queue}} props explains why a queue starts nothing */
 export const QueueHold = ({ queue }) => html`
-  ${missingWorkers(queue).slice(0, 2).map(({ text }) => html`
+  ${missingWorkers(queue).slice(0, MAX_MISSING_WORKERS).map(({ text }) => html`
     <div><span class="state bad wrap">${asSentence(text)}</span></div>`)}
+  ${missingWorkers(queue).length > MAX_MISSING_WORKERS && html`
+    <div><a href=${linkOf(queue, `#/workers${query({ queue: queue.name })}`)}>
+      ${plural(missingWorkers(queue).length - MAX_MISSING_WORKERS, 'more handler')} without a worker
+    </a></div>`}
   ${queue.paused && html`<div class="state warn wrap">Paused${queue.reason && `: ${queue.reason}`}</div>`}
   ${queue.held_until && html`
     <div class="state warn wrap">Throttled by a receiver or handler until ${dateTime(queue.held_until)}</div>`}`;

@@ -1,7 +1,7 @@
 // Empties and deletes a queue.
 import { html } from '../standalone.module.js';
 import { Affected } from '../components/affected.js';
-import { amount, report, send } from '../components/bulk-requests.js';
+import { amount, report, send, warningsOf } from '../components/bulk-requests.js';
 import { confirmAction, toast } from '../components/dialogs.js';
 import { get, request } from '../lib/api.js';
 import { count, exactName, plural } from '../lib/format.js';
@@ -16,13 +16,14 @@ export async function emptyQueue(name, filter, onChange) {
     .map(([field, value]) => `the ${field.replace('_', ' ')} ${exactName(value)}`);
   const preview = await send(targets, {}, true);
   if (preview.done === 0 && !preview.more) {
-    toast('No executions are waiting.');
+    report({ ...preview, skipped: 0 }, 'No executions are waiting.');
     return;
   }
   await confirmAction({
     title: selection.length > 0 ? `Cancel the backlog of ${selection.join(' and ')}?` : `Empty the queue ${name}?`,
     text: html`
       <${Affected} pages=${preview.affected} />
+      ${warningsOf(preview)}
       <p class="notice warn">
         One-time jobs are cancelled and can't be redelivered.${' '}
         Jobs that depend on these executions with <code>after_outcome: any</code> will start.

@@ -6,7 +6,11 @@ import { usePages } from '../components/paging.js';
 import { count, relative } from '../lib/format.js';
 import { query, queuePath } from '../lib/links.js';
 import { isAll, linkOf } from '../lib/namespace.js';
-import { describeQueueLimits, QueueHold, QueuePauseButton, retryingCount, stateCount } from './queue-parts.js';
+import {
+  describeQueueLimits, NO_VISIBLE_QUEUES, QueueHold, QueuePauseButton, retryingCount, stateCount,
+} from './queue-parts.js';
+
+const NO_QUEUES = 'No queues. A queue limits the rate and concurrency of its jobs, and holds jobs for workers.';
 
 /** @param {PageProps} props */
 export function QueuesPage({ can }) {
@@ -17,7 +21,7 @@ export function QueuesPage({ can }) {
     <${Page} title="Queues" actions=${actions}>
       <section class="panel" aria-label="Queues">
         ${loaded(source, ({ items }) => items.length > 0 ? queueTable(items, can, source.reload) : html`
-          <${Empty}>No queues. A queue limits the rate and concurrency of its jobs, and holds jobs for workers.<//>`)}
+          <${Empty}>${can.all ? NO_QUEUES : NO_VISIBLE_QUEUES}<//>`)}
         ${pager}
       </section>
     <//>`;

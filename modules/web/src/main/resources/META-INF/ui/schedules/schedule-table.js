@@ -2,11 +2,12 @@
 import { html } from '../standalone.module.js';
 import { briefError, muted, namespaceColumn, relativeTime, table } from '../components/data.js';
 import { titleOf } from '../components/job-summary.js';
+import { asSentence } from '../components/page.js';
 import { JobStatus, statusIcon } from '../components/status.js';
 import { resultOf } from '../executions/execution-table.js';
 import { describeSchedule } from '../jobs/schedule-text.js';
 import { dateTime, humanize, inLocalTime, readableLimits } from '../lib/format.js';
-import { jobLink } from '../lib/links.js';
+import { jobLink, query } from '../lib/links.js';
 import { linkOf } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
 import { loadRuns, RecentRuns } from './recent-runs.js';
@@ -24,14 +25,34 @@ function lastError(runs) {
   return attempt ? resultOf(attempt) : readableLimits(failure?.reason);
 }
 
+/**
+ * Describes a job that the API calls healthy, which it also does while one execution sleeps or runs for weeks.
+ * @type {(job: Api.Job, runs: Api.Execution[]) => View}
+ */
+function activity(job, runs) {
+  const last = runs.findLast(run => run.outcome);
+  // A dependent job is also skipped by design, such as one that runs only after a failure.
+  const isSkipping = (!job.after || job.sleeping)
+    && last?.outcome === 'skipped' && last.scheduled_at > (job.health?.last_success_at ?? '');
+  if (!isSkipping && !job.sleeping && !job.retrying) {
+    return html`<span class="state good">${statusIcon('completed')}Healthy</span>`;
+  }
+  return html`
+    ${isSkipping && html`
+      <span class="state warn">${statusIcon('skipped')}Runs are being skipped</span>
+      ${last.reason && html`<div class="sub">${briefError(asSentence(inLocalTime(last.reason)))}</div>`}`}
+    ${(job.sleeping || job.retrying || job.status === 'in_progress') && html`
+      <div>
+        <a href=${linkOf(job, `#/executions${query({ job: job.id, status: 'open' })}`)}><${JobStatus} job=${job} /></a>
+      </div>`}`;
+}
+
 /** @type {(job: Api.Job, runs: Api.Execution[]) => View} */
 function health(job, runs) {
   const { reason, since, detail } = job.health ?? {};
   const status = html`<div><${JobStatus} job=${job} /></div>`;
   if (!reason) {
-    return job.status === 'paused' || job.retrying
-      ? status
-      : html`<span class="state good">${statusIcon('completed')}Healthy</span>`;
+    return job.status === 'paused' ? status : activity(job, runs);
   }
   const label = reason === 'paused' ? 'Paused by the server' : humanize(reason);
   const cause = detail ? inLocalTime(detail[0].toUpperCase() + detail.slice(1)) : lastError(runs);

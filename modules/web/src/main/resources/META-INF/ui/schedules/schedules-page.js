@@ -27,7 +27,7 @@ export function SchedulesPage({ route, can }) {
         ${!isAll() && html`<${TextFilter} name="queue" label="Queue" ...${bar} />`}
       <//>
       <${Schedules} title="Unhealthy" health="unhealthy" filter=${filter} />
-      <${Schedules} title="Healthy or paused" health="healthy" filter=${filter} />
+      <${Schedules} title="Other schedules" health="healthy" filter=${filter} />
     <//>`;
 }
 

@@ -14,6 +14,8 @@ import { useData } from '../lib/use-data.js';
 import { missingWorkers } from '../queues/queue-parts.js';
 
 const MAX_QUEUES = 1_000;
+/** The server examines this many handlers of a queue. */
+const MAX_HANDLERS = 100;
 const MAX_ROWS = 200;
 const MAX_TAGS = 6;
 
@@ -61,7 +63,8 @@ export function WorkersPage({ route, can }) {
           : html`<${Empty}>${seesAll ? none : 'No workers to show.'}<//>`}
         ${rows.length > MAX_ROWS && html`
           <p class="note">Use the filters to find the ${plural(rows.length - MAX_ROWS, 'other worker')}.</p>`}
-        ${!can.all && html`<p class="note">Your key shows connections only for queues that it covers entirely.</p>`}
+        ${!can.all && html`
+          <p class="note">Your key shows connections and missing workers only for queues that it covers entirely.</p>`}
         ${causes.data && html`<${CountProgress} causes=${causes.data} />`}
       </div>`;
   });
@@ -134,7 +137,8 @@ const workerTable = (rows, scope, { isCounted, seesAll }) => table(rows, [
 function UnservedHandlers({ queue: wanted }) {
   /** @type {Source<import('../lib/scan.js').Scan<Api.Queue>>} */
   const { data, error } = useExcerpt('/queues', 'queues', { explain: 'true' }, MAX_QUEUES);
-  const rows = (data?.items ?? []).filter(queue => !wanted || queue.name === wanted)
+  const queues = (data?.items ?? []).filter(queue => !wanted || queue.name === wanted);
+  const rows = queues
     .flatMap(queue => missingWorkers(queue).map(each => ({ ...each, namespace: queue.namespace, queue: queue.name })));
   /** @type {(row: typeof rows[number], page: string, status?: string) => string} */
   const listOf = (row, page, status) =>
@@ -143,6 +147,8 @@ function UnservedHandlers({ queue: wanted }) {
     <${ErrorNotice} error=${error} />
     ${data?.next && html`
       <p class="notice">Only the first ${plural(data.items.length, 'queue')} were checked for missing workers.</p>`}
+    ${queues.some(({ handlers = [] }) => handlers.length >= MAX_HANDLERS) && html`
+      <p class="notice">Only the first ${MAX_HANDLERS} handlers of each queue were checked for missing workers.</p>`}
     ${rows.length > 0 && html`
       <${Panel} title="Handlers without a worker" flush>
         ${table(rows, [

@@ -244,6 +244,37 @@ class DashboardOnCallIT {
   }
 
   @Test
+  void aStaleDialogChangesNothingAfterARepair() throws Exception {
+    create("receipt", "receipt", NOW + ",'payload':'first'");
+    fail("receipt", "no printer");
+    browser.open("jobs/receipt").click("Redeliver").set("Payload", "2");
+    post("/executions/redeliver?job=receipt", "{}");
+    post(lease("receipt") + "/complete", "{}");
+
+    browser.confirm("Save and redeliver").sees("has completed in the meantime").confirm("Back");
+
+    assertEquals("completed", status("receipt"));
+    assertEquals("first", node.api.get("/jobs/receipt").json().get("payload"));
+  }
+
+  @Test
+  void aScheduleThatSkipsRunsBehindAWaitIsNotShownAsHealthy() throws Exception {
+    create("ingest", "ingest", "'interval':'1s','overlap_policy':'skip'");
+    post(lease("ingest") + "/suspend", "{'waits':[{'event':'file','timeout':'30d'}]}");
+    Await.LONG.until(
+        "a run is skipped",
+        () -> node.api.get("/jobs/ingest/executions").body().contains("skipped"));
+
+    browser
+        .open("schedules?queue=ingest")
+        .sees("Runs are being skipped")
+        .sees("until an event arrives");
+
+    assertFalse(browser.text().contains("Healthy"), browser::text);
+    post("/jobs/ingest/cancel", "{}");
+  }
+
+  @Test
   void theCorrectedPayloadOfATriggerRunsAsANewExecution() throws Exception {
     create("reindex", "reindex", "'manual':true");
     Object at = post("/jobs/reindex/trigger", "{'payload':41}").json().get("scheduled_at");
@@ -279,6 +310,11 @@ class DashboardOnCallIT {
     post(lease("scale") + "/complete", "{}");
     assertEquals("completed", status("resize-2"));
     browser.open("jobs/resize-1").click("Redeliver").sees("all steps run again").confirm("Back");
+    browser
+        .go("errors?handler=scale")
+        .click("Redeliver 1")
+        .sees("(resize-1) run again")
+        .confirm("Back");
   }
 
   @Test

@@ -141,7 +141,7 @@ final class DestinationWarnings {
                 .formatted(NamespaceName.local(to.queue), to.handler));
   }
 
-  /// A queue without workers says nothing about a name, and a worker that is too busy to poll may
+  /// A queue without workers does not indicate a typo, and a worker that is too busy to poll may
   /// offer any handler.
   private boolean isUnserved(Place place, List<WorkerStatus> pollers) {
     Set<String> names = pollers.stream().map(WorkerStatus::name).collect(Collectors.toSet());
