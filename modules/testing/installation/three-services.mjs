@@ -36,11 +36,12 @@ export function threeServicesTests() {
     const page = read(`${project}/README.md`).replace(/\b[83]000\b/g, (port) => ports[port]);
     const [setup, commands, shown] = [...page.matchAll(/^```(?:sh|text)\n(.*?)^```/gms)].map((block) => block[1]);
 
-    await run(project, ['bash', '-e', '-o', 'pipefail', '-c', setup], variables);
+    // Bash takes its input for a remote shell's socket, and would read a ~/.bashrc that changes the PATH.
+    await run(project, ['bash', '--norc', '-e', '-o', 'pipefail', '-c', setup], variables);
     // timeout also ends the services, because it signals its process group.
     const printed = await run(
       project,
-      ['timeout', '240', 'bash', '-c', `${commands}wait 2>/dev/null`],
+      ['timeout', '240', 'bash', '--norc', '-c', `${commands}wait 2>/dev/null`],
       variables,
     ).catch(String);
 
