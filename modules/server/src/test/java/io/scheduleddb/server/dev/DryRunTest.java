@@ -99,6 +99,12 @@ class DryRunTest {
       cases.add(actions.stream().map(DryRunTest::bulk).toList());
     }
     cases.add(List.of(new Case("POST /jobs/{id}/retry", "", "")));
+    String reassign = "{'action':'reassign','ids':['{id}'],'handler':'newer'}";
+    cases.add(
+        List.of(
+            new Case("jobs reassign", "IDS --to-handler new", ""),
+            new Case("jobs reassign", "-l all=yes --to-queue other", ""),
+            new Case("POST /jobs/bulk", "", reassign)));
     return cases;
   }
 
