@@ -90,7 +90,7 @@
     <!-- Matches the version that the JSON schema validator uses. -->
     <jackson.version>3.1.8</jackson.version>
     <sqlite.version>3.55.0.0</sqlite.version>
-    <postgresql.version>42.7.14</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <slf4j.version>2.0.17</slf4j.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
