@@ -16,6 +16,7 @@ import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -79,8 +80,11 @@ final class OneTimeExecutionsNeverOverlap extends Promise {
       if (command instanceof ExecutionCommand.SkipExecutions skip
           && skip.outcome() == Outcome.MISSED
           && skip.entry().cause().equals(Cause.DEFERRED)) {
+        Job job = node.reader().job(skip.entry().job());
+        Duration age = Duration.between(skip.entry().due(), entry.time());
         check(
-            Pause.REASON.equals(skip.reason()),
+            Pause.REASON.equals(skip.reason())
+                || (job != null && PauseExpiry.explains(skip.reason(), age, job.spec())),
             "an execution was missed because it waited for another",
             skip);
       }

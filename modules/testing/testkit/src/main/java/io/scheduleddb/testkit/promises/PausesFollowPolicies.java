@@ -14,6 +14,7 @@ import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.simulation.Exemption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -97,6 +98,7 @@ final class PausesFollowPolicies extends Promise {
           execution.outcome() != null && !history.attempts().outcomes().containsKey(due);
       boolean exempt =
           history.lifecycle().endedByCancellation(execution)
+              || (execution.outcome() == Outcome.CANCELLED && history.wasCancelled(due))
               || history
                   .exemptions()
                   .covers(due, Exemption.JOB_CANCELLED, Exemption.SCHEDULE_CHANGED);
@@ -115,6 +117,11 @@ final class PausesFollowPolicies extends Promise {
     boolean missed = execution.outcome() == Outcome.MISSED;
     String reason = Objects.requireNonNullElse(execution.reason(), "");
     if (missed && history.mayWait() && reason.contains(WAITED) && pause.misfire != Misfire.SKIP) {
+      return true;
+    }
+    Duration age =
+        Duration.between(execution.due(), Objects.requireNonNull(execution.recordedAt()));
+    if (missed && PauseExpiry.explains(reason, age, history.spec())) {
       return true;
     }
     boolean last = history.dues().between(execution.due().plusMillis(1), pause.until).isEmpty();
