@@ -26,8 +26,8 @@ test_integration() {
 
 # Upgrades a cluster of the previous release to the image that has just been built. Needs releases.sh and tools.sh.
 test_upgrade() {
-  if ! { has_tool node && has_tool npm && has_tool psql && has_release "$(previous_release)"; }; then
-    echo "The upgrade test was skipped, because it needs Node.js, PostgreSQL and the complete Git history."
+  if ! { has_tool node && has_tool npm && has_tool python3 && has_tool psql && has_release "$(previous_release)"; }; then
+    echo "The upgrade test was skipped, because it needs Node.js, Python, PostgreSQL and the complete Git history."
     [ -z "${CI:-}" ]
     return
   fi

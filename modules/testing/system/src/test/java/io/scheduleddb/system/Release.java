@@ -49,6 +49,20 @@ record Release(String version, int logFormat) {
     return libraries().resolve("typescript/target/package/index.js");
   }
 
+  /// Returns whether the release can notify an alerting service.
+  boolean hasAlerts() {
+    return logFormat >= LogFormat.VERSION_1_1;
+  }
+
+  boolean hasPythonSdk() {
+    return logFormat >= LogFormat.VERSION_1_3;
+  }
+
+  /// Returns the folder that contains the release's Python package.
+  Path pythonSdk() {
+    return libraries().resolve("python/src");
+  }
+
   private Path libraries() {
     return checkout().resolve(logFormat >= LogFormat.VERSION_1_3 ? "modules/sdks" : "modules");
   }

@@ -93,6 +93,12 @@ final class ReleasedClients implements AutoCloseable {
         "old-typescript",
         List.of("node", SOURCES.resolve("worker-load.mjs").toString()),
         release.typeScriptSdk().toString());
+    if (release.hasPythonSdk()) {
+      String program = SOURCES.resolve("race_load.py").toString();
+      start(
+          "old-python",
+          List.of("env", "PYTHONPATH=" + release.pythonSdk(), "python3", "-u", program));
+    }
     if (!LogFeature.STEPS.isIn(release.logFormat())) {
       lateQueues.addAll(List.of("old-worker-late", "old-typescript-late"));
     }

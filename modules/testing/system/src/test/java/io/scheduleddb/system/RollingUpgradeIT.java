@@ -45,6 +45,7 @@ class RollingUpgradeIT {
       OpenGraphs untilNewLeader = OpenGraphs.begin(release, leader, "until-new-leader");
       OpenGraphs untilUpgraded = OpenGraphs.begin(release, leader, "until-upgraded");
       try (NewFeatures features = new NewFeatures(release, leader);
+          OpenAlerts alerts = new OpenAlerts(release, leader);
           ReleasedClients clients = new ReleasedClients(release, cluster.nodes(), folder);
           Trial trial = trial(cluster)) {
         clients.awaitRound();
@@ -71,6 +72,7 @@ class RollingUpgradeIT {
 
         Clusters.restart(cluster, trial, last, () -> last.use(NEW));
         features.assertAccepted(last);
+        alerts.finish(last);
         ReleasedRequests.assertServed(LogFormat.NEWEST, last, "-after");
         for (OpenGraphs graphs : List.of(untilUpgraded, ofOldLeader, ofNewLeader)) {
           graphs.finish(last);

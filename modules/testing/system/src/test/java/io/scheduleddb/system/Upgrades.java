@@ -49,7 +49,7 @@ final class Upgrades {
     return new ServerCluster(new ServerCluster.Options(image, folder, all), network, 3);
   }
 
-  /// Uses a moderate rate, because up to six programs add their load. On two saturated CPUs, an
+  /// Uses a moderate rate, because up to seven programs add their load. On two saturated CPUs, an
   /// emptied node can't replay the whole log within `WAIT_TIMEOUT`.
   static Trial trial(ServerCluster cluster) {
     return new Trial(cluster, Trial.Options.standard(20, System.nanoTime()).withoutAvoiding())

@@ -44,7 +44,7 @@ class CiScriptTest {
     project.write("scripts/lib/releases.txt", "1.0 abc 17\n");
     project.write("target/released/1.0/built", "");
     project.write("modules/testing/installation/nestjs/package.json", "");
-    for (String tool : List.of("git", "node", "npm", "psql")) {
+    for (String tool : List.of("git", "node", "npm", "python3", "psql")) {
       project.script("bin/" + tool, "");
     }
     project.script("bin/record", "echo $1 >>ran; case $BROKEN in *$1*) exit 1 ;; esac");
