@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
@@ -150,6 +151,28 @@ class HealthWatchTest {
 
     assertEquals(List.of("overdue", "digest"), events());
     assertTrue(simulation.deliveries().getLast().target().payload().contains("\"count\":8000"));
+  }
+
+  @Test
+  @Tag("extended")
+  void aDigestDeliversSeveralPagesOfIncidents() {
+    simulation.receiver =
+        call -> new Response(call.job().isNotification() ? 200 : 400, Duration.ofMillis(3));
+    for (int i = 0; i < 120; i++) {
+      JobDraft draft =
+          JobSamples.draft("a" + i, Duration.ofDays(1), in(5), Bounds.NONE)
+              .with(JobSchema.ON_FAILURE, new NotificationRule(ALARMS));
+      simulation.ask(jobs -> jobs.create(draft));
+    }
+    simulation.advance(Duration.ofMinutes(2));
+
+    assertEquals(11, events().size());
+    var health = simulation.store().reader().health();
+    assertEquals(
+        120,
+        health.jobsWithIncidents("", 999).stream()
+            .filter(id -> health.incidents(id).getFirst().phase() == Incident.Phase.DELIVERED)
+            .count());
   }
 
   @Test

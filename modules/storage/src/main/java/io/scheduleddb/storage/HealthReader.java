@@ -22,8 +22,9 @@ record HealthReader(SqliteJobStore store) implements HealthStore.Reader {
   }
 
   @Override
-  public List<Incident> queuedIncidents(Notification.Place first, Notification.Place last) {
-    return store.query(session -> new IncidentTable(session).queuedIncidents(first, last));
+  public List<Incident> queuedIncidents(
+      Notification.Place first, Notification.Place last, int limit) {
+    return store.query(session -> new IncidentTable(session).queuedIncidents(first, last, limit));
   }
 
   @Override

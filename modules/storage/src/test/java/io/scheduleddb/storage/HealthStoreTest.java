@@ -125,6 +125,20 @@ class HealthStoreTest extends StoreContract {
   }
 
   @Test
+  void onlyTheQueuedIncidentsOfTheRecipientCountTowardTheLimit() {
+    for (int i = 1; i <= 6; i++) {
+      var place = new Notification.Place("http://a", i > 2, i, i, at(1));
+      var failed = new Notification(place, Notification.Kind.FAILED, Outcome.FAILED, 1, at(2));
+      Incident queued = Incident.of(new JobId("a" + i), failed, at(3)).queued(failed, at(3));
+      write(writer -> writer.health().put(queued));
+    }
+    var first = new Notification.Place("http://a", true, 0, 0, at(0));
+    var last = new Notification.Place("http://a", true, 9, 9, at(9));
+    assertEquals(3, store.reader().health().queuedIncidents(first, last, 3).size());
+    assertEquals(4, store.reader().health().queuedIncidents(first, last, 9).size());
+  }
+
+  @Test
   void anIncidentIsFoundByItsJobItsNotificationAndItsCarrier() {
     JobId id = new JobId("a");
     var place = new Notification.Place("http://a", true, 7, 1, at(1));
@@ -133,10 +147,10 @@ class HealthStoreTest extends StoreContract {
     Incident sending = queued.sending(9, at(5));
 
     write(writer -> writer.health().put(queued));
-    assertEquals(List.of(queued), store.reader().health().queuedIncidents(place, place));
+    assertEquals(List.of(queued), store.reader().health().queuedIncidents(place, place, 9));
     write(writer -> writer.health().put(sending));
 
-    assertEquals(List.of(), store.reader().health().queuedIncidents(place, place));
+    assertEquals(List.of(), store.reader().health().queuedIncidents(place, place, 9));
     assertEquals(List.of(sending), store.reader().health().incidents(id));
     assertEquals(List.of(sending), store.write(writer -> writer.health().carriedBy(9, 9)));
     assertEquals(1, store.<Integer>write(writer -> writer.health().countOver(id.namespace(), 9)));

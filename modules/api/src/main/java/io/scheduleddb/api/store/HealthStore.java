@@ -32,9 +32,8 @@ public interface HealthStore {
     /// Returns the incidents of a job, ordered by address.
     List<Incident> incidents(JobId job);
 
-    /// Returns the incidents whose pending notifications are in a range of one recipient, ordered
-    /// by job.
-    List<Incident> queuedIncidents(Notification.Place first, Notification.Place last);
+    /// Returns any `limit` incidents whose pending notifications are in a range of one recipient.
+    List<Incident> queuedIncidents(Notification.Place first, Notification.Place last, int limit);
 
     /// Returns until when a queue's executions that exceeded an inherited `limit` have been
     /// reported, or null.

@@ -106,7 +106,7 @@ public record NotificationJobFactory(
 
   private JobCommand.@Nullable CreateJob closed(Notification notification, Instant now) {
     List<Incident> incidents =
-        reader.health().queuedIncidents(notification.place(), notification.place());
+        reader.health().queuedIncidents(notification.place(), notification.place(), 1);
     if (incidents.isEmpty()) {
       return null;
     }

@@ -32,6 +32,9 @@ final class IncidentTransitions {
   /// The limit for the incidents of a namespace's deleted jobs, which no quota covers.
   private static final int MAX_ENDED_PER_NAMESPACE = 10_000;
 
+  /// The incidents of a digest that are in memory together. Each has an address of up to 15 KB.
+  private static final int PAGE = 100;
+
   private IncidentTransitions() {}
 
   static Reply reconcile(IncidentCommand.ReconcileIncidents command, ApplyContext context) {
@@ -118,15 +121,20 @@ final class IncidentTransitions {
     }
     Notification.Place first =
         new Notification.Place(last.url(), last.alarm(), 0, 0, Instant.EPOCH);
-    for (Incident incident : store.queuedIncidents(first, last)) {
-      String name = Objects.requireNonNull(incident.sent()).jobName();
-      store.put(
-          carriers.stream()
-              .filter(job -> send.overflow() || isDigest(job) || job.id().name().equals(name))
-              .findFirst()
-              .map(job -> incident.sending(job.number(), context.now()))
-              .orElseGet(() -> incident.ended(false, context.now())));
-    }
+    List<Incident> page;
+    do {
+      // A linked incident is no longer queued, so the next page has others.
+      page = store.queuedIncidents(first, last, PAGE);
+      for (Incident incident : page) {
+        String name = Objects.requireNonNull(incident.sent()).jobName();
+        store.put(
+            carriers.stream()
+                .filter(job -> send.overflow() || isDigest(job) || job.id().name().equals(name))
+                .findFirst()
+                .map(job -> incident.sending(job.number(), context.now()))
+                .orElseGet(() -> incident.ended(false, context.now())));
+      }
+    } while (page.size() == PAGE);
   }
 
   /// One-time jobs get their incidents only now, so that a million failures don't have one each.

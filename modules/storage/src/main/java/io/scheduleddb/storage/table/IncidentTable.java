@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.JobId;
@@ -8,11 +9,9 @@ import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
@@ -48,19 +47,24 @@ public record IncidentTable(Session session) implements HealthStore.Writer {
   }
 
   @Override
-  public List<Incident> queuedIncidents(Notification.Place first, Notification.Place last) {
-    return session
+  public List<Incident> queuedIncidents(
+      Notification.Place first, Notification.Place last, int limit) {
+    List<Incident> found = new ArrayList<>();
+    session
         .sql(QUEUED)
         .text(hash(last.url()))
         .number(first.index())
         .number(first.job())
         .number(last.index())
         .number(last.job())
-        .all(IncidentTable::read)
-        .stream()
-        .filter(each -> each.isQueuedBetween(first, last))
-        .sorted(Comparator.comparing(Incident::job))
-        .toList();
+        .each(row -> {
+          Incident incident = read(row);
+          if (incident.isQueuedBetween(first, last)) {
+            found.add(incident);
+          }
+          return found.size() < limit;
+        });
+    return found;
   }
 
   @Override
@@ -104,13 +108,7 @@ public record IncidentTable(Session session) implements HealthStore.Writer {
   }
 
   private static String hash(String address) {
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(address.getBytes(StandardCharsets.UTF_8));
-      return Base64.getEncoder().encodeToString(hash);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return Base64.getEncoder().encodeToString(Sha256.of(address));
   }
 
   @Override

@@ -107,7 +107,7 @@ class SchemaTest {
     var place = new Notification.Place("http://a", true, 1, 1, Instant.EPOCH);
     assertSeeks(
         "incident_queued (recipient=? AND (queued,number)>(?,?) AND",
-        session -> new IncidentTable(session).queuedIncidents(place, place));
+        session -> new IncidentTable(session).queuedIncidents(place, place, 9));
   }
 
   /// Successful executions must add no index cost, and a query must read only the rows that it

@@ -26,8 +26,9 @@ record MemoryHealth(MemoryJobStore store) implements HealthStore.Reader {
   }
 
   @Override
-  public List<Incident> queuedIncidents(Notification.Place first, Notification.Place last) {
-    return store.committed(tables -> MemoryIncidents.queued(tables, first, last));
+  public List<Incident> queuedIncidents(
+      Notification.Place first, Notification.Place last, int limit) {
+    return store.committed(tables -> MemoryIncidents.queued(tables, first, last, limit));
   }
 
   @Override

@@ -17,9 +17,11 @@ record MemoryIncidents(Tables tables, MemoryWriter writer) implements HealthStor
     return List.copyOf(tables.incidents.subMap(job + " ", job + "!").values());
   }
 
-  static List<Incident> queued(Tables tables, Notification.Place first, Notification.Place last) {
+  static List<Incident> queued(
+      Tables tables, Notification.Place first, Notification.Place last, int limit) {
     return tables.incidents.values().stream()
         .filter(each -> each.isQueuedBetween(first, last))
+        .limit(limit)
         .toList();
   }
 
@@ -29,8 +31,9 @@ record MemoryIncidents(Tables tables, MemoryWriter writer) implements HealthStor
   }
 
   @Override
-  public List<Incident> queuedIncidents(Notification.Place first, Notification.Place last) {
-    return queued(tables, first, last);
+  public List<Incident> queuedIncidents(
+      Notification.Place first, Notification.Place last, int limit) {
+    return queued(tables, first, last, limit);
   }
 
   @Override
