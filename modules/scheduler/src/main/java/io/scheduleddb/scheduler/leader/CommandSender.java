@@ -52,6 +52,9 @@ public final class CommandSender {
   /// With more commands in flight, they share log entries anyway.
   private static final int QUIET_THRESHOLD = 8;
 
+  /// The number of unlogged notifications at which further ones wait. Each can take 40 KB.
+  private static final int MAX_NOTIFICATIONS = 256;
+
   private final Replicator replicator;
   private final Inbox inbox;
   private final Function<Command, CompletableFuture<Reply>> whenQuiet;
@@ -59,6 +62,7 @@ public final class CommandSender {
   private final Queue<NotificationCommand.SendNotifications> refusedNotifications =
       new ConcurrentLinkedQueue<>();
   private final AtomicInteger inFlight = new AtomicInteger();
+  private final AtomicInteger notificationsInFlight = new AtomicInteger();
   private @Nullable Instant sendAgainAt;
   private long term;
   private boolean granting = true;
@@ -89,7 +93,21 @@ public final class CommandSender {
     return inFlight.get() >= SATURATED_THRESHOLD;
   }
 
+  /// Returns whether the log keeps up with notifications. Other commands never delay them.
+  boolean hasRoomForNotifications() {
+    return notificationsInFlight.get()
+            + unsent.stream().mapToInt(CommandSender::notifications).sum()
+        < MAX_NOTIFICATIONS;
+  }
+
+  private static int notifications(Command command) {
+    return command instanceof NotificationCommand.SendNotifications send
+        ? Math.max(1, send.jobs().size())
+        : 0;
+  }
+
   public void send(Command command) {
+    notificationsInFlight.addAndGet(notifications(command));
     long sentIn = term;
     boolean isQuiet = inFlight.incrementAndGet() <= QUIET_THRESHOLD;
     // The reply arrives through the inbox.
@@ -97,6 +115,7 @@ public final class CommandSender {
         (isQuiet ? whenQuiet.apply(command) : PinnedCommands.submit(replicator, command))
             .whenComplete((reply, failure) -> {
               inFlight.decrementAndGet();
+              notificationsInFlight.addAndGet(-notifications(command));
               if (failure instanceof ProblemException refusal) {
                 lastFailure = refusal.problem().detail();
                 inbox.put(new Inbox.Message.Unsent(command, sentIn));

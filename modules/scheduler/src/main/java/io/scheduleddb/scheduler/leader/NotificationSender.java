@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.leader;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
@@ -23,6 +24,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -54,23 +56,41 @@ public final class NotificationSender implements LeaderTask {
   private final SchedulerOptions.Notifications options;
   private final NotificationJobFactory jobs;
   private final NotificationLimits limits;
-  private final Map<Recipient, Window> windows = new HashMap<>();
+  private final Map<Key, Window> windows = new HashMap<>();
 
   /// For each recipient, the first notification of the latest command. The command is in flight for
   /// as long as that notification is the oldest pending one.
-  private final Map<Recipient, Notification.Place> sent = new HashMap<>();
+  private final Map<Key, Position> sent = new HashMap<>();
 
   /// When each recipient with pending notifications last had an overflow job.
-  private final Map<Recipient, Instant> overflowedAt = new HashMap<>();
+  private final Map<Key, Instant> overflowedAt = new HashMap<>();
 
   /// The state of the current pass over all recipients.
-  private final Set<Recipient> seen = new HashSet<>();
+  private final Set<Key> seen = new HashSet<>();
 
   private final Map<NamespaceName, Notification> oldestHeld = new LinkedHashMap<>();
   private Recipient cursor = Recipient.BEFORE_ALL;
 
   /// When to start the next pass.
   private Instant next = Instant.MIN;
+
+  /// Identifies a recipient in memory. Every job can have its own, with an address of up to 15 KB.
+  private record Key(String addressHash, boolean alarm) {
+    static Key of(Recipient recipient) {
+      return new Key(Sha256.hex(recipient.url()), recipient.alarm());
+    }
+
+    static Key of(Notification.Place place) {
+      return of(Recipient.of(place));
+    }
+  }
+
+  /// The place of a notification, without its recipient.
+  private record Position(long index, long job, Instant due) {
+    static Position of(Notification.Place place) {
+      return new Position(place.index(), place.job(), place.due());
+    }
+  }
 
   /// The number of failure notifications that a URL has received individually since `begun`.
   private record Window(Instant begun, int delivered) {
@@ -118,7 +138,7 @@ public final class NotificationSender implements LeaderTask {
     for (var send = commandSender.pollRefusedNotifications();
         send != null;
         send = commandSender.pollRefusedNotifications()) {
-      if (sent.remove(Recipient.of(send.last()), send.first())) {
+      if (sent.remove(Key.of(send.last()), Position.of(Objects.requireNonNull(send.first())))) {
         limits.refused(send.jobs().getFirst().spec().id().namespace(), now);
         next = Instant.MIN;
       }
@@ -130,6 +150,9 @@ public final class NotificationSender implements LeaderTask {
   @Override
   public @Nullable Instant step(Instant now) {
     takeRefusals(now);
+    if (!commandSender.hasRoomForNotifications()) {
+      return now.plus(NEXT_PAGE);
+    }
     if (cursor.equals(Recipient.BEFORE_ALL)) {
       if (now.isBefore(next)) {
         return next.equals(Instant.MAX) ? null : next;
@@ -142,9 +165,13 @@ public final class NotificationSender implements LeaderTask {
     JobNotifications settings =
         page.isEmpty() ? JobNotifications.NONE : reader.notifications().defaults();
     for (Recipient recipient : page) {
-      seen.add(recipient);
+      seen.add(Key.of(recipient));
       Instant again = sendPending(recipient, place(recipient).owner(settings), now);
       next = again.isBefore(next) ? again : next;
+      if (!commandSender.hasRoomForNotifications()) {
+        cursor = recipient;
+        return now.plus(NEXT_PAGE);
+      }
     }
     if (page.size() == BATCH_SIZE) {
       cursor = page.getLast();
@@ -184,7 +211,7 @@ public final class NotificationSender implements LeaderTask {
   }
 
   private Instant waitingSince(Notification oldest) {
-    return overflowedAt.getOrDefault(Recipient.of(oldest.place()), oldest.at());
+    return overflowedAt.getOrDefault(Key.of(oldest.place()), oldest.at());
   }
 
   private void overflow(NamespaceName owner, Recipient recipient, Instant now) {
@@ -193,7 +220,7 @@ public final class NotificationSender implements LeaderTask {
     if (notifications.isEmpty() || id == null) {
       return;
     }
-    overflowedAt.put(recipient, now);
+    overflowedAt.put(Key.of(recipient), now);
     NotificationJobFactory overflowJobs = jobs.forOverflow(id);
     Waiting all = summarized(notifications.getFirst());
     JobCommand.CreateJob job =
@@ -201,7 +228,7 @@ public final class NotificationSender implements LeaderTask {
             ? overflowJobs.create(notifications.getFirst(), now)
             : overflowJobs.digest(notifications, all, now);
     Notification.Place first = notifications.getFirst().place();
-    sent.put(recipient, first);
+    sent.put(Key.of(first), Position.of(first));
     commandSender.send(
         new NotificationCommand.SendNotifications(
             first, all.last(), job == null ? List.of() : List.of(job), true));
@@ -226,7 +253,8 @@ public final class NotificationSender implements LeaderTask {
   private List<Notification> unsent(Recipient recipient, int limit) {
     List<Notification> notifications = reader.notifications().notifications(recipient, limit);
     boolean inFlight =
-        !notifications.isEmpty() && notifications.getFirst().place().equals(sent.get(recipient));
+        !notifications.isEmpty()
+            && Position.of(notifications.getFirst().place()).equals(sent.get(Key.of(recipient)));
     return inFlight ? List.of() : notifications;
   }
 
@@ -236,7 +264,8 @@ public final class NotificationSender implements LeaderTask {
     if (jobRoom <= 0) {
       return hold(recipient, owner, now);
     }
-    Window open = windows.get(recipient);
+    Key key = Key.of(recipient);
+    Window open = windows.get(key);
     Window window = open == null || open.isOver(now) ? new Window(now, 0) : open;
     int room = recipient.alarm() ? MAX_INDIVIDUAL - window.delivered : BATCH_SIZE;
     if (room == 0) {
@@ -250,12 +279,12 @@ public final class NotificationSender implements LeaderTask {
     boolean merged = notifications.getFirst().kind() == Notification.Kind.MERGED;
     if (merged || (many && recipient.alarm() && window.delivered == 0 && open != null)) {
       digest(notifications, now);
-      windows.put(recipient, new Window(now, MAX_INDIVIDUAL));
+      windows.put(key, new Window(now, MAX_INDIVIDUAL));
     } else {
       List<Notification> first =
           notifications.subList(0, (int) Math.min(Math.min(room, notifications.size()), jobRoom));
       send(first.getFirst().place(), first.getLast().place(), createAll(first, now));
-      windows.put(recipient, new Window(window.begun, window.delivered + first.size()));
+      windows.put(key, new Window(window.begun, window.delivered + first.size()));
     }
     return now.plus(APPLY_POLL);
   }
@@ -278,7 +307,7 @@ public final class NotificationSender implements LeaderTask {
 
   private void send(
       Notification.Place first, Notification.Place last, List<JobCommand.CreateJob> notifications) {
-    sent.put(Recipient.of(first), first);
+    sent.put(Key.of(first), Position.of(first));
     limits.sent(notifications.size());
     commandSender.send(
         new NotificationCommand.SendNotifications(first, last, notifications, false));

@@ -1,10 +1,14 @@
 package io.scheduleddb.scheduler.leader;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
+import io.scheduleddb.api.log.NotificationCommand;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -43,6 +47,19 @@ class CommandSenderTest {
   void doesNotWaitUntilAClockThatWentBackCatchesUp() {
     assertEquals(null, commandSender.sendAgain(NOW.minusSeconds(3_600)));
     assertEquals(List.of(CHECK), sent);
+  }
+
+  @Test
+  void notificationsWaitOnlyForThoseThatAreInFlightOrUnsent() {
+    var place = new Notification.Place("http://a", true, 1, 1, NOW);
+    Command send = new NotificationCommand.SendNotifications(place, place, List.of(), false);
+    for (int i = 0; i < 255; i++) {
+      commandSender.send(send);
+      commandSender.send(CHECK);
+    }
+    assertTrue(commandSender.hasRoomForNotifications());
+    commandSender.unsent(send, 0, NOW);
+    assertFalse(commandSender.hasRoomForNotifications());
   }
 
   /// Accepts commands and never replies.
