@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 /// Creates jobs for tests.
-final class JobSamples {
+public final class JobSamples {
   static final Policies ONCE =
       new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
   static final Policies RECURRING =
@@ -35,7 +35,7 @@ final class JobSamples {
 
   private JobSamples() {}
 
-  static JobCommand.CreateJob once(String id, Instant due) {
+  public static JobCommand.CreateJob once(String id, Instant due) {
     return create(id, new Schedule.Once(due), due, ONCE, Bounds.NONE);
   }
 

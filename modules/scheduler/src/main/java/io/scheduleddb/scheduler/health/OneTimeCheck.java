@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.health;
 
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Sha256;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -29,8 +31,9 @@ final class OneTimeCheck {
   /// Executions with further destinations are reported one by one.
   private static final int MAX_DESTINATIONS_PER_QUEUE = 16;
 
-  /// The limit for the queues that are counted, and for those that the search skips.
-  private static final int MAX_QUEUES = 1_000;
+  /// The limit for the queues that are counted, and for those that the search skips. Namespaces
+  /// share each under the rule of [FairShare].
+  private static final int MAX_QUEUES = 2_000;
 
   /// How long a queue isn't examined again, for each of its executions, and at most.
   private static final Duration REST_PER_EXECUTION = Duration.ofMillis(10);
@@ -40,16 +43,16 @@ final class OneTimeCheck {
   /// The executions of a queue that take a check a few seconds.
   private static final int LARGE_BACKLOG = 6_000;
 
+  /// Identifies destinations by their hashes, because an address can have 15 KB.
   private static final class Backlog {
-    final NotificationRules rules;
     final Duration limit;
     final Instant reportedUntil;
     final Map<String, OverdueGroup> groups = new TreeMap<>();
     final Set<String> withNews = new TreeSet<>();
     long examined;
 
-    Backlog(NotificationRules rules, Duration limit, @Nullable Instant reportedUntil) {
-      this.rules = rules;
+    Backlog(Duration limit, @Nullable Instant reportedUntil) {
+
       this.limit = limit;
       this.reportedUntil = Objects.requireNonNullElse(reportedUntil, Instant.MIN);
     }
@@ -92,14 +95,13 @@ final class OneTimeCheck {
       return false;
     }
     Backlog known = backlogs.get(queue);
-    NotificationRules rules =
-        known == null ? NotificationRules.of(job, open.reader()) : known.rules.forJob(job);
-    Duration limit = rules.overdueAfter();
+    NotificationRules rules = NotificationRules.of(job, open.reader());
+    Duration limit = isInherited && known != null ? known.limit : rules.overdueAfter();
     if (limit == null || !limit.isPositive()) {
       skip(queue, isInherited);
       return false;
     }
-    Backlog backlog = isInherited ? backlog(open, rules, limit) : null;
+    Backlog backlog = isInherited ? backlog(open, limit) : null;
     String address = rules.address(true);
     if (address == null
         || (isInherited
@@ -109,22 +111,23 @@ final class OneTimeCheck {
     Instant at = open.overdueAt(limit, now);
     return deadlines.hasPassed(at)
         && (backlog == null
-            || (!count(open.entry(), at, address, backlog) && at.isAfter(backlog.reportedUntil)))
+            || (!count(open.entry(), at, Sha256.hex(address), backlog)
+                && at.isAfter(backlog.reportedUntil)))
         && open.reader().notes().note(job.number(), open.entry().due(), ExecutionNote.OVERDUE)
             == null;
   }
 
   /// Returns null if the queue has been reported within the last hour.
-  private @Nullable Backlog backlog(OpenExecution open, NotificationRules rules, Duration limit) {
+  private @Nullable Backlog backlog(OpenExecution open, Duration limit) {
     String queue = HealthStore.queueOf(open.job());
     Backlog backlog = backlogs.get(queue);
     if (backlog == null) {
-      backlog = new Backlog(rules, limit, open.reader().health().reportedUntil(queue, limit));
-      if (backlogs.size() == MAX_QUEUES) {
+      backlog = new Backlog(limit, open.reader().health().reportedUntil(queue, limit));
+      if (!hasRoom(backlogs.keySet(), queue)) {
         backlogs.values().removeIf(each -> each.withNews.isEmpty());
       }
       if (!deadlines.hasPassed(backlog.reportedUntil.plus(ReportBacklog.MIN_INTERVAL))
-          || backlogs.size() == MAX_QUEUES) {
+          || !hasRoom(backlogs.keySet(), queue)) {
         skip(queue, true);
         return null;
       }
@@ -138,27 +141,32 @@ final class OneTimeCheck {
   }
 
   private void skip(String queue, boolean isInherited) {
-    if (isInherited && skipped.size() < MAX_QUEUES) {
+    if (isInherited && hasRoom(skipped, queue)) {
       skipped.add(queue);
     }
   }
 
+  private static boolean hasRoom(Set<String> queues, String queue) {
+    long own = queues.stream().filter(NamespaceName.of(queue)::has).count();
+    return FairShare.hasRoom(own, queues.size(), MAX_QUEUES);
+  }
+
   /// Returns false if the queue has too many destinations.
   private static boolean count(
-      SlotEntry entry, Instant overdueAt, String address, Backlog backlog) {
+      SlotEntry entry, Instant overdueAt, String destination, Backlog backlog) {
     if (backlog.groups.size() == MAX_DESTINATIONS_PER_QUEUE
-        && !backlog.groups.containsKey(address)) {
+        && !backlog.groups.containsKey(destination)) {
       return false;
     }
     backlog.groups.merge(
-        address,
+        destination,
         new OverdueGroup(entry.job(), entry.due(), 1),
         (all, one) -> {
           OverdueGroup oldest = one.due().isBefore(all.due()) ? one : all;
           return new OverdueGroup(oldest.job(), oldest.due(), all.count() + 1);
         });
     if (overdueAt.isAfter(backlog.reportedUntil)) {
-      backlog.withNews.add(address);
+      backlog.withNews.add(destination);
     }
     return true;
   }

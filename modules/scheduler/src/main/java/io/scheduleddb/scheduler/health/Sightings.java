@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.health;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import java.time.Instant;
@@ -11,7 +12,8 @@ import java.util.Objects;
 /// present. An execution that waited for hours behind busy workers must not look as if it had
 /// lacked a worker all that time. Forgetting makes a report earlier, but never loses one.
 final class Sightings {
-  private static final int MAX_EXECUTIONS = 20_000;
+  /// Namespaces share this limit under the rule of [FairShare].
+  private static final int MAX_EXECUTIONS = 40_000;
 
   /// The last times at which an execution was seen in a state.
   static final class Seen {
@@ -31,9 +33,11 @@ final class Sightings {
 
   private Map<Key, Seen> previous = new HashMap<>();
   private Map<Key, Seen> current = new HashMap<>();
+  private final Map<NamespaceName, Integer> counts = new HashMap<>();
 
   /// Forgets the executions that the last check hasn't seen.
   void beginCheck() {
+    counts.clear();
     previous = current;
     current = new HashMap<>();
   }
@@ -45,8 +49,10 @@ final class Sightings {
             entry.job(),
             Objects.requireNonNullElse(job.healthRecord().replacedSince(), entry.due()));
     Seen seen = current.getOrDefault(key, previous.getOrDefault(key, new Seen()));
-    if (current.size() < MAX_EXECUTIONS) {
-      current.put(key, seen);
+    NamespaceName namespace = job.id().namespace();
+    if (FairShare.hasRoom(counts.getOrDefault(namespace, 0), current.size(), MAX_EXECUTIONS)
+        && current.put(key, seen) == null) {
+      counts.merge(namespace, 1, Integer::sum);
     }
     return seen;
   }

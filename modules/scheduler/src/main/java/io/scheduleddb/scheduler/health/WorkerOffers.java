@@ -2,12 +2,14 @@ package io.scheduleddb.scheduler.health;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,18 +28,30 @@ import org.jspecify.annotations.Nullable;
 /// doubt. That would hide a renamed handler for as long as its old worker's name is in use.
 final class WorkerOffers {
   private static final int MAX_POLLS = 2_000;
+  private static final long MAX_BYTES = 8 << 20;
   private static final int MAX_LEASES_READ = 256;
   private static final int MAX_OTHER_QUEUES = 8;
 
   /// How far a lease's time in the log may be ahead of this node's time of its poll.
   private static final Duration CLOCK_SKEW = Duration.ofSeconds(5);
 
-  private record Poll(String queue, @Nullable String worker, List<String> handlers) {}
+  /// A poll of this age is probably from a worker that is gone, so any namespace may displace it.
+  private static final Duration STALE_AFTER = Duration.ofDays(1);
+
+  private record Poll(String queue, @Nullable String worker, List<String> handlers) {
+    /// Estimates its heap, with a minimum that limits the number of polls.
+    long bytes() {
+      return Math.max(MAX_BYTES / MAX_POLLS, 512 + LeaseRequest.heapBytes(handlers));
+    }
+  }
 
   private final JobStore.Reader reader;
 
   /// When each distinct poll was last seen, oldest first.
   private final SequencedMap<Poll, Instant> polls = new LinkedHashMap<>();
+
+  private final Map<NamespaceName, Long> bytesByNamespace = new HashMap<>();
+  private long bytes;
 
   WorkerOffers(JobStore.Reader reader) {
     this.reader = reader;
@@ -45,11 +59,35 @@ final class WorkerOffers {
 
   void note(Inbox.Message.WorkerActive active, Instant now) {
     if (active.handlers() != null) {
-      polls.putLast(new Poll(active.queue(), active.worker(), active.handlers()), now);
-      if (polls.size() > MAX_POLLS) {
-        polls.pollFirstEntry();
+      Poll poll = new Poll(active.queue(), active.worker(), active.handlers());
+      if (polls.putLast(poll, now) == null) {
+        count(poll, poll.bytes());
+      }
+      while (bytes > MAX_BYTES) {
+        forgetOne(now.minus(STALE_AFTER));
       }
     }
+  }
+
+  /// Forgets a stale poll, or else the oldest of the namespace that takes the most memory.
+  private void forgetOne(Instant staleBefore) {
+    NamespaceName largest =
+        Collections.max(bytesByNamespace.entrySet(), Map.Entry.comparingByValue()).getKey();
+    Poll oldest =
+        polls.entrySet().stream()
+            .filter(
+                each -> each.getValue().isBefore(staleBefore) || largest.has(each.getKey().queue))
+            .findFirst()
+            .orElseThrow()
+            .getKey();
+    polls.remove(oldest);
+    count(oldest, -oldest.bytes());
+  }
+
+  private void count(Poll poll, long more) {
+    bytes += more;
+    bytesByNamespace.merge(
+        NamespaceName.of(poll.queue), more, (own, added) -> own + added == 0 ? null : own + added);
   }
 
   /// Returns when a handler with waiting work last had a worker, or [Instant#MIN] if that is
