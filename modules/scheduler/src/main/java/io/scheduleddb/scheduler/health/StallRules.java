@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.log.IncidentCommand;
@@ -155,6 +156,19 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
         open.entry().due(),
         culprit.entry().equals(open.entry())
             ? activity
-            : "is waiting for its child \"" + culprit.job().id().name() + "\", which " + activity);
+            : "is waiting for its child \""
+                + culprit.job().id().name()
+                + "\", which "
+                + (isCoveredWith(open.job().spec(), culprit.job().spec())
+                    ? activity
+                    : "is stalled"));
+  }
+
+  /// Returns whether every API key that covers `parent` also covers `child`. All of them can read
+  /// the parent's health, which must not reveal the errors of a job that they can't read.
+  private static boolean isCoveredWith(JobSpec parent, JobSpec child) {
+    return (!parent.placement().isNamed()
+            || parent.placement().name().equals(child.placement().name()))
+        && child.labels().entrySet().containsAll(parent.labels().entrySet());
   }
 }

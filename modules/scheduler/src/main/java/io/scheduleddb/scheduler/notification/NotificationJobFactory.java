@@ -20,6 +20,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
@@ -107,7 +108,7 @@ public record NotificationJobFactory(
   private JobCommand.@Nullable CreateJob closed(Notification notification, Instant now) {
     List<Incident> incidents =
         reader.health().queuedIncidents(notification.place(), notification.place(), 1);
-    if (incidents.isEmpty()) {
+    if (incidents.isEmpty() || isOfEarlierNamespace(incidents.getFirst().latest())) {
       return null;
     }
     JobId id = incidents.getFirst().job();
@@ -118,6 +119,14 @@ public record NotificationJobFactory(
         text.title(),
         null,
         now);
+  }
+
+  /// An incident can outlast its namespace. A later one with that name must neither see the
+  /// destination's credentials nor send its own secrets there.
+  private boolean isOfEarlierNamespace(Notification event) {
+    NamespaceName owner = owner(event);
+    Namespace current = owner.isDefault() ? null : reader.namespaces().namespace(owner);
+    return current != null && current.createdAt().isAfter(event.at());
   }
 
   /// Returns the last lines that a failed attempt logged, if the destination asks for them.
