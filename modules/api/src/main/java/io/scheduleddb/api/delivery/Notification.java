@@ -149,18 +149,26 @@ public record Notification(
 
     /// Returns the recipient.
     public NotificationDestination destination() {
-      return NotificationDestination.parse(hasNamespace() ? NamespaceName.local(url) : url);
+      return NotificationDestination.parse(destinationText());
     }
 
     /// Returns whether the notification comes from an `on_failure` rule.
     public boolean isAboutFailures() {
-      return alarm || destination().format().opensAlerts();
+      return alarm || opensAlerts();
     }
 
     /// Returns whether the notification opens or resolves the alert of a recurring job, which a
     /// digest can't do.
     public boolean isRecurringAlert() {
-      return !alarm && destination().format().opensAlerts();
+      return !alarm && opensAlerts();
+    }
+
+    private boolean opensAlerts() {
+      return NotificationDestination.formatOf(destinationText()).opensAlerts();
+    }
+
+    private String destinationText() {
+      return hasNamespace() ? NamespaceName.local(url) : url;
     }
 
     private boolean hasNamespace() {

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The recipient of notifications, and the request format that the recipient expects.
@@ -36,6 +38,7 @@ public record NotificationDestination(
   private static final String ROUTING_KEY = "routing_key";
   private static final String INCLUDE_OUTPUT = "include_output";
   private static final String HEADER = "header:";
+  private static final Pattern FORMAT_OPTION = Pattern.compile(FORMAT + "=(\\w+)");
 
   public NotificationDestination {
     headers = headers.stream().sorted(Comparator.comparing(Header::name)).toList();
@@ -119,6 +122,14 @@ public record NotificationDestination(
       }
     }
     return new NotificationDestination(parts[1], format, headers, routingKey, includeOutput);
+  }
+
+  /// Reads only the format from the result of [#text], without decoding its headers.
+  public static NotificationFormat formatOf(String text) {
+    Matcher option = FORMAT_OPTION.matcher(text);
+    return option.lookingAt()
+        ? NotificationFormat.valueOf(option.group(1).toUpperCase(Locale.ROOT))
+        : NotificationFormat.CLOUDEVENTS;
   }
 
   private static void require(boolean wellFormed) {

@@ -34,12 +34,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param job null if no job has the ID
 /// @param rules null if `job` is
+/// @param address that of the current destination, or null. It is costly to compute from `rules`
 /// @param jobs looks up a job by its number
 /// @param index the log index of new notifications
 public record IncidentRules(
     JobId id,
     @Nullable Job job,
     @Nullable NotificationRules rules,
+    @Nullable String address,
     LongFunction<@Nullable Job> jobs,
     long index,
     Instant now) {
@@ -54,6 +56,16 @@ public record IncidentRules(
 
   private static final Duration PAGERDUTY_REFRESH = Duration.ofDays(1);
   private static final int MAX_DESTINATIONS = 4;
+
+  public IncidentRules(
+      JobId id,
+      @Nullable Job job,
+      @Nullable NotificationRules rules,
+      LongFunction<@Nullable Job> jobs,
+      long index,
+      Instant now) {
+    this(id, job, rules, rules == null ? null : rules.address(true), jobs, index, now);
+  }
 
   /// Returns the incidents after an event for the job's current destination. An event that is no
   /// worse than the last one only updates the details, unless it is another pause.
@@ -270,10 +282,10 @@ public record IncidentRules(
   }
 
   private boolean isFormer(Incident incident) {
-    return rules == null || !incident.address().equals(rules.address(true));
+    return !incident.address().equals(address);
   }
 
   private Notification.@Nullable Place currentPlace(Instant due) {
-    return job == null || rules == null ? null : rules.place(true, job, due, index);
+    return job == null ? null : NotificationRules.place(address, true, job, due, index);
   }
 }

@@ -11,7 +11,6 @@ import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.store.JobStore;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -49,13 +48,6 @@ public record NotificationRules(
         reader.notifications().defaults());
   }
 
-  /// Returns the rules for another job of the same queue.
-  public NotificationRules forJob(Job job) {
-    List<JobNotifications> others = new ArrayList<>(levels);
-    others.set(0, job.spec().notifications());
-    return new NotificationRules(namespace, others, cluster);
-  }
-
   /// Returns the effective `overdue_after`, or null if no level sets it.
   public @Nullable Duration overdueAfter() {
     NotificationRule rule = rule(true);
@@ -73,7 +65,11 @@ public record NotificationRules(
   /// The alerts of recurring jobs aren't alarms, because a digest can't open or resolve the alert
   /// of a single job.
   public Notification.@Nullable Place place(boolean failures, Job job, Instant due, long index) {
-    String address = address(failures);
+    return place(address(failures), failures, job, due, index);
+  }
+
+  static Notification.@Nullable Place place(
+      @Nullable String address, boolean failures, Job job, Instant due, long index) {
     if (address == null) {
       return null;
     }

@@ -80,7 +80,9 @@ final class PrefetchRules {
 
   private static boolean followsExpiry(SlotEntry entry, ApplyContext context) {
     List<Attempt> attempts =
-        entry.attempt() == 1 ? List.of() : context.writer().attempts(entry.job(), entry.due());
+        entry.attempt() == 1
+            ? List.of()
+            : context.writer().lastAttempts(entry.job(), entry.due(), 1);
     return !attempts.isEmpty()
         && attempts.getLast().result().errorType() == ErrorType.LEASE_EXPIRED;
   }
