@@ -15,6 +15,9 @@ CREATE INDEX job_finished ON job (updated_at) WHERE status >= 10 AND declaration
 CREATE INDEX ticket_by_handler ON slot_entry (queue, key, handler, level, since, job, due)
   WHERE stage IN (1, 7) AND key >= char(1);
 
+-- The open leases of workers that aren't first attempts. A poll reads them while the log is applied.
+CREATE INDEX lease_of_retry ON slot_entry (job, due) WHERE lease_kind = 1 AND attempt > 1;
+
 -- See IncidentTable. A pending notification has its log index in queued, and its job in number.
 CREATE TABLE incident (
   id        TEXT NOT NULL,

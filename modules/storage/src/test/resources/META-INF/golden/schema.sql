@@ -481,6 +481,7 @@ CREATE INDEX key_limit_by_check ON key_limit (queue, check_at);
 CREATE INDEX lease_by_expiry ON slot_entry (expires_at, job, due) WHERE expires_at IS NOT NULL;
 CREATE INDEX lease_by_kind ON slot_entry (lease_kind, job, due) WHERE lease_kind IS NOT NULL;
 CREATE INDEX lease_by_queue ON slot_entry (lease_queue, request_id, job, due) WHERE expires_at IS NOT NULL;
+CREATE INDEX lease_of_retry ON slot_entry (job, due) WHERE lease_kind = 1 AND attempt > 1;
 CREATE INDEX ledger_by_age ON ledger (recorded_at);
 CREATE INDEX ledger_by_job_outcome ON ledger (job, outcome, recorded_at) WHERE outcome <> 0;
 CREATE INDEX ledger_by_outcome ON ledger (outcome, recorded_at) WHERE outcome <> 0;

@@ -36,7 +36,7 @@ public final class LeaseTable implements LeaseStore.Writer, LeaseStore.Reader {
       OF_KIND + "0 UNION ALL " + OF_KIND + "1 ORDER BY job, due LIMIT ?4";
   private static final String RETRIES =
       SELECT
-          + "INDEXED BY lease_by_kind WHERE lease_kind = 1 AND job BETWEEN ? AND ? AND attempt > 1"
+          + "INDEXED BY lease_of_retry WHERE lease_kind = 1 AND job BETWEEN ? AND ? AND attempt > 1"
           + " ORDER BY job, due LIMIT ?";
   private static final String COUNT_OF_WORKERS =
       """

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.AttemptFailure;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.Notification;
@@ -22,6 +23,7 @@ import io.scheduleddb.storage.search.HealthSearch;
 import io.scheduleddb.storage.search.HistorySearch;
 import io.scheduleddb.storage.table.DigestLayout;
 import io.scheduleddb.storage.table.IncidentTable;
+import io.scheduleddb.storage.table.LeaseTable;
 import io.scheduleddb.storage.table.SlotTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -89,6 +91,13 @@ class SchemaTest {
     assertSeeks(
         "slot_entry USING PRIMARY KEY ((slot,at,job,due)>(?,?,?,?))",
         session -> new SlotTable(session).upcomingEntries(after, 9, 1_000));
+  }
+
+  @Test
+  void theSearchForLeasedRetriesReadsNoFirstAttempts() {
+    assertSeeks(
+        "lease_of_retry (job>? AND job<?)",
+        session -> new LeaseTable(session).retries(NamespaceName.DEFAULT, 9));
   }
 
   @Test
