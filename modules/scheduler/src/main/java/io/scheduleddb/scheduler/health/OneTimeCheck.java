@@ -52,7 +52,6 @@ final class OneTimeCheck {
     long examined;
 
     Backlog(Duration limit, @Nullable Instant reportedUntil) {
-
       this.limit = limit;
       this.reportedUntil = Objects.requireNonNullElse(reportedUntil, Instant.MIN);
     }
