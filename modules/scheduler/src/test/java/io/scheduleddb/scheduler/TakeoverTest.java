@@ -179,6 +179,23 @@ class TakeoverTest {
     assertEquals(beforeResponse, arrivals);
   }
 
+  @Test
+  void aTriggerDuringATakeoverDoesNotReviveTheExecutionThatAResumeSkips() {
+    SimulatedCluster three = cluster(0, 0, 0);
+    JobId id = new JobId("job");
+    apply(three, JobSamples.once("job", in(3_000)));
+    apply(three, new PauseCommand.PauseJob(id, null, List.of(), null, false));
+    advanceTo(three, 5_000);
+    overthrow(three);
+    apply(three, new PauseCommand.EndPause(id, null, Misfire.SKIP, null));
+    apply(
+        three, new ManualRunCommand.TriggerJob(id, three.now(), null, null, null, List.of(), null));
+    three.advance(Duration.ofSeconds(10));
+    assertEquals(List.of(Outcome.COMPLETED, Outcome.MISSED), outcomes(three, "job"));
+    assertEquals(1, arrivals("job").size());
+    assertEquals(JobStatus.COMPLETED, job(three, "job").status());
+  }
+
   /// Sends a request for each of 30 jobs while the first leader is partitioned, and returns the
   /// calls that arrived before those requests could be acknowledged. No other call may follow.
   private List<Arrival> stopDuringPartition(

@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.StorageHold;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,9 +73,21 @@ public record MisfireRules(DueTimes dueTimes) {
   ///
   /// @param misfire the policy that the user chose for the executions of this pause
   public DispatchDecision afterPause(SlotEntry entry, Job job, Misfire misfire) {
-    return misfire == Misfire.FIRE_ALL || !entry.due().equals(job.nextDue())
+    return misfire == Misfire.FIRE_ALL || !isNextScheduled(entry, job)
         ? new DispatchDecision.CatchUp()
         : missed(entry, job, misfire, Objects.requireNonNull(job.pause()).until(), Pause.REASON);
+  }
+
+  /// A trigger during a failover becomes the next execution of a one-time job, but leaves the
+  /// scheduled one open.
+  private static boolean isNextScheduled(SlotEntry entry, Job job) {
+    Schedule schedule = job.spec().schedule();
+    boolean isOnlyOne =
+        schedule instanceof Schedule.Once once
+            ? once.due().equals(entry.due())
+            : !schedule.recurring();
+    return entry.due().equals(job.nextDue())
+        || (isOnlyOne && entry.cause().equals(SlotEntry.Cause.SCHEDULE));
   }
 
   /// Records all executions that exceed `misfire_max_age` as missed, in one decision. The misfire
