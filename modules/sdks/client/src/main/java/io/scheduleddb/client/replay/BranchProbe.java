@@ -2,7 +2,9 @@ package io.scheduleddb.client.replay;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -14,15 +16,21 @@ import java.util.stream.Stream;
 final class BranchProbe implements Supplier<BranchProbe.Activity> {
   enum Activity {
     WORKING,
-    /** It waits for the result of another thread, which may do its work or may be a branch. */
-    AWAITING,
-    /** It waits for a lock, a permit or a queue. */
+    /** It waits for a future, a lock or a queue, and so perhaps for another branch. */
     BLOCKED,
     ENDED
   }
 
+  private static final Predicate<String> BLOCKS =
+      Pattern.compile(
+              ".*(LockSupport\\.park|Future.*\\.get|(Queue|Deque)\\.poll.*|Object\\.wait|invokeAll|invokeAny)")
+          .asMatchPredicate();
+
   private final Thread thread = Thread.currentThread();
-  private final Optional<String> task = taskIn(List.of(thread.getStackTrace()));
+
+  /** Most probes are never read, and a throwable resolves its frames only on demand. */
+  private final Throwable origin = new Throwable();
+
   private boolean isFinished;
 
   /** Returns what the branch does. The call must have returned. */
@@ -34,46 +42,22 @@ final class BranchProbe implements Supplier<BranchProbe.Activity> {
     List<StackTraceElement> stack = List.of(thread.getStackTrace());
     // A thread that is parked in a call has been given to another job.
     isFinished =
-        !taskIn(stack).equals(task)
+        !taskIn(stack).equals(taskIn(List.of(origin.getStackTrace())))
             || stack.stream()
                 .anyMatch(each -> each.getClassName().equals(PassGate.class.getName()));
     if (isFinished) {
       return Activity.ENDED;
     }
-    if (!isJoining(stack)) {
-      return thread.getState() == Thread.State.BLOCKED ? Activity.BLOCKED : Activity.WORKING;
-    }
-    boolean awaitsResult =
-        stack.stream()
-            .takeWhile(BranchProbe::isJdk)
-            .map(BranchProbe::nameOf)
-            .anyMatch(each ->
-                each.matches(".*(Future|Executor|ForkJoinTask|CountDownLatch|Thread\\.join).*"));
-    // The tasks of invokeAll and invokeAny are usually branches, which have their own probes.
-    boolean hasBranches =
-        stack.stream().anyMatch(each -> each.getMethodName().matches("invokeAll|invokeAny"));
-    return awaitsResult && !hasBranches ? Activity.AWAITING : Activity.BLOCKED;
-  }
-
-  /**
-   * Returns whether the current thread runs a task as {@code invokeAll} submits it. {@code
-   * invokeAny}, a completion service and a completable future wrap theirs differently.
-   */
-  static boolean isPlainTask() {
-    List<String> methods =
-        Stream.of(Thread.currentThread().getStackTrace()).map(BranchProbe::nameOf).toList();
-    return methods.stream().filter("java.util.concurrent.FutureTask.run"::equals).count() == 1
-        && methods.stream().noneMatch(each -> each.contains("CompletableFuture"));
+    return isJoining(stack) || thread.getState() == Thread.State.BLOCKED
+        ? Activity.BLOCKED
+        : Activity.WORKING;
   }
 
   /** Returns whether application code may be waiting for another branch, and not for I/O. */
   static boolean isJoining(List<StackTraceElement> stack) {
     List<String> methods =
         stack.stream().takeWhile(BranchProbe::isJdk).map(BranchProbe::nameOf).toList();
-    return methods.stream()
-            .anyMatch(each ->
-                each.matches(
-                    ".*(LockSupport\\.park|Future.*\\.get|(Queue|Deque)\\.poll.*|Object\\.wait|invokeAll|invokeAny)"))
+    return methods.stream().anyMatch(BLOCKS)
         && Stream.of("java.util.", "java.lang.Thread.", "java.lang.Object.")
             .anyMatch(methods.get(methods.size() - 1)::startsWith);
   }

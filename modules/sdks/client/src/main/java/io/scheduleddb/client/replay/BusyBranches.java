@@ -68,21 +68,24 @@ final class BusyBranches {
   }
 
   private boolean isWorking(StepCall call) {
-    return switch (call.probe.get()) {
-      case WORKING -> !pass.marks.has(Mark.ENDLESS, "");
-      case AWAITING -> !pass.marks.has(Mark.DEPENDENT, "") && !pass.cannotRace(call);
-      case BLOCKED, ENDED -> false;
-    };
+    return !pass.marks.has(Mark.ENDLESS, "") && call.probe.get() == Activity.WORKING;
   }
 
-  /** Stops waiting for the kinds of work that have outlasted the period. */
+  /** Stops waiting for work that has outlasted the period. */
   void expire() {
-    for (Receipt each : receipts.values()) {
-      if (isWorking(each.call)) {
-        pass.marks.add(
-            each.call.probe.get() == Activity.WORKING ? Mark.ENDLESS : Mark.DEPENDENT, "-");
-      }
+    if (isAnyAtWork()) {
+      pass.marks.add(Mark.ENDLESS, "-");
     }
+  }
+
+  /** Returns the last calls of the blocked branches that could still win against a pending one. */
+  List<StepCall> blocked() {
+    return receipts.values().stream()
+        .map(Receipt::call)
+        .filter(each -> each.rank.order() >= pass.history().horizon)
+        .filter(each -> pass.calls.stream().anyMatch(rival -> rival.isBranch))
+        .filter(each -> each.probe.get() == Activity.BLOCKED)
+        .toList();
   }
 
   boolean isAnyAtWork() {
@@ -114,11 +117,32 @@ final class BusyBranches {
     }
     // These branches would still be ahead in an uninterrupted run.
     long limit = patienceMs(List.of(next));
-    // A branch may await this very result, so only the first pass to receive it waits for that.
-    boolean isFirstReceipt = next.rank.order() > pass.history().horizon;
     return receipts.values().stream()
-        .filter(each -> now - each.at < Math.min(limit, end - each.endedAt) && isWorking(each.call))
-        .anyMatch(each -> isFirstReceipt || each.call.probe.get() == Activity.WORKING);
+        .filter(each -> now - each.at < Math.min(limit, end - each.endedAt))
+        .anyMatch(each -> isWorking(each.call) || awaitsBlocked(each, next, now));
+  }
+
+  /**
+   * Returns whether a new result waits for a blocked branch. If two waits end during an outage, no
+   * suspension has shown whether the first one's branch can finish without the second.
+   */
+  private boolean awaitsBlocked(Receipt earlier, StepCall next, long now) {
+    if (earlier.call.isStep()
+        || next.since >= earlier.call.rank.order()
+        || next.rank.order() <= pass.history().horizon
+        || pass.marks.has(Mark.DEPENDENT, "")
+        || earlier.call.probe.get() != Activity.BLOCKED
+        || pass.threads.isIn("invokeAll")) {
+      return false;
+    }
+    if (now - earlier.at <= PassTimer.PATIENCE_MS) {
+      return true;
+    }
+    pass.marks.add(Mark.DEPENDENT, "-");
+    pass.host.log(
+        "The call %s continues while the branch of %s, which finished earlier, is blocked; if they race, move the blocking work into a step"
+            .formatted(next.id, earlier.call.id));
+    return false;
   }
 
   /** Returns how long calls wait for a busy branch. The handler's own can't race with it. */

@@ -1,6 +1,5 @@
 package io.scheduleddb.client.replay;
 
-import io.scheduleddb.client.replay.StepCall.Phase;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -62,20 +61,11 @@ final class CallGuard {
         gate.repeatPass();
         throw unwind(call);
       }
-      if (isBranch
-          && late.graceMs() > 0
-          && pass.calls.stream().allMatch(each -> each.phase == Phase.WAITING)) {
-        order.limit.admitted();
-      }
       pass.calls.add(call);
       gate.entered(call);
       order.enter(call, isRetry);
       if (isBranch && !call.isNested) {
         call.probe = pass.timer.probe();
-        call.isInInvokeAll = pass.threads.isIn("invokeAll");
-        if (call.isInInvokeAll && !pass.timer.isPlainTask()) {
-          pass.marks.add(Mark.MIXED, "-");
-        }
       }
       return call;
     }

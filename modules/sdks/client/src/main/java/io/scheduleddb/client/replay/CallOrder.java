@@ -127,9 +127,7 @@ final class CallOrder {
    * A deadline can also begin after its rival's step, so only waits count as evidence for a wait.
    */
   boolean isOutOfTurn(StepCall call) {
-    if (marks.numbers(Mark.LIMITED, "", 0).anyMatch(order -> call.since < order)) {
-      return true;
-    } else if (call.isStep()) {
+    if (call.isStep()) {
       return !marks.has(Mark.FREE, call.markId())
           && (call.isAdded
               || isReordered(call)
@@ -150,18 +148,31 @@ final class CallOrder {
 
   /** Returns whether the pending branches seem to leave no room for the awaited calls. */
   private boolean isCrowded(StepCall call) {
-    long from = awaitedBy(call).mapToLong(PastCall::since).reduce(call.since, Math::min);
     boolean hasOvertaken =
         call.previous != null && call.previous.wasOutOfTurn && !call.previous.isAdded;
-    return limit.isReached(call) && (hasOvertaken || limit.wasFull(from, call.rank.order()));
+    return (hasOvertaken
+            || firstAwaitedBy(call).filter(each -> limit.wasFull(each.id())).isPresent())
+        && limit.isReached(call);
+  }
+
+  private Optional<PastCall> firstAwaitedBy(StepCall call) {
+    return awaitedBy(call).min(Comparator.comparing(PastCall::rank));
+  }
+
+  /** Returns whether a withheld call may keep a missing one out, and no pass has tested that. */
+  boolean isWorthTesting(StepCall call) {
+    return marks.allowWakeUp()
+        && pass.calls.stream().anyMatch(each -> each.isBranch && !each.isStep())
+        && !marks.has(Mark.UNLIMITED, call.markId())
+        && !isLoser(call)
+        && firstAwaitedBy(call)
+            .filter(each -> each.role() != Mark.HANDLER && !limit.wasFull(each.id()))
+            .isPresent()
+        && limit.isReached(call);
   }
 
   /** Returns whether the first result must be delivered, because waits hold the other permits. */
   boolean mustMakeRoom(StepCall first) {
-    // Without a race, a late call is enough evidence of a limiter.
-    if (pass.cannotRace(first) && marks.has(Mark.LATE, "")) {
-      return true;
-    }
     if (first.isStep()) {
       return isCrowded(first)
           || pass.calls.stream().anyMatch(each -> !each.isStep() && maySuspend(each));

@@ -1,41 +1,40 @@
 package io.scheduleddb.client.replay;
 
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The missing calls for which the period has run out, and what happens if one arrives. */
 final class ExpiredCalls {
-  /** A call that follows a delivery this closely was blocked by it, as by a permit. */
-  private static final long HANDOVER_MS = 2 * PassTimer.GRACE_MS;
-
   private final PassState pass;
   private final PassMarks marks;
 
-  /** Whether new work has started since the expiry of each call. */
-  private final Map<String, Boolean> hasWork = new HashMap<>();
+  private final Set<String> ids = new HashSet<>();
 
-  /** The first later result that this pass has delivered without each call. */
-  private final Map<String, StepCall> overtakers = new HashMap<>();
+  /** The calls without which this pass has delivered a later result. */
+  private final Set<String> overtaken = new HashSet<>();
 
-  private final Set<Thread> receivers = new HashSet<>();
-  private long deliveredAt;
+  /** One of those that has arrived after all. */
+  private @Nullable String returned;
+
+  /** Whether the handler has since made an added call in place of a stored one. */
+  private boolean isOffPath;
+
+  private boolean hasWork;
 
   ExpiredCalls(PassState pass) {
     this.pass = pass;
     marks = pass.marks;
-    marks.subjects(Mark.EXPIRED).forEach(id -> hasWork.put(id, true));
-    marks.subjects(Mark.RETURNED).forEach(hasWork::remove);
+    ids.addAll(marks.subjects(Mark.EXPIRED));
+    marks.subjects(Mark.RETURNED).forEach(ids::remove);
   }
 
   boolean contains(String id) {
-    return hasWork.containsKey(id);
+    return ids.contains(id);
   }
 
   void add(String id, StepCall withheld) {
-    hasWork.put(id, false);
+    ids.add(id);
     marks.add(Mark.EXPIRED, id + " " + withheld.markId());
     String subject = id.equals(withheld.markId()) ? "its cancellation" : pass.history().nameOf(id);
     pass.host.log(
@@ -44,50 +43,52 @@ final class ExpiredCalls {
   }
 
   void delivered(StepCall call) {
-    for (String id : hasWork.keySet()) {
+    for (String id : ids) {
       if (pass.history().rankOf(id).compareTo(call.rank) < 0) {
-        overtakers.putIfAbsent(id, call);
+        overtaken.add(id);
       }
-      receivers.add(call.thread);
-      deliveredAt = pass.timer.millis();
     }
   }
 
   void workStarts() {
-    hasWork.replaceAll((id, before) -> true);
+    hasWork |= isOffPath;
   }
 
-  /** Returns the failure for a call whose result another has overtaken, or else null. */
+  /**
+   * Returns the failure once an overtaken call has arrived and the handler has left its path, or
+   * else null. Either alone is harmless: a limiter causes the first, and a deployment the second.
+   */
   @Nullable RuntimeException lateClaim(StepCall call) {
     if (marks.has(Mark.DIVERGED, "")) {
       return failure(marks.subjects(Mark.DIVERGED).get(0), true);
     }
-    if (overtakers.isEmpty()) {
+    if (overtaken.isEmpty()) {
       return null;
     }
-    String id = call.markId();
-    if (!overtakers.containsKey(id)) {
-      return null;
-    } else if (wasQueued(call) || pass.cannotRace(overtakers.get(id))) {
-      marks.add(Mark.LIMITED, String.valueOf(overtakers.get(id).rank.order()));
+    if (overtaken.contains(call.markId())) {
+      returned = call.markId();
+    } else if (replacesExpired(call)) {
+      isOffPath = true;
+      hasWork |= pass.stored.isDone(call.id);
+    }
+    String id = returned;
+    if (id == null || !isOffPath) {
       return null;
     }
     // A call that keeps arriving after the suspension would wake the execution forever.
-    boolean isFinal =
-        hasWork.getOrDefault(id, true) || (pass.suspension != null && marks.has(Mark.RETURNED, id));
-    hasWork.keySet().forEach(each -> marks.add(Mark.RETURNED, each));
+    boolean isFinal = hasWork || (pass.suspension != null && marks.has(Mark.RETURNED, id));
+    ids.forEach(each -> marks.add(Mark.RETURNED, each));
     if (isFinal) {
       marks.add(Mark.DIVERGED, id);
     }
     return failure(id, isFinal);
   }
 
-  private boolean wasQueued(StepCall call) {
-    long order = pass.history().rankOf(call.markId()).order();
-    return marks.has(Mark.FULL, "")
-        || marks.numbers(Mark.LIMITED, "", 0).anyMatch(limited -> order < limited)
-        || receivers.contains(call.thread)
-        || pass.timer.millis() - deliveredAt < HANDOVER_MS;
+  private boolean replacesExpired(StepCall call) {
+    return !call.isBranch
+        && !call.isNested
+        && !ids.contains(call.markId())
+        && pass.history().unreached().anyMatch(each -> !each.isBranch() && ids.contains(each.id()));
   }
 
   private RuntimeException failure(String id, boolean isFinal) {

@@ -1,8 +1,13 @@
 package io.scheduleddb.client.replay;
 
+import io.scheduleddb.client.replay.BranchProbe.Activity;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Wakes an execution whose handler makes a call after its suspension.
@@ -10,6 +15,9 @@ import java.util.Set;
  * <p>Such a call comes from a slow thread, or reacts to the suspension, as a {@code finally} block
  * does. The next pass tells them apart by waiting longer at the same place: a slow thread then
  * arrives in time, while a reaction is as late as before, and wakes nothing again.
+ *
+ * <p>The same test shows whether a blocked branch can end by itself, and whether withheld calls
+ * hold the permit that a missing one needs.
  */
 final class LateCalls {
   private static final long TOLERANCE_MS = 50;
@@ -17,20 +25,24 @@ final class LateCalls {
   /** Slow work varies between passes, so the next one allows this multiple of the lateness. */
   private static final long MARGIN_FACTOR = 20;
 
-  private static final long MAX_MARGIN_MS = 10_000;
-
   private final PassState pass;
   private final BranchLimit limit;
 
   /** The threads into which the suspension was thrown. */
   final Set<Thread> unwound = new HashSet<>();
 
+  /** The calls that were unwound to see whether another then arrives, until one does. */
+  private List<StepCall> suspects = List.of();
+
   private String place = "";
   private long suspendedAt;
   private long graceMs;
   private long knownLatenessMs;
+  private long width;
+  private List<String> awaited = List.of();
   private boolean isRace;
   private boolean isLimited;
+  private boolean isFull;
   private boolean isLate;
   private boolean isReported;
 
@@ -48,26 +60,62 @@ final class LateCalls {
     return pass.marks.numbers(Mark.LATE, place(), 3).max().orElse(0);
   }
 
-  void suspended(long waitedMs) {
+  /** Records a suspension. One that still awaits calls tests whether they need a permit. */
+  void suspended(long waitedMs, List<String> awaited) {
     // A pool may have reused the thread of a cancelled branch.
     unwound.clear();
     place = place();
     suspendedAt = pass.timer.millis();
     graceMs = waitedMs;
-    limit.suspending();
-    if (waitedMs > PassTimer.GRACE_MS) {
-      limit.markFull();
+    this.awaited = awaited;
+    boolean isWithheld = !awaited.isEmpty();
+    width = limit.pending();
+    if (isWithheld || (width > 0 && waitedMs > PassTimer.GRACE_MS)) {
+      suspects = List.copyOf(pass.calls);
     }
-    isLimited = limit.wasFull(0, pass.received);
+    if (!isWithheld) {
+      limit.suspending();
+    }
+    isLimited = limit.wasFull("");
     isRace = pass.hasBranches && pass.threads.isIn("invokeAny");
     knownLatenessMs = pass.marks.numbers(Mark.LATE, place, 2).max().orElse(-1);
+  }
+
+  /** Treats the end of a blocked branch like a late call, without keeping the lease for it. */
+  void watch(List<StepCall> blocked) {
+    long start = suspendedAt;
+    List<StepCall> left = new ArrayList<>(blocked);
+    Supplier<Boolean> isOver =
+        () -> {
+          long lateness = pass.timer.millis() - start;
+          left.removeIf(each -> unwound.contains(each.thread));
+          if (left.removeIf(each -> each.probe.get() == Activity.ENDED)) {
+            late(lateness);
+          }
+          return left.isEmpty() || isLate || lateness >= PassTimer.PERIOD_MS;
+        };
+    if (!left.isEmpty() && pass.marks.allowWakeUp()) {
+      pass.timer.runDetached(() -> pass.timer.await(() -> pass.locked(isOver)));
+    }
+  }
+
+  /** Returns whether the report should wait, because the next pass needs the result of the test. */
+  boolean expectsCall() {
+    long lateness = pass.timer.millis() - suspendedAt;
+    return !suspects.isEmpty()
+        && lateness <= (awaited.isEmpty() ? TOLERANCE_MS : PassTimer.PATIENCE_MS)
+        && !pass.host.isStopped()
+        && !pass.host.isAboutToTimeOut();
   }
 
   /** Handles a call after the suspension. */
   void arrived(StepCall call) {
     long lateness = pass.timer.millis() - suspendedAt;
-    if (call.isBranch && (lateness <= TOLERANCE_MS || unwound.contains(call.thread))) {
-      limit.markFull();
+    if (call.isBranch) {
+      if (width > 0 && isReaction(unwound.contains(call.thread) ? 0 : lateness)) {
+        markFull(call);
+      }
+      suspects = List.of();
     }
     if (unwound.add(call.thread)) {
       late(lateness);
@@ -85,6 +133,21 @@ final class LateCalls {
     suspendedAt = pass.timer.millis();
   }
 
+  private void markFull(StepCall keptOut) {
+    if (!suspects.isEmpty()) {
+      isFull = true;
+      Stream.concat(
+              suspects.stream()
+                  .flatMap(each -> Stream.concat(Stream.of(each), Stream.ofNullable(each.previous)))
+                  .map(StepCall::markId),
+              awaited.stream())
+          .forEach(id -> pass.marks.add(Mark.FULL, id + " " + width));
+    }
+    if (isFull && pass.marks.allowWakeUp()) {
+      pass.marks.add(Mark.FULL, keptOut.markId() + " " + width);
+    }
+  }
+
   /** Handles the end of the handler after the suspension. */
   void handlerEnded(boolean threwSuspension) {
     long lateness = pass.timer.millis() - suspendedAt;
@@ -94,18 +157,24 @@ final class LateCalls {
     }
   }
 
+  private boolean isReaction(long latenessMs) {
+    return knownLatenessMs >= 0 && latenessMs <= knownLatenessMs * 5 / 4 + TOLERANCE_MS;
+  }
+
   private void late(long latenessMs) {
-    boolean isReaction =
-        knownLatenessMs >= 0 && latenessMs <= knownLatenessMs * 5 / 4 + TOLERANCE_MS;
     // A pass that is repeated for a trial has no place, and continues at once anyway.
-    if (isReaction || place.isEmpty()) {
+    if (isReaction(latenessMs) || place.isEmpty()) {
       return;
     }
     knownLatenessMs = latenessMs;
     if (pass.marks.allowWakeUp() ? graceMs < PassTimer.PERIOD_MS : graceMs == 0) {
       // Behind a limiter that was full before, a slightly late call is most likely queued too.
-      long factor = isLimited && latenessMs < PassTimer.GRACE_MS ? 0 : MARGIN_FACTOR;
-      long margin = PassTimer.GRACE_MS + Math.min(MAX_MARGIN_MS, latenessMs * factor);
+      long factor =
+          (isLimited || isFull)
+                  && (latenessMs < PassTimer.GRACE_MS || graceMs > PassTimer.PATIENCE_MS)
+              ? 0
+              : MARGIN_FACTOR;
+      long margin = PassTimer.GRACE_MS + Math.min(PassTimer.PATIENCE_MS, latenessMs * factor);
       long next = Math.min(PassTimer.PERIOD_MS, graceMs + latenessMs + margin);
       pass.marks.add(Mark.LATE, place + latenessMs + " " + next);
       wake();
@@ -130,6 +199,9 @@ final class LateCalls {
 
   Map<String, Object> report(Suspension suspension) {
     isReported = true;
+    if (!awaited.isEmpty()) {
+      suspects.forEach(each -> pass.marks.add(Mark.UNLIMITED, each.markId()));
+    }
     return suspension.report(pass.stored.isOrdered, pass.marks.unsent());
   }
 }

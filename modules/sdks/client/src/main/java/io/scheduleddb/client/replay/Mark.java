@@ -24,14 +24,12 @@ enum Mark {
   CANCELLED,
   /** ORDER COUNT: this many branches were pending at a suspension. */
   WIDTH,
-  /** ORDER COUNT: the same, if a further call seemed to need the end of one of them. */
+  /** ID COUNT: the call was pending or awaited when this many branches twice kept another out. */
   FULL,
+  /** ID: the call was withheld, and no other came after it was unwound. */
+  UNLIMITED,
   /** ID ID: the period ran out for the first call, and the second, if any, was withheld. */
   EXPIRED,
-  /**
-   * ORDER: an expired call was blocked by a limiter, so calls made before this order may overtake.
-   */
-  LIMITED,
   /** ID: an expired call has arrived after all, and withholds results again. */
   RETURNED,
   /** ID: the same, if new work had started in between. */
@@ -48,10 +46,8 @@ enum Mark {
   JOINED,
   /** ORDER CALLS LATENESS GRACE: a call followed the suspension at this place. In milliseconds. */
   LATE,
-  /** A branch has awaited a future for the whole period, so that doesn't count as work. */
+  /** A branch has stayed blocked after its wait, so results no longer wait for blocked ones. */
   DEPENDENT,
-  /** A call during {@code invokeAll} came from another kind of task, which may be in a race. */
-  MIXED,
   /** A branch has worked for the whole period, so the pass doesn't wait for busy branches. */
   ENDLESS;
 

@@ -270,10 +270,10 @@ final class PassGate {
     if (held != null && isOverdue) {
       order.expire(held);
       reports.sendExpiry();
-    } else if (held == null
-        && isBlocked
-        && (isOverdue || (idle >= grace && !caught.mayStillBeCaught()))) {
-      suspend(grace);
+    } else if (isBlocked
+        && (isOverdue || (idle >= grace && !caught.mayStillBeCaught()))
+        && (held == null || order.isWorthTesting(held))) {
+      suspend(grace, held);
     }
   }
 
@@ -291,16 +291,22 @@ final class PassGate {
     if (pass.calls.stream().allMatch(StepCall::isStep)) {
       pass.fail(new InterruptedException("the handler was stopped before a step had its turn"));
     } else {
-      suspend(0);
+      suspend(0, null);
     }
   }
 
-  private void suspend(long graceMs) {
+  private void suspend(long graceMs, @Nullable StepCall withheld) {
     List<StepCall> waiting = pass.calls(Phase.WAITING);
     caught.suspending();
     Suspension suspension = Suspension.of(waiting);
-    pass.suspension = pass.calls(Phase.READY).isEmpty() ? suspension : suspension.withoutDelay();
-    late.suspended(graceMs);
+    pass.suspension =
+        withheld == null && pass.calls(Phase.READY).isEmpty()
+            ? suspension
+            : suspension.withoutDelay();
+    late.suspended(
+        graceMs,
+        withheld == null ? List.of() : order.awaitedBy(withheld).map(PastCall::id).toList());
+    late.watch(branches.blocked());
     boolean mayBeBusy = pass.hasBranches || late.graceMs() > 0 || order.isBehind();
     if (mayBeBusy && (pass.host.isStopped() || pass.host.isWorkerStopping())) {
       late.wake();

@@ -45,7 +45,7 @@ final class PassMarks {
   }
 
   /** Returns the words after the name, for each mark that begins with the prefix. */
-  private Stream<String[]> find(Mark type, String prefix) {
+  Stream<String[]> find(Mark type, String prefix) {
     String start = type.prefix + prefix;
     return all.subSet(start, start + '\u007f').stream()
         .map(mark -> mark.substring(type.prefix.length()).split(" "));
@@ -66,9 +66,16 @@ final class PassMarks {
   }
 
   LongStream numbers(Mark type, String prefix, int index) {
-    return find(type, prefix)
-        .filter(words -> words.length > index && words[index].matches("\\d{1,18}"))
-        .mapToLong(words -> Long.parseLong(words[index]));
+    return find(type, prefix).mapToLong(words -> number(words, index)).filter(each -> each >= 0);
+  }
+
+  /** Returns -1 if the word is missing or isn't a number. */
+  static long number(String[] words, int index) {
+    try {
+      return index < words.length ? Long.parseLong(words[index]) : -1;
+    } catch (NumberFormatException e) {
+      return -1;
+    }
   }
 
   boolean has(Mark type, String prefix) {

@@ -72,7 +72,7 @@ public final class PassOutcome {
    */
   public @Nullable Throwable settle(@Nullable Throwable thrown, boolean isHandler) {
     Throwable own = pass.locked(() -> close(thrown, isHandler));
-    pass.timer.await(() -> pass.locked(pass.calls::isEmpty));
+    pass.timer.await(() -> pass.locked(() -> pass.calls.isEmpty() && !late.expectsCall()));
     Throwable error;
     Note revocation;
     synchronized (pass) {

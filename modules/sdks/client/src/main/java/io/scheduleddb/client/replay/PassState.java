@@ -76,11 +76,6 @@ final class PassState {
     return history;
   }
 
-  /** Returns whether the handler waits for a call's branch and all its siblings. */
-  boolean cannotRace(StepCall call) {
-    return call.isInInvokeAll && !marks.has(Mark.MIXED, "");
-  }
-
   Rank rank(StepCall call) {
     return stored.rank(call.id).after(call.since);
   }

@@ -17,6 +17,9 @@ class PassTimer {
   /** The time that threads get to make a call that no earlier pass has made. */
   static final long GRACE_MS = 500;
 
+  /** Bounds the wait for a thread that is either slow or blocked by the pass itself. */
+  static final long PATIENCE_MS = 10_000;
+
   static final long MAX_TICK_MS = 100;
 
   long millis() {
@@ -32,8 +35,11 @@ class PassTimer {
     return BranchProbe.isJoining(List.of(thread.getStackTrace()));
   }
 
-  boolean isPlainTask() {
-    return BranchProbe.isPlainTask();
+  /** Runs a task that may outlast the lease. */
+  void runDetached(Runnable task) {
+    Thread thread = new Thread(null, task, "scheduled-db-branch-watcher", 0, false);
+    thread.setDaemon(true);
+    thread.start();
   }
 
   void unpark(Thread thread) {

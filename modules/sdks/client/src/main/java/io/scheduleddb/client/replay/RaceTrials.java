@@ -41,6 +41,11 @@ final class RaceTrials {
   /** The last race that the handler has left, if it could have had another winner. */
   private @Nullable Race contested;
 
+  /**
+   * The calls up to this serial were pending during an {@code invokeAll}, so they are no rivals.
+   */
+  private int joinedSerial;
+
   /** The rivals are sorted from the last result to the first, as they are tried. */
   private record Race(String next, List<String> rivals, long end, int trial) {
     int lastTrial() {
@@ -114,7 +119,7 @@ final class RaceTrials {
                 .anyMatch(
                     marks.has(Mark.RACED, race.next) ? this::hasEnded : delivered::containsKey)
             && pass.timer.isJoining(pass.threads.own());
-    boolean isStuck = isOverdue || (!isBlocked && order.limit.wasFull(0, race.end));
+    boolean isStuck = isOverdue || (!isBlocked && order.limit.wasFull(""));
     if (!isStuck && !isBlocked) {
       return false;
     }
@@ -127,8 +132,12 @@ final class RaceTrials {
     if (isStuck || isJoin || race.trial > race.lastTrial()) {
       // The winner may need only an added step, most likely one that follows its result.
       pass.calls.stream()
-          .filter(
-              each -> race.trial > JOIN_TRIAL && each.isAdded && each.isStep() && withholds(each))
+          .filter(each ->
+              !isStuck
+                  && race.trial > JOIN_TRIAL
+                  && each.isAdded
+                  && each.isStep()
+                  && withholds(each))
           .min(Comparator.comparing(each -> each.previous == null))
           .ifPresentOrElse(
               each -> marks.add(Mark.NEEDED, each.markId()),
@@ -154,7 +163,12 @@ final class RaceTrials {
   void delivered(StepCall call) {
     if (call.isBranch) {
       delivered.put(call.markId(), call);
-      if (finishers.size() > MAX_RIVALS || !pass.threads.isIn("invokeAll")) {
+      if (call.serial > joinedSerial
+          && finishers.size() <= MAX_RIVALS
+          && pass.threads.isIn("invokeAll")) {
+        joinedSerial = pass.serial;
+      }
+      if (call.serial > joinedSerial) {
         finishers.put(call.thread, call.markId());
       }
     }

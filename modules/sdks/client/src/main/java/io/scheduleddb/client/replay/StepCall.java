@@ -38,9 +38,6 @@ final class StepCall {
   /** Reports whether its branch is still at work after it has returned. */
   Supplier<Activity> probe = () -> Activity.ENDED;
 
-  /** Whether it seems to come from a task of the handler's {@code invokeAll}. */
-  boolean isInInvokeAll;
-
   /** The last call that has returned to its branch. */
   @Nullable StepCall previous;
 

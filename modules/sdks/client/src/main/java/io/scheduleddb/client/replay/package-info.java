@@ -14,11 +14,13 @@
  *   <li>A withheld call may hold a permit that the missing one needs. If it is new or has arrived
  *       before its turn ({@link CallOrder}), or if there is no room for more calls ({@link
  *       BranchLimit}), it continues after a grace period, once no added step or branch is at work.
+ *       Only a suspension can show that there is no room, so a stalled pass tries one.
  *   <li>Delivering a result has no effect, but new work has. If the handler leaves its stored path
  *       after a possible race, the pass is repeated with each possible winner before that work
  *       starts ({@link RaceTrials}). If stored calls are never reached, the worker warns.
  *   <li>A branch that is at work after its result delays later results and the suspension ({@link
- *       BusyBranches}). A call after the suspension wakes the execution ({@link LateCalls}).
+ *       BusyBranches}). A call after the suspension, or the end of a blocked branch, wakes the
+ *       execution ({@link LateCalls}).
  * </ol>
  */
 package io.scheduleddb.client.replay;

@@ -39,7 +39,9 @@ class OrdinaryConcurrencyTest {
   }
 
   static IntStream seeds() {
-    return ReadRacesTest.seeds();
+    // The further seeds are rare cases, such as waits that take all permits only in a replay.
+    return IntStream.concat(
+        ReadRacesTest.seeds(), IntStream.of(68, 95, 171, 262, 298, 310, 347, 388));
   }
 
   @Tag("extended")
@@ -129,8 +131,7 @@ class OrdinaryConcurrencyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aBranchThatAwaitsAnotherCostsThePeriodOnce(boolean isPooled) throws Exception {
-    maxStallMs += PassTimer.PERIOD_MS;
+  void aBranchCanAwaitAnother(boolean isPooled) throws Exception {
     assertRunsPromptly(
         3,
         job -> {

@@ -27,6 +27,7 @@ final class RandomHandler {
   final Set<String> earlyEvents = new TreeSet<>();
   final Map<String, Long> eventDelays = new HashMap<>();
   final Code code;
+  boolean removesSteps;
   BooleanSupplier isDeployed = () -> false;
 
   private final Random random;
@@ -99,6 +100,7 @@ final class RandomHandler {
       return read();
     }
     boolean isAdded = random.nextBoolean();
+    removesSteps |= !isAdded;
     Code step = step(OPTIONAL + names++);
     return then(read(), job -> isAdded == isDeployed.getAsBoolean() ? step.run(job) : "");
   }

@@ -74,13 +74,17 @@ class ReplayPropertyTest {
     if (!execution.errors.isEmpty() || !execution.warnings.isEmpty()) {
       return execution.errors + " " + execution.warnings;
     }
+    boolean hasStalled =
+        execution.expiries() > 0 || execution.threads.longestStallMs >= PassTimer.PERIOD_MS - 1000;
     // A fault can lose the mark of a cancelled loser, which then costs a period.
-    return !deploys && repeats == 0 && execution.expiries() > 0 ? "the period ran out" : null;
+    return !handler.removesSteps && repeats == 0 && hasStalled ? "the period ran out" : null;
   }
 
-  private static void assertProperty(boolean deploys) {
+  private static void assertProperty(boolean deploys, long... pastFailures) {
     List<String> violations =
-        LongStream.range(FIRST_SEED, FIRST_SEED + COUNT)
+        LongStream.concat(
+                LongStream.range(FIRST_SEED, FIRST_SEED + COUNT),
+                COUNT == 1 ? LongStream.empty() : LongStream.of(pastFailures))
             .mapToObj(seed -> trial(seed, deploys, _ -> {}))
             .filter(each -> each.violation != null)
             .map(each ->
@@ -100,7 +104,7 @@ class ReplayPropertyTest {
 
   @Test
   void addingAndRemovingStepsChangesNoOtherEffect() {
-    assertProperty(true);
+    assertProperty(true, 158);
   }
 
   @Test

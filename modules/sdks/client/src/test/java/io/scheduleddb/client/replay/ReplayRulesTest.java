@@ -287,10 +287,12 @@ class ReplayRulesTest {
         lease ->
             lease.put(
                 "marks",
-                StepEntry.listedIn(lease).stream()
-                    .flatMap(each ->
-                        Stream.of("t:free ", "p:diverged ", "f ")
-                            .map(word -> word + each.id().markId()))
+                Stream.concat(
+                        execution.server.marks.stream(),
+                        StepEntry.listedIn(lease).stream()
+                            .flatMap(each ->
+                                Stream.of("t:free ", "p:diverged ", "f ")
+                                    .map(word -> word + each.id().markId())))
                     .toList());
     execution.run(race(read(10_000), 0));
     assertCompleted(0, "after ok");

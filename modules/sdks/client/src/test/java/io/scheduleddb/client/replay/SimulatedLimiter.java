@@ -20,7 +20,7 @@ final class SimulatedLimiter {
     if (permits-- <= 0) {
       CompletableFuture<Boolean> turn = new CompletableFuture<>();
       waiters.add(turn);
-      threads.acquire(turn);
+      threads.get(turn);
     }
     try {
       return task.call();

@@ -52,8 +52,6 @@ final class SimulatedThreads extends PassTimer {
     private boolean isInterrupted;
     private boolean isPooled;
     private boolean isJoining;
-    private boolean needsPermit;
-    private boolean isPlainTask;
 
     void interrupt() {
       isInterrupted = true;
@@ -164,14 +162,12 @@ final class SimulatedThreads extends PassTimer {
     return () ->
         fiber.result.isDone()
             ? Activity.ENDED
-            : !isPoolKnown || fiber.needsPermit
-                ? Activity.BLOCKED
-                : fiber.isJoining ? Activity.AWAITING : Activity.WORKING;
+            : !isPoolKnown || fiber.isJoining ? Activity.BLOCKED : Activity.WORKING;
   }
 
   @Override
-  boolean isPlainTask() {
-    return fibers.get(Thread.currentThread()).isPlainTask;
+  void runDetached(Runnable task) {
+    fork(false, Executors.callable(task, ""));
   }
 
   @Override
@@ -212,16 +208,6 @@ final class SimulatedThreads extends PassTimer {
     yieldFor(random.nextInt(5));
     if (isInterrupted) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  void acquire(CompletableFuture<Boolean> permit) throws Exception {
-    Fiber fiber = fibers.get(Thread.currentThread());
-    fiber.needsPermit = true;
-    try {
-      get(permit);
-    } finally {
-      fiber.needsPermit = false;
     }
   }
 
@@ -268,7 +254,6 @@ final class SimulatedThreads extends PassTimer {
 
   /** Waits for all tasks, and throws if one has failed. */
   String invokeAll(List<Fiber> tasks) throws Exception {
-    tasks.forEach(each -> each.isPlainTask = true);
     try {
       allOf(tasks);
       return tasks.stream().map(each -> each.result.join()).toList().toString();

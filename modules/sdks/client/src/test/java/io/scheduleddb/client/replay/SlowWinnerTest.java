@@ -55,7 +55,7 @@ class SlowWinnerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"paid, 0, 59000", "limit, 59000, 0"})
+  @CsvSource({"paid, 0, 59000", "paid, 59000, 0", "limit, 70000, 0"})
   void theFirstWinnerIsKeptInAnUnknownPool(String winner, long firstReadMs, long laterReadMs)
       throws Exception {
     execution.threads.isPoolKnown = false;

@@ -80,16 +80,23 @@ class UnevenBranchesTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1500, 2000", "1, 8000, 2000", "2, 5000, 2000", "1, 5000, 3600000"})
-  void invokeAllCanReadBeforeAndBehindASemaphore(int permits, int readMs, long sleepMs)
+  void joinedBranchesCanReadBeforeAndBehindASemaphore(int permits, int readMs, long sleepMs)
       throws Exception {
     for (int seed = 0; seed < Integer.getInteger("replay.count", 8); seed++) {
       execution = new SimulatedExecution(seed);
       Random random = new Random(new SplittableRandom(seed).nextLong());
+      boolean usesFutures = seed % 2 == 1;
       execution.run(job -> {
-        Code[] items = batch(job, random, permits, readMs, sleepMs);
-        return job.threads().invokeAll(job.fork(true, items)) + job.sleep("rest", HOUR);
+        var tasks = job.fork(true, batch(job, random, permits, readMs, sleepMs));
+        if (usesFutures) {
+          job.threads().allOf(tasks);
+        } else {
+          job.threads().invokeAll(tasks);
+        }
+        return job.sleep("rest", HOUR);
       });
       assertEquals(List.of(), execution.errors, execution::toString);
+      assertEquals(List.of(), execution.warnings, execution::toString);
       assertEquals(permits + 2, execution.effects.size(), execution::toString);
       assertTrue(execution.threads.longestStallMs < 30_000, execution::toString);
     }
@@ -106,6 +113,26 @@ class UnevenBranchesTest {
       });
       assertEquals(List.of(), execution.errors, execution::toString);
     }
+  }
+
+  @Test
+  void aJoinSurvivesAPermitThatAnotherJobHoldsForThePeriod() throws Exception {
+    execution.outageMs = 3 * HOUR;
+    execution.run(job -> {
+      boolean isReplay = job.threads().now > HOUR;
+      SimulatedLimiter limiter = new SimulatedLimiter(job.threads(), isReplay ? 1 : 2);
+      Code first = _ -> job.read(isReplay ? 2000 : 0) + job.sleep("a", HOUR) + job.step("after a");
+      Code second = _ -> job.sleep("b", 2 * HOUR) + job.step("after b");
+      job.threads()
+          .allOf(
+              job.fork(
+                  true,
+                  _ -> job.read(10) + limiter.run(() -> first.run(job)),
+                  _ -> limiter.run(() -> second.run(job))));
+      return job.step("end") + job.sleep("rest", HOUR);
+    });
+    assertEffects("after b", "after a", "end");
+    assertEquals(List.of(), execution.warnings);
   }
 
   private static Code[] batch(
