@@ -112,7 +112,8 @@ final class LateCalls {
   void arrived(StepCall call) {
     long lateness = pass.timer.millis() - suspendedAt;
     if (call.isBranch) {
-      if (width > 0 && isReaction(unwound.contains(call.thread) ? 0 : lateness)) {
+      // Once this pass has seen a late call, the known lateness is no longer an earlier pass's.
+      if (width > 0 && !isLate && isReaction(unwound.contains(call.thread) ? 0 : lateness)) {
         markFull(call);
       }
       suspects = List.of();

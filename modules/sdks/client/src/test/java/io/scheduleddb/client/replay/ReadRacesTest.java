@@ -167,6 +167,7 @@ class ReadRacesTest {
   @Tag("extended")
   @ParameterizedTest
   @MethodSource("seeds")
+  @ValueSource(ints = {233, 301})
   void generatedRacesTakeOnePath(int seed) throws Exception {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     execution = new SimulatedExecution(seed);
