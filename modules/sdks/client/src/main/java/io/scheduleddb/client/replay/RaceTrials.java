@@ -119,7 +119,8 @@ final class RaceTrials {
                 .anyMatch(
                     marks.has(Mark.RACED, race.next) ? this::hasEnded : delivered::containsKey)
             && pass.timer.isJoining(pass.threads.own());
-    boolean isStuck = isOverdue || (!isBlocked && order.limit.wasFull(""));
+    boolean isLimited = !isBlocked && order.limit.wasFull("");
+    boolean isStuck = isOverdue || isLimited;
     if (!isStuck && !isBlocked) {
       return false;
     }
@@ -133,7 +134,7 @@ final class RaceTrials {
       // The winner may need only an added step, most likely one that follows its result.
       pass.calls.stream()
           .filter(each ->
-              !isStuck
+              !isLimited
                   && race.trial > JOIN_TRIAL
                   && each.isAdded
                   && each.isStep()
