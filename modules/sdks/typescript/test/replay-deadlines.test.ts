@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { LeasedJob } from '../src/index.js';
-import { PERIOD_MS } from '../src/replay/idle-timer.js';
+import { LONG_DELAY_MS, PERIOD_MS } from '../src/replay/idle-timer.js';
 import { semaphore, withHeartbeat } from './support/concurrency.js';
+import { HOUR } from './support/model-execution.js';
 import { type SimulatedHandler, Simulation, simulate, type World } from './support/simulation.js';
 
 type Part = (job: LeasedJob, world: World & { readMs: number; isDeployed: boolean }) => Promise<unknown>;
@@ -145,8 +146,8 @@ describe('a branch that only seems to be reading', () => {
       },
     ],
     [
-      'costs one period in total if it never ends',
-      PERIOD_MS,
+      'costs no period if it never ends',
+      LONG_DELAY_MS,
       (job, { act }) => Promise.race([rest(job), act('first').then(() => new Promise(() => {}))]),
     ],
   ];
@@ -157,4 +158,60 @@ describe('a branch that only seems to be reading', () => {
       assert.ok(leasedMs <= delayMs + 1000 * execution.passes, `${execution.passes} passes took ${leasedMs} ms`);
     });
   }
+});
+
+describe('after an outage', () => {
+  const outage = { queuedMs: () => 5 * HOUR, answers: { paid: 1000 } };
+
+  it('branches that queue for a limiter or await each other cost no period', async () => {
+    const { longestStallMs, warnings } = await simulate((job) => {
+      const limit = semaphore(1);
+      const shared = job.sleep('shared', '4h');
+      const item = (name: string) => job.sleep(name, name).then(() => limit(() => job.sleep(`rest ${name}`, '1h')));
+      return Promise.all([
+        shared,
+        job.sleep('first', '1m').then(() => shared.then(String)),
+        ...['1h', '2h', '3h'].map(item),
+      ]);
+    }, outage);
+    assert.deepEqual(warnings, []);
+    assert.ok(longestStallMs <= 5000, `a pass was idle for ${longestStallMs} ms`);
+  });
+
+  it('a winner can still read for 59 seconds', async () => {
+    const { effects } = await simulate(async (job, { act, read }) => {
+      const payment = job.waitForEvent('paid', { timeout: '1d' }).then(() => read(59_000));
+      await act((await Promise.race([payment.then(() => 'ship'), job.sleep('limit', '1h')])) ?? 'cancel');
+    }, outage);
+    assert.deepEqual(effects, ['ship']);
+  });
+
+  it('a deadline beats a branch that still has a step to run, in every pass and with a kill at any point', async () => {
+    const handler: SimulatedHandler = async (job, { act }) => {
+      const payment = job.waitForEvent('paid', { timeout: '1d' }).then(() => act('verify', 50));
+      const path = (await Promise.race([payment.then(() => 'ship'), job.sleep('limit', '1h')])) ?? 'cancel';
+      await act(path, 100);
+      await job.sleep('rest', '1h');
+      await act(`end ${path}`);
+    };
+    for (let point = 1, left = 0; left <= 0; point++) {
+      left = point;
+      const fault = () => (--left === 0 ? 'kill' : undefined);
+      const { effects, errors, warnings } = await simulate(handler, { ...outage, fault });
+      assert.deepEqual([[...new Set(effects)].sort(), errors, warnings], [['cancel', 'end cancel', 'verify'], [], []]);
+    }
+  });
+});
+
+it('a heartbeat costs no period if an event is sent before its wait', async () => {
+  const simulation = new Simulation((job, world) =>
+    withHeartbeat(
+      () => sequence(sleep(3600), sleep(7200), paid)(job, { ...world, readMs: 0, isDeployed: false }),
+      () => world.read(5000),
+    ),
+  );
+  simulation.execution.send('paid');
+  const { leasedMs, warnings } = await simulation.run();
+  assert.deepEqual(warnings, []);
+  assert.ok(leasedMs <= LONG_DELAY_MS + 3000, `the passes took ${leasedMs} ms`);
 });

@@ -164,6 +164,9 @@ it('an execution of release 1.3 continues behind a limiter', async () => {
   }
 });
 
+it('a worker of a pool that queues for a limiter is not taken for a slow read', () =>
+  check(16, CASES['a pool of workers that sleep'] ?? assert.fail(), 'no fault'));
+
 it('no step starts while the failure of another branch is being recorded', () =>
   check(10, CASES['a step before the read'] ?? assert.fail(), 'a failed step'));
 

@@ -98,6 +98,15 @@ describe('generated handlers have the effects of one uninterrupted run', () => {
     });
   }
 
+  for (const seed of [87, 90, 102, 103, 112, 123, 164, 181, 197, 271]) {
+    it(`with a limiter or a shared promise beside a race, in seed ${seed}`, () => check(seed, { hasHelpers: true }));
+  }
+
+  it('if a branch that is reading is not counted', () => check(103, {}));
+
+  it("if a removed step withholds a race's winner while its loser is deferred", () =>
+    check(126, { deployment: 'removes', hasFaults: true }));
+
   it("if an earlier race's loser is still working at a suspension", () =>
     check(39, { hasOutages: true, hasFaults: true }));
 });

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { LeasedJob } from '../src/index.js';
 import { PERIOD_MS } from '../src/replay/idle-timer.js';
-import { callbackRace, handMadeRace } from './support/concurrency.js';
+import { callbackRace, handMadeRace, lockRace, queueRace } from './support/concurrency.js';
 import { randomOf } from './support/random-handlers.js';
 import { type SimulatedHandler, simulate, type World } from './support/simulation.js';
 
@@ -99,33 +99,76 @@ describe('a race that a read has decided', () => {
     const { warnings } = await simulate(race([[slow], [fast, step('b')]]));
     assert.match(warnings.join(), /reached step\("win A"\).* after a race, but not .*the step "win B"/);
   });
+});
 
-  for (const [title, first, maxKills] of [
-    ['takes one path', standardRace, 0],
-    ['takes one path', standardRace, 3],
-    ['takes one path with new Promise', handMadeRace, 3],
-    ['takes one path or warns with callbacks', callbackRace, 3],
-  ] as const) {
-    it(`${title} in generated handlers with up to ${maxKills} kills`, async () => {
-      const failures: string[] = [];
-      for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-        const random = randomOf(seed);
-        const delay = () => DELAYS_MS[random(DELAYS_MS.length)] ?? 0;
-        const reads = (): Part[] => (random(3) > 0 ? [(_, world) => world.read(delay())] : []);
-        const call = (name: string) => [random(3) > 0 ? step(name, delay()) : sleep(name, 1 + random(3)), ...reads()];
-        const branch = (name: string) => [...reads(), ...call(name), ...(random(2) ? call(`${name}2`) : [])];
-        const handler = race([...'abc'.slice(random(2))].map(branch), random(2) ? [step('first')] : [], [], first);
-        let kills = maxKills;
-        const { effects, errors, warnings } = await simulate(handler, {
-          latencyMs: () => random(10),
-          fault: () => (random(12) === 0 && kills-- > 0 ? 'kill' : undefined),
-        });
-        const isReported = first === callbackRace && /after a race|didn't reach/.test(warnings.join());
-        if (!isReported && (!/^win (.),end \1$/.test(pathOf(effects)) || errors.length > 0)) {
-          failures.push(`seed ${seed}: ${effects} ${errors}`);
-        }
+interface Generated {
+  first: typeof standardRace;
+  maxKills: number;
+  /** Where the race runs, relative to a step that stores its winner. */
+  stored?: 'before' | 'inside';
+  /** Whether one branch makes no call. */
+  hasTimer?: boolean;
+}
+
+async function runGenerated(seed: number, { first, maxKills, stored, hasTimer }: Generated) {
+  const random = randomOf(seed);
+  const delay = () => DELAYS_MS[random(DELAYS_MS.length)] ?? 0;
+  const timer: Part = (_, world) => world.read(delay());
+  const reads = () => (random(3) > 0 ? [timer] : []);
+  const call = (name: string) => [
+    random(3) > 0 || stored === 'inside' ? step(name, delay()) : sleep(name, 1 + random(3)),
+    ...reads(),
+  ];
+  const branch = (name: string) => [...reads(), ...call(name), ...(random(2) ? call(`${name}2`) : [])];
+  const branches = [...'abc'.slice(random(2))].map(branch);
+  const before = random(2) ? [step('first')] : [];
+  const handler: SimulatedHandler = (job, world) => {
+    const storing: typeof first = async (starts) => {
+      const winner = stored === 'before' ? await first(starts) : undefined;
+      return (await job.step('winner', () => winner ?? first(starts))) as never;
+    };
+    return race(hasTimer ? branches.with(0, [timer]) : branches, before, [], stored ? storing : first)(job, world);
+  };
+  let kills = maxKills;
+  return simulate(handler, {
+    latencyMs: () => random(10),
+    fault: () => (random(12) === 0 && kills-- > 0 ? 'kill' : undefined),
+  });
+}
+
+function check(title: string, generated: Generated, count: number, moreSeeds: number[] = []): void {
+  it(title, async () => {
+    const failures: string[] = [];
+    for (const seed of [...Array.from({ length: count }, (_, index) => FIRST_SEED + index), ...moreSeeds]) {
+      const { effects, errors, warnings, longestStallMs } = await runGenerated(seed, generated);
+      const hasOnePath = /^win (.),end \1$/.test(pathOf(effects)) && errors.length === 0;
+      const isReported = generated.first === callbackRace && /after a race|didn't reach/.test(warnings.join());
+      const isQuiet = warnings.length === 0 && longestStallMs < PERIOD_MS / 2;
+      if (!(generated.stored ? hasOnePath && isQuiet : hasOnePath || isReported)) {
+        failures.push(`seed ${seed}: ${effects} ${longestStallMs} ms ${errors} ${warnings}`);
       }
-      assert.deepEqual(failures, []);
-    });
+    }
+    assert.equal(failures.length, 0, `${failures.length} seeds failed\n${failures.join('\n')}`);
+  });
+}
+
+describe('a generated race', () => {
+  check('takes one path', { first: standardRace, maxKills: 0 }, SEEDS);
+  check('takes one path despite kills', { first: standardRace, maxKills: 3 }, SEEDS, [368]);
+  check('takes one path with new Promise', { first: handMadeRace, maxKills: 3 }, SEEDS);
+  check('takes one path or warns with callbacks', { first: callbackRace, maxKills: 3 }, SEEDS, [261]);
+});
+
+describe('a step that returns the winner causes no failure, warning or period', () => {
+  const races = {
+    reads: { first: standardRace },
+    'a timer': { first: standardRace, hasTimer: true },
+    'a queue': { first: queueRace },
+    'a lock': { first: lockRace },
+  };
+  for (const [title, shape] of Object.entries(races)) {
+    for (const stored of ['inside', 'before'] as const) {
+      check(`with a race on ${title} ${stored} it`, { ...shape, stored, maxKills: 2 }, Math.ceil(SEEDS / 10), [28, 29]);
+    }
   }
 });

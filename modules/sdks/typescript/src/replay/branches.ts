@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import { setImmediate, setTimeout } from 'node:timers';
 import v8 from 'node:v8';
 import { safely } from '../errors/error-text.js';
@@ -22,6 +23,9 @@ interface BranchListener {
   onRaceEnd(end: RaceEnd): void;
 }
 
+const MAX_DETACHED = 8;
+const isDetached = ({ isSubscribed, isSettled }: Tracked) => !isSubscribed && !isSettled;
+
 const OBSERVED = new Set<Branches>();
 /** The owner of the running code, and of code that no hook announces. */
 let current: Branches | undefined;
@@ -37,6 +41,7 @@ let stopHooks: (() => void) | undefined;
  */
 export class Branches {
   readonly isSupported: boolean;
+  readonly startedAt = performance.now();
   /** Whether the running code reacts to the suspension, as a `finally` block does. */
   isUnwinding = false;
   /** Whether a call has come from code that began before the hooks were enabled. */
@@ -54,6 +59,8 @@ export class Branches {
   readonly #branches = new Set<object | undefined>();
   /** The promises of this microtask that are no subscriptions. The newest without a subscriber gets the next input. */
   #created: Tracked[] = [];
+  /** Some from earlier microtasks that had no subscriber. */
+  #detached: Tracked[] = [];
   /** The functions that have made a call, and that nothing awaits. */
   readonly #unawaited = new Set<Tracked>();
   /** The subscription whose reaction is running, and the latest result that has led to that. */
@@ -84,6 +91,15 @@ export class Branches {
   /** Includes the handler's own path. */
   get count(): number {
     return 1 + this.#unawaited.size + this.#branches.size - (this.#combinators.size && this.waiting.length);
+  }
+
+  /** Whether the handler has had a race, or has a function that nothing awaits, and that may report to a callback. */
+  get mayRace(): boolean {
+    return this.hasRaced || this.#detached.some(isDetached);
+  }
+
+  get cause(): Call | undefined {
+    return this.#cause;
   }
 
   /** The combinators that haven't settled. */
@@ -125,6 +141,8 @@ export class Branches {
   unwind(): void {
     if (!this.isUnwinding) {
       this.isUnwinding = true;
+      // The worker's rejections don't follow from the reaction that ran last.
+      this.#running = current === this ? this.#running : undefined;
       this.#lastCall = ++this.#index;
       current = fallback = this.#hasEnded ? undefined : this;
       const end = () => {
@@ -163,6 +181,9 @@ export class Branches {
     }
     this.#running = running;
     this.#cause = (other?.settledAt ?? 0) > (own?.settledAt ?? 0) ? other : own;
+    if (this.#created.some(isDetached)) {
+      this.#detached = [...this.#detached, ...this.#created].filter(isDetached).slice(0, MAX_DETACHED);
+    }
     this.#created = [];
   }
 

@@ -4,6 +4,7 @@ import { JobFailure } from '../tasks/leased-job.js';
 import { JobSuspension } from '../tasks/resumable.js';
 import { Branches } from './branches.js';
 import { IdleTimer } from './idle-timer.js';
+import { idOf } from './marks.js';
 import { MissingCalls } from './missing-calls.js';
 import { Pacer } from './pacer.js';
 import { type PassListener, PassState } from './pass-state.js';
@@ -13,7 +14,7 @@ import { ResultOrder } from './result-order.js';
 import type { StepHost } from './step-host.js';
 import { keyOf } from './step-journal.js';
 import { advance, StepNames } from './step-names.js';
-import { enclosingStep } from './step-work.js';
+import { comesFromStep, enclosingStep, stopTracking } from './step-work.js';
 import { forgetErrors, recreatedError } from './stored-errors.js';
 import { Suspender } from './suspender.js';
 import { MAX_STEPS } from './worker-notes.js';
@@ -60,7 +61,10 @@ export class HandlerPass extends PassState {
     const outer = enclosingStep(this);
     const cause = outer === undefined ? this.host.branches.onCall() : undefined;
     const call = new Call(kind, name, state, read, outer, cause, this.order.received, this.queue);
-    this.idle.reset();
+    if (comesFromStep(this)) {
+      this.marks.add('nested', idOf(call));
+    }
+    this.idle.onCall();
     this.order.claim(call);
     this.missing.onCall(call);
     const stored = this.journal.find(name, state.use);
@@ -210,10 +214,10 @@ export class HandlerPass extends PassState {
   }
 
   /** Suspends the handler now, for another pass that begins at once. */
-  repeat(): void {
+  repeat(winner?: Call): void {
+    this.suspender.onRepeat(winner);
     this.mustRepeat = true;
     this.suspended = [];
-    this.suspender.wake();
     this.#unwind([]);
   }
 
@@ -329,6 +333,7 @@ export class HandlerPass extends PassState {
   close(): void {
     this.#isClosed = true;
     this.idle.stop();
+    stopTracking(this);
     forgetErrors(this.#recreated);
     if (!this.suspended && !this.failure) {
       this.queue.rejected.filter(isUnhandled).forEach(({ rejection }) => this.host.onError(rejection?.error));

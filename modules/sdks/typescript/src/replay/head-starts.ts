@@ -1,9 +1,9 @@
 import { performance } from 'node:perf_hooks';
-import { GRACE_MS, PERIOD_MS } from './idle-timer.js';
-import { idOf, NO_KEY } from './marks.js';
+import { LONG_DELAY_MS, PERIOD_MS } from './idle-timer.js';
+import { idOf } from './marks.js';
 import type { CheckedPass } from './missing-calls.js';
 import { type Call, isWorkingAfter } from './pending-call.js';
-import { isWait } from './step-journal.js';
+import { type Entry, isWait } from './step-journal.js';
 
 /** Within this time, a branch that a suspension has left reading has woken the execution and repeated its read. */
 const CATCH_UP_MS = 3 * PERIOD_MS;
@@ -12,8 +12,7 @@ interface Delivery {
   call: Call;
   /** On the worker's clock. */
   deliveredAt: number;
-  /** On the server's clock, or `NaN` for a step of this pass. */
-  endedAt: number;
+  entry: Entry;
   /** Whether it is a wait to which no earlier pass has had the time to react. */
   isFresh: boolean;
 }
@@ -24,67 +23,76 @@ interface Delivery {
  */
 export class HeadStarts {
   #deliveries: Delivery[] = [];
-  /** The highest rank to which an earlier pass has had the time to react. */
+  /** The highest rank after which a suspension has left a branch working that never continued. */
   readonly #reacted: number;
-  #withheld: { call: Call; at: number } | undefined;
 
   constructor(private readonly pass: CheckedPass) {
-    const { marks, order } = pass;
+    const { marks } = pass;
     const hadTime = (place: string) => marks.number('suspended', place) === (marks.number('late', place) ?? 0);
-    this.#reacted = Math.max(order.receivedBefore, ...marks.keys('suspended').filter(hadTime).map(Number));
+    this.#reacted = Math.max(0, ...marks.keys('suspended').filter(hadTime).map(Number));
   }
 
   /** Returns whether the call gets its result now. */
   admit(call: Call): boolean {
-    const entry = this.pass.journal.find(call.name, call.use);
-    const endedAt = Date.parse(entry?.ended_at ?? '');
-    const isNewWait = entry !== undefined && isWait(entry) && call.rank > this.pass.order.receivedBefore;
-    if (isNewWait && this.pass.working > 0 && !this.#hasWaited(call, Date.parse(entry.started_at ?? ''), endedAt)) {
+    const { journal, order, marks } = this.pass;
+    const entry = journal.find(call.name, call.use);
+    const isNewWait = entry !== undefined && isWait(entry) && call.rank > order.receivedBefore;
+    if (isNewWait && this.pass.working > 0 && !this.#hasWaited(call, entry)) {
       return false;
     }
-    const isFresh = isNewWait && call.rank > this.#reacted;
-    this.#deliveries.push({ call, endedAt, isFresh, deliveredAt: performance.now() });
+    if (entry?.ended_at) {
+      const isFresh = call.rank > this.#reacted && (isNewWait || marks.get('probed', call.interval?.id) !== undefined);
+      this.#deliveries.push({ call, entry, isFresh, deliveredAt: performance.now() });
+    }
     return true;
   }
 
-  #hasWaited(call: Call, startedAt: number, endedAt: number): boolean {
-    const { idle, order, host } = this.pass;
+  #hasWaited(call: Call, entry: Entry): boolean {
+    const { idle, marks, order, host } = this.pass;
     const isUnjoined = !call.promise.isObserved || !host.branches.waiting.some(({ isStandard }) => isStandard);
-    this.#deliveries = this.#deliveries.filter((each) => !each.call.hasSuccessor && each.endedAt >= 0);
+    this.#deliveries = this.#deliveries.filter((each) => !each.call.hasSuccessor);
     const rivals = this.#deliveries.filter((each) => isWorkingAfter(each.call) || (isUnjoined && each.isFresh));
-    const dueAt = (each: Delivery) => each.deliveredAt + Math.min(PERIOD_MS, endedAt - each.endedAt);
-    const idleMs = (some: Delivery[]) => Math.max(0, ...some.map((each) => Math.round(dueAt(each) - idle.activeAt)));
-    const recent = rivals.filter((each) => !each.isFresh && endedAt - each.endedAt < CATCH_UP_MS);
-    const recentMs = idleMs(recent.filter((each) => !this.#isBlockedAfter(each.call)));
+    const leadMs = (each: Delivery) => msUntilEnd(each.entry.ended_at, entry);
+    const isBlocked = (each: Delivery) => marks.get('blocked', idOf(each.call)) !== undefined;
+    const idleMs = (some: Delivery[], limitMs: number) =>
+      Math.round(
+        Math.max(0, ...some.map((each) => each.deliveredAt + Math.min(limitMs, leadMs(each)) - idle.activeAt)),
+      );
+    const recent = (each: Delivery) => leadMs(each) < CATCH_UP_MS && !isBlocked(each) && !order.isLimited;
+    const fresh = rivals.filter((each) => each.isFresh && !isBlocked(each));
+    const readers = rivals.filter((each) => each.isFresh || recent(each));
     // A branch that began together with the wait can be on its way to an event that has arrived first.
-    const earlyMs = order.hasEarlyEvent(call.rank) ? endedAt - startedAt : 0;
-    return (
-      idle.hasWaitedForBranches(call, idleMs(rivals.filter(({ isFresh }) => isFresh))) &&
-      this.#hasWaitedWithinPeriod(call, Math.max(recentMs, earlyMs || 0))
-    );
-  }
-
-  /** Returns whether the branch is known to wait for another, or to use a limiter that reorders its calls. */
-  #isBlockedAfter(call: Call): boolean {
-    const { marks, order } = this.pass;
-    const wasQueued = [call, call.cause].some((each) => each && marks.get('queued', idOf(each)));
-    return wasQueued || order.isLimited || marks.get('blocked', idOf(call)) !== undefined;
-  }
-
-  /** A branch that never ends would cause these delays in every pass, so those that run out share one period. */
-  #hasWaitedWithinPeriod(call: Call, ms: number): boolean {
-    const { idle, marks } = this.pass;
-    const spentMs = marks.number('withheld') ?? 0;
-    const withheld = this.#withheld?.call === call ? this.#withheld : undefined;
-    const at = withheld?.at ?? performance.now();
-    const leftMs = (marks.isSupported ? PERIOD_MS : GRACE_MS) - spentMs;
-    if (!idle.hasWaited(Math.min(ms, at + leftMs - idle.activeAt))) {
-      this.#withheld = { call, at };
+    const earlyMs = order.hasEarlyEvent(call.rank) ? msUntilEnd(entry.started_at, entry) : 0;
+    const close = readers.filter((each) => !each.isFresh && leadMs(each) <= LONG_DELAY_MS);
+    const readMs = Math.max(idleMs(readers, idle.readLimitMs), Math.min(earlyMs, idle.readLimitMs));
+    if (!idle.hasWaited(readMs) || !this.#hasWaitedOnce(Math.max(earlyMs, idleMs(close, PERIOD_MS)))) {
       return false;
     }
-    if (withheld) {
-      marks.add('withheld', NO_KEY, spentMs + Math.ceil(performance.now() - at));
+    // Before a long delay, a suspension shows which of the branches are only waiting for others.
+    const ms = idleMs(fresh, PERIOD_MS);
+    if (
+      ms > idle.elapsedMs + LONG_DELAY_MS &&
+      fresh.filter((each) => marks.add('probed', idOf(each.call), 0)).length > 0
+    ) {
+      this.pass.repeat();
+      return false;
+    }
+    return idle.hasWaitedForBranches(call, ms);
+  }
+
+  /** A branch that never ends would cause this delay in every pass, so it runs out only once. */
+  #hasWaitedOnce(ms: number): boolean {
+    const { idle, marks } = this.pass;
+    if (ms > idle.readLimitMs && marks.isSupported && !marks.get('idle')) {
+      if (!idle.hasWaited(Math.min(ms, LONG_DELAY_MS))) {
+        return false;
+      }
+      marks.add('idle');
     }
     return true;
   }
+}
+
+function msUntilEnd(from: string | undefined, { ended_at = '' }: Entry): number {
+  return Date.parse(ended_at) - Date.parse(from ?? '') || 0;
 }

@@ -8,22 +8,36 @@ import type { Call } from './pending-call.js';
 export const PERIOD_MS = 60_000;
 /** The delay before a decision that a further pass can correct. */
 export const GRACE_MS = 1000;
+/** The longest delay for a branch that may only be blocked. */
+export const LONG_DELAY_MS = 15_000;
+const MIN_READ_MS = 250;
 /** The part of the work timeout that is kept for recording that the period has run out. */
 const TIMEOUT_RESERVE = 0.1;
 
 /** Measures the time since a pass last made a call, finished a step or delivered a result. */
 export class IdleTimer {
   readonly #deadline: number;
-  activeAt = performance.now();
+  activeAt: number;
+  /** Twice the longest read that the execution is known to have. A branch that takes longer is probably blocked. */
+  readLimitMs: number;
   #cancel: (() => void) | undefined;
 
   constructor(private readonly pass: PassState) {
-    const { host } = pass;
-    this.#deadline = host.deadline - Math.min(PERIOD_MS, host.deadline - this.activeAt) * TIMEOUT_RESERVE;
+    const { host, marks } = pass;
+    this.activeAt = host.branches.startedAt;
+    const delays = marks.keys('late').map((place) => marks.number('late', place) ?? 0);
+    this.readLimitMs = Math.max(MIN_READ_MS, ...delays.filter((ms) => ms > GRACE_MS));
+    this.#deadline = host.deadline - Math.min(PERIOD_MS, host.deadline - performance.now()) * TIMEOUT_RESERVE;
   }
 
   get elapsedMs(): number {
     return performance.now() - this.activeAt;
+  }
+
+  onCall(): void {
+    const previous = this.activeAt;
+    this.reset();
+    this.readLimitMs = Math.min(LONG_DELAY_MS, Math.max(this.readLimitMs, 2 * (this.activeAt - previous)));
   }
 
   reset(): void {

@@ -16,6 +16,8 @@ const LIMITS = {
   since: ORDINARY,
   /** ID: the call holds nothing back, because it has lost a race or a deployment has serialized it. */
   free: ORDINARY,
+  /** ID: the work of a step has made the call, so later passes don't repeat it. */
+  nested: ORDINARY,
   /** ID FENCE: the call was new in this lease while earlier ones were missing. */
   added: ORDINARY,
   /** - FENCE: a pass has left no call missing, so those that were added up to this lease have replaced none. */
@@ -29,12 +31,14 @@ const LIMITS = {
   won: ORDINARY,
   /** ID/N [RIVAL]: the result would win an Nth race, so it is delivered last, or after the win with the key RIVAL. */
   deferred: ESSENTIAL,
-  /** ID: no result overtakes the call while a branch is working, because that has ended a race. */
-  awaited: ORDINARY,
+  /** ID: the result overtakes no call while a branch is working, because that has ended a race. */
+  ordered: ORDINARY,
   /** ID: the call was queued behind a limiter that has changed the order of calls. */
   queued: ORDINARY,
   /** ID: the suspension has released the branch that this result had resumed, so it was waiting for another branch. */
   blocked: ORDINARY,
+  /** ID N: a pass was repeated to find such branches and calls, when N calls were known to be queued. */
+  probed: ORDINARY,
   /** ID OTHER ORDER FENCE: the period ran out while the result of the call OTHER was waiting for this one. */
   expired: ESSENTIAL,
   /** ID ATTEMPT FENCE: an expired call has arrived after all. Unless ATTEMPT is 0, that attempt must still fail. */
@@ -43,10 +47,8 @@ const LIMITS = {
   suspended: ORDINARY,
   /** ORDER SEEN MS: the handler continued after its suspension, so the next waits longer. SEEN is 1 for a counted branch. */
   late: ESSENTIAL,
-  /** ID: the call has waited for a branch in vain. The keys `polling` and `clock` stand for suspensions. */
+  /** ID: the call has waited for a branch in vain. The keys `polling` and `clock` stand for suspensions, and `-` for head starts. */
   idle: ESSENTIAL,
-  /** - MS: the total time for which results were withheld in vain, for branches that earlier passes had left working. */
-  withheld: ESSENTIAL,
 };
 
 type Word = keyof typeof LIMITS;
@@ -79,8 +81,8 @@ export class Marks {
     }
   }
 
-  get isEmpty(): boolean {
-    return this.#words.size === 0;
+  get showConcurrency(): boolean {
+    return this.#words.size > Number(this.#words.has('nested'));
   }
 
   get(word: Word, key = NO_KEY): string[] | undefined {

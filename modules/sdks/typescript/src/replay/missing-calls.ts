@@ -1,4 +1,4 @@
-import { GRACE_MS, type IdleTimer, PERIOD_MS } from './idle-timer.js';
+import { GRACE_MS, type IdleTimer, LONG_DELAY_MS, PERIOD_MS } from './idle-timer.js';
 import { idOf, NO_KEY } from './marks.js';
 import type { PassState } from './pass-state.js';
 import { type Call, describe, follows, type Interval } from './pending-call.js';
@@ -7,7 +7,7 @@ import type { Entry } from './step-journal.js';
 
 const MAX_NAMES = 6;
 
-type OrderedPass = PassState & { order: ResultOrder; idle: IdleTimer };
+type OrderedPass = PassState & { order: ResultOrder; idle: IdleTimer; repeat(winner?: Call): void };
 export type CheckedPass = OrderedPass & { missing: MissingCalls };
 
 /** Reports the calls of earlier passes that the handler makes too late, or not at all. */
@@ -33,6 +33,22 @@ export class MissingCalls {
       this.#hasExpired = true;
       void queue.reading(listener.flush().catch(() => {}));
     }
+  }
+
+  /**
+   * Returns whether the working branches have had the time to make the missing calls. The pass is repeated before it
+   * waits for the period, because rejecting the pending calls shows what a limiter has queued behind them.
+   */
+  hasWaitedForBranches(call: Call): boolean {
+    const { idle, marks, working } = this.pass;
+    if (!idle.hasWaitedForBranches(call, LONG_DELAY_MS)) {
+      return false;
+    }
+    if (working > 0 && marks.add('probed', idOf(call), marks.keys('queued').length)) {
+      this.pass.repeat();
+      return false;
+    }
+    return idle.hasWaitedForBranches(call);
   }
 
   /** Throws if a result has overtaken this call after the period, or one that arrived after the last suspension. */
@@ -88,7 +104,7 @@ export class MissingCalls {
   warnOfDetour(): void {
     const { order, marks } = this.pass;
     const { hasRaced, pending } = this.pass.host.branches;
-    const isConcurrent = !marks.isEmpty || hasRaced || pending.work > 0;
+    const isConcurrent = marks.showConcurrency || hasRaced || pending.work > 0;
     const hasAdded = this.#lastAddition > (marks.number('replayed') ?? 0) || this.#calls.some(({ isAdded }) => isAdded);
     if (order.unreached.size > 0 && isConcurrent && hasAdded && !order.isLimited) {
       const added = this.#calls.filter(({ isAdded, interval }) => isAdded || marks.get('added', interval?.id));

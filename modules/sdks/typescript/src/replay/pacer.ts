@@ -1,5 +1,6 @@
 import { HeadStarts } from './head-starts.js';
 import { GRACE_MS, PERIOD_MS } from './idle-timer.js';
+import { idOf } from './marks.js';
 import type { CheckedPass } from './missing-calls.js';
 import type { Call, Interval } from './pending-call.js';
 import type { RaceGuard } from './race-guard.js';
@@ -12,7 +13,7 @@ import type { RaceGuard } from './race-guard.js';
  *    also withheld until the working branches have had the time that they would have had in one run (`HeadStarts`).
  * 2. A call that is new or has arrived before its turn may be what the missing calls wait for: it owns a limiter's permit,
  *    or a deployment has added it. After one grace period per pass, results then overtake the missing calls, unless
- *    that call is a running step.
+ *    that call is a running step. If such a result ends a race, the pass is repeated, and that result keeps its turn.
  * 3. Only new work and completion have effects. Both wait while a race has ended in a way that no earlier pass confirms. If
  *    the replay then can't finish, the pass is repeated with the winning result deferred (`RaceGuard`).
  * 4. The period bounds every delay. A stored call that expires, arrives after that, or is replaced by new work is reported
@@ -49,9 +50,12 @@ export class Pacer {
       return this.#overtake(overtaking);
     }
     const isRunning = queue.isBusy && this.pass.host.branches.joined.size === 0;
-    if (isContested && !isRunning) {
+    // A result that is deferred can't lead to the calls that an earlier one is missing.
+    const mayBlock = (each: Call) => each.isHeld && (each.isNew || !call || each.rank < call.rank || order.isLimited);
+    const isStalled = isContested && [...queue.pending].some(mayBlock);
+    if (isStalled && !isRunning) {
       races.onStall();
-    } else if (call && !isContested) {
+    } else if (call && !isStalled) {
       this.pass.missing.await(missing, call, isRunning ? Infinity : PERIOD_MS);
     }
     return call || isContested ? 'withheld' : undefined;
@@ -70,18 +74,23 @@ export class Pacer {
   }
 
   #overtake(call: Call): Call | 'withheld' {
-    const { idle, marks, order, working } = this.pass;
+    const { idle, marks, missing, order, queue, working } = this.pass;
     const { due } = order;
-    const isStrict = due.some(({ id }) => marks.get('awaited', id)) && !order.isLimited;
+    const isStrict = marks.get('ordered', idOf(call)) !== undefined;
     const wasAdded = working === 0 && call.interval?.isLoose;
     this.#hadGrace ||= !wasAdded && idle.hasWaited(GRACE_MS);
-    if (!(this.#hadGrace || wasAdded) || (isStrict && !idle.hasWaitedForBranches(call))) {
+    const hasWaited = () =>
+      order.isLimited ? idle.hasWaitedForBranches(call, idle.readLimitMs) : missing.hasWaitedForBranches(call);
+    if (!(this.#hadGrace || wasAdded) || (isStrict && !hasWaited())) {
       return 'withheld';
     }
-    if (isStrict && working >= 0 && ![...this.pass.queue.pending].some(isAddedStep)) {
-      // No branch has made these calls, so a deployment has removed them.
-      due.forEach((each) => marks.add('free', order.release(each)));
-      this.pass.queue.schedule();
+    const mayLeadOn = (each: Call) => each.isHeld || isAddedStep(each);
+    if (isStrict && !order.isLimited && due.length > 0 && ![...queue.pending].some(mayLeadOn)) {
+      // The count of branches can be too low, so only the period shows that a deployment has removed these calls.
+      if (idle.hasWaited(PERIOD_MS)) {
+        due.forEach((each) => marks.add('free', order.release(each)));
+        queue.schedule();
+      }
       return 'withheld';
     }
     call.overtaken = due;

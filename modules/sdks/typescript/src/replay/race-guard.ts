@@ -19,7 +19,7 @@ export class RaceGuard {
   /** The IDs of the results to defer, each with the key of its rival if that is known. */
   readonly #deferrals = new Map<string | undefined, string | undefined>();
 
-  constructor(private readonly pass: CheckedPass & { repeat(): void }) {
+  constructor(private readonly pass: CheckedPass) {
     const { marks, order } = pass;
     const idIn = (key: string) => key.slice(0, key.indexOf('/'));
     for (const key of marks.keys('won')) {
@@ -70,23 +70,26 @@ export class RaceGuard {
     }
     this.#unconfirmed.push(win);
     const overtaken = winner.failure && !winner.failure.stored ? undefined : winner.overtaken;
-    if (overtaken && this.#preventOvertaking(win, overtaken)) {
-      this.pass.repeat();
+    if (overtaken?.length && this.#preventOvertaking(win, winner)) {
+      this.pass.repeat(winner);
     }
   }
 
   /** Returns whether the next pass will keep the order. Behind a limiter, it can only wait for a known winner. */
-  #preventOvertaking({ key, origin }: Win, overtaken: Interval[]): boolean {
+  #preventOvertaking({ key, origin }: Win, winner: Call): boolean {
     const { marks, order } = this.pass;
-    if (!order.isLimited) {
-      return overtaken.filter(({ id, entry }) => marks.add('awaited', entry ? idOf(entry) : id)).length > 0;
-    }
-    return this.#rivalAt(origin) !== '' && marks.add('deferred', key, this.#rivalAt(origin));
+    const mayBeRival = ({ id }: Interval) => !order.isLimited || !marks.get('queued', id);
+    const rival = order.isLimited ? this.#rivalAt(origin) : '';
+    return rival
+      ? marks.add('deferred', key, rival)
+      : Boolean(winner.overtaken?.some(mayBeRival)) && marks.add('ordered', idOf(winner));
   }
 
   #rivalAt(origin: Call | undefined): string {
     const id = origin ? idOf(origin) : NO_KEY;
-    return [...this.#expected].find(([key, win]) => win.origin === id && this.#canWin(key))?.[0] ?? '';
+    // Nested races share their origin, and the outermost ends last.
+    const wins = [...this.#expected].filter(([key, win]) => win.origin === id && this.#canWin(key));
+    return wins.sort(([, a], [, b]) => b.interval.rank - a.interval.rank)[0]?.[0] ?? '';
   }
 
   #canWin(key = ''): boolean {
@@ -118,14 +121,29 @@ export class RaceGuard {
 
   /** Starts a call, unless it may follow from an unconfirmed win, or would cause one. */
   admit(call: Call, start: () => void): void {
+    this.#onStoredWinner(call);
     this.update();
     call.isHeld = call.isNew ? !this.isConfirmed : this.#deferrals.has(call.interval?.id);
     call.isHeld ? this.#held.set(call, start) : start();
   }
 
+  /** A timer may take over a race that is followed by a step with a value, because that can be the former winner. */
+  #onStoredWinner({ kind, interval, cause }: Call): void {
+    const end = this.#unconfirmed.find(({ key, winner }) => !key && winner === cause);
+    if (end && interval && kind === 'step' && (!interval.entry || interval.entry.result != null)) {
+      this.#expected.forEach((win, key) => win.interval.rank <= interval.since && this.#expected.delete(key));
+    }
+  }
+
   /** Releases the calls once the replay has finished, and returns whether any is still held. */
   update(): boolean {
     const { order } = this.pass;
+    for (const call of this.pass.isOver ? [] : this.#held.keys()) {
+      const rival = this.#deferrals.get(call.interval?.id);
+      if (rival && !this.#expected.has(rival)) {
+        this.#release(call);
+      }
+    }
     // Calls behind a limiter can't be repeated without new work.
     const remaining = () => (order.isLimited ? this.rivals.length : this.#expected.size + order.ahead.length);
     if (this.#unconfirmed.length + this.#held.size > 0 && !this.pass.isOver && remaining() === 0) {
@@ -150,7 +168,7 @@ export class RaceGuard {
   onStall(): void {
     const calls = [...this.#held.keys()];
     const call = calls.find(({ isNew }) => isNew) ?? calls.sort((a, b) => a.rank - b.rank)[0];
-    if (call && this.pass.idle.hasWaitedForBranches(call)) {
+    if (call && this.pass.missing.hasWaitedForBranches(call)) {
       call.isNew ? this.verify(describe(call)) : this.#release(call);
       this.pass.queue.schedule();
     }

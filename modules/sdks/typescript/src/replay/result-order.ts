@@ -36,7 +36,7 @@ export class ResultOrder {
     const steps = (journal.isOrdered && host.lease.steps) || [];
     const nested = new Set(steps.flatMap(({ name }) => journal.notes.inside(name)));
     for (const [index, entry] of steps.entries()) {
-      const id = marks.isEmpty ? '' : idOf(entry);
+      const id = host.lease.marks?.length ? idOf(entry) : '';
       const marked = marks.number('since', id);
       if (!journal.notes.read(entry) && (marked !== undefined || !isEarly(entry))) {
         const rank = rankOf(entry, marked ?? 0);
@@ -60,7 +60,7 @@ export class ResultOrder {
     const isRevoked = journal.followsRevokedFailure(interval.since, entry?.attempt);
     interval.isLoose =
       isRevoked || Boolean(marks.get('added', id) || (marks.get('retried', id) && entry?.kind !== 'failure'));
-    interval.isVoid ||= isRevoked || this.hasExpired(id);
+    interval.isVoid ||= isRevoked || this.hasExpired(id) || marks.get('nested', id) !== undefined;
     this.#byId.set(id, interval);
     if (!interval.isVoid) {
       this.unreached.add(interval);
@@ -127,7 +127,7 @@ export class ResultOrder {
   onStart(call: Call): void {
     this.#hasMarkedAll = false;
     call.isAdded = call.isNew && call.kind !== 'snooze' && this.#missing.size > 0 && this.ahead.length > 0;
-    const hadConcurrency = !this.pass.marks.isEmpty || this.pass.host.branches.hasRaced;
+    const hadConcurrency = this.pass.marks.showConcurrency || this.pass.host.branches.mayRace;
     if (call.isAdded ? hadConcurrency : call.isNew && call.kind === 'step' && call.cause?.isConcurrent) {
       this.#mark(call);
     }
@@ -239,7 +239,7 @@ export class ResultOrder {
   /** The calls that are missing although the handler has every result that preceded them. */
   get due(): Interval[] {
     const { ahead } = this;
-    const outstanding = [...ahead, ...this.#calls.filter(({ settledAt }) => settledAt === 0)];
+    const outstanding = [...ahead, ...this.#calls.filter(({ settledAt, isHeld }) => settledAt === 0 && !isHeld)];
     const next = Math.min(...outstanding.map(({ rank }) => rank));
     return ahead.filter(({ since, rank }) => since < next || rank === next);
   }

@@ -16,6 +16,8 @@ export class Suspender {
   #working = 0;
   /** The calls whose results had resumed those branches. */
   #resumed: Call[] = [];
+  #winner: Call | undefined;
+  #delayMs = 0;
   /** The calls that the suspension has released, before any that work outside steps has led to. */
   readonly #released: { name: string; use: number }[] = [];
   #hasContinued = false;
@@ -51,10 +53,18 @@ export class Suspender {
       this.#working !== 0 || (!branches.isSupported && awaited.some(({ promise }) => promise.isCombined));
     const [wasSeen] = marks.get('late', this.#place) ?? [];
     const ms = Math.max(isUnsure ? GRACE_MS : 0, isUnsure || wasSeen === '0' ? this.#lateMs : 0);
+    this.#delayMs = ms;
     if (stopping.aborted && journal.isOrdered && ms > 0) {
       this.wake();
     }
     return this.isWoken || ms === 0 || idle.hasWaited(ms);
+  }
+
+  /** Handles a pass that is cut short, possibly because this result has just ended a race. */
+  onRepeat(winner: Call | undefined): void {
+    this.#winner = winner;
+    this.#resumed = winner ? [] : this.pass.order.resumed;
+    this.wake();
   }
 
   /** Handles work that the suspension has left running, in the cases where it couldn't wake the execution. */
@@ -92,7 +102,10 @@ export class Suspender {
   /** Handles a call after the suspension. */
   onLateCall(call: { name: string; use: number }, description: string): void {
     this.#hasContinued ||= !this.pass.host.branches.isUnwinding;
-    if (!this.#hasContinued) {
+    if (this.#winner && this.#winner === this.pass.host.branches.cause) {
+      // The call follows the race, so nothing has released it.
+      this.#winner = undefined;
+    } else if (!this.#hasContinued) {
       this.#released.push(call);
     } else if (this.pass.missing.onLateCall(idOf(call))) {
       this.wake();
@@ -123,7 +136,10 @@ export class Suspender {
     if (branches.isUnwinding || this.isWoken || (!description && this.#working <= 0)) {
       return;
     }
-    const ms = Math.min(PERIOD_MS, Math.max(GRACE_MS, 2 * Math.ceil(idle.elapsedMs), 2 * this.#lateMs));
+    const ms = Math.min(
+      PERIOD_MS,
+      Math.max(GRACE_MS, 2 * Math.ceil(idle.elapsedMs), 2 * this.#delayMs, this.#lateMs + 1),
+    );
     const willBeObserved = !branches.isFromStart && journal.isOrdered && suspension?.some(({ wait }) => wait);
     if (marks.add('late', this.#place, Number(this.#working > 0), ms) || willBeObserved) {
       this.wake();

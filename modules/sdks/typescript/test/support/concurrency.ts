@@ -49,3 +49,25 @@ export function callbackRace<T>(branches: (() => Promise<T>)[]): Promise<T> {
     }),
   );
 }
+
+/** Takes the first item that a branch puts into a queue. */
+export async function queueRace<T>(branches: (() => Promise<T>)[]): Promise<T> {
+  const items: Promise<T>[] = [];
+  let notify = () => {};
+  for (const item of branches.map((branch) => branch())) {
+    const put = () => items.push(item) && notify();
+    item.then(put, put);
+  }
+  await new Promise<void>((resolve) => {
+    notify = resolve;
+  });
+  return await (items[0] as Promise<T>);
+}
+
+/** Lets all branches finish. The first to get a lock wins. */
+export async function lockRace<T>(branches: (() => Promise<T>)[]): Promise<T> {
+  const lock = semaphore(1);
+  const values: T[] = [];
+  await Promise.all(branches.map((branch) => branch().then((value) => lock(async () => values.push(value)))));
+  return values[0] as T;
+}
