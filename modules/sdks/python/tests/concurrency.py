@@ -20,10 +20,10 @@ async def with_semaphore(size, items, read, work):
     await _with_permits(lambda: semaphore, items, read, work)
 
 
-async def with_tokens(size, items, read, work, timeout=30):
+async def with_tokens(size, items, read, work):
     @asynccontextmanager
     async def permit():
-        async with asyncio.timeout(timeout):
+        async with asyncio.timeout(30):
             await tokens.put(None)
         try:
             yield

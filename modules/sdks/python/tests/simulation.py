@@ -70,7 +70,7 @@ class Execution:
         self.random = Random(seed)
         self.steps, self.marks, self.times = {}, set(), {}
         self.effects, self.requests, self.log, self.errors = [], [], [], []
-        self.order = self.failures = self.points = self.passes = self.leased_seconds = 0
+        self.order = self.failures = self.points = self.passes = self.leased_seconds = self.stalls = 0
         self.attempt = 1
         self.lease = self.failed_step = self.resetting_step = self.outcome = self.result = None
 
@@ -160,6 +160,7 @@ class Execution:
         timeout = self.loop.call_later(self.work_timeout, self._expire)
         if invocation.is_async:
             await asyncio.create_task(invocation.arun(), context=invocation.context)
+            self.stalls += bool(invocation._job._async._driver.activity.overdue)
         else:
             invocation.context.run(invocation.run, None)
         timeout.cancel()

@@ -190,6 +190,7 @@ def test_a_read_that_never_ends_delays_an_execution_once(work_timeout, seconds):
     async def read():
         for _ in range(1000):
             await asyncio.sleep(10)
+        await current_job().astep("use", int)
 
     async def flow(job, world):
         background = asyncio.create_task(read())

@@ -1,11 +1,13 @@
 """Races that work outside steps decides. Either branch may win, but never both."""
 
 import asyncio
+from functools import partial
 from random import Random
 
 import pytest
 from concurrency import alongside
 from simulation import Execution
+from test_branches import with_timeout
 from test_replay_property import SEEDS
 
 STYLES = ["cancel", "keep", "as_completed", "queue", "event", "future", "callback"]
@@ -156,7 +158,7 @@ def test_a_winner_that_waits_for_the_lock_of_another_job_is_kept():
     assert (execution.run(handler).effects, execution.errors, execution.log) == (["win a", "end a"], [], [])
 
 
-@pytest.mark.parametrize("seed", sorted({*SEEDS, 186, 673, 1102}))  # In these, a replay decides the race.
+@pytest.mark.parametrize("seed", sorted({*SEEDS, 186, 283, 673, 1102}))  # In these, a replay decides the race.
 def test_a_generated_race_takes_one_path(seed):
     random = Random(seed)
     style = random.choice(STYLES)
@@ -186,3 +188,87 @@ def test_a_generated_race_takes_one_path(seed):
     execution.run(handler)
     winner = execution.effects[0][-1]
     assert (list(execution.times), execution.errors, execution.log) == ([f"win {winner}", f"end {winner}"], [], [])
+
+
+async def first_to_lock(branches):
+    async def run(branch):
+        name = await branch
+        async with lock:
+            names.append(name)
+
+    lock, names = asyncio.Lock(), []
+    await asyncio.gather(*map(run, branches))
+    return names[0]
+
+
+async def first_to_publish(branches):
+    async def run(branch):
+        queue.put_nowait(await branch)
+        await asyncio.Event().wait()
+
+    queue = asyncio.Queue()
+    tasks = [asyncio.create_task(run(each)) for each in branches]
+    try:
+        return await queue.get()
+    finally:
+        for each in tasks:
+            each.cancel()
+
+
+async def first_or_timer(branches, style):
+    try:
+        if style == "wait":
+            done, _ = await asyncio.wait([asyncio.create_task(next(branches))], timeout=2.5)
+            return int(not done)
+        return await (asyncio.wait_for if style == "wait_for" else with_timeout)(next(branches), 2.5)
+    except TimeoutError:
+        return 1
+
+
+OUTSIDE_RACES = [
+    first_to_lock,
+    first_to_publish,
+    *(partial(first_or_timer, style=each) for each in ("wait", "wait_for", "timeout")),
+    *(partial(first, style=each) for each in STYLES),
+]
+
+
+def run_outside_race(seed, stores_winner):
+    random = Random(seed)
+    lengths = [[random.choice([0.01, 1, 2]) for _ in range(random.choice([0, 0, 1, 2]))] for _ in range(2)]
+    execution = Execution(faults={random.randrange(30): "crash" for _ in range(random.choice([0, 2]))}, seed=seed)
+
+    def any_read():
+        return read(random.choice([0, 0, 0.02, 0.3, 1.2, 3, 10]))
+
+    async def handler(job):
+        async def reader(index):
+            await any_read()
+            return index
+
+        async def branch(index):
+            for number, seconds in enumerate(lengths[index]):
+                await any_read()
+                await job.astep(f"{index}.{number}", asyncio.sleep, seconds)
+            return await reader(index)
+
+        branches = ((branch if lengths[index] else reader)(index) for index in range(2))
+        winner = await OUTSIDE_RACES[seed % len(OUTSIDE_RACES)](branches)
+        await follow(job, execution, await job.astep("winner", int, winner) if stores_winner else winner)
+
+    return execution.run(handler)
+
+
+@pytest.mark.parametrize("seed", sorted({*SEEDS, 171, 499, 768, 1408}))
+def test_a_generated_race_of_outside_work_never_takes_both_paths_silently(seed):
+    execution = run_outside_race(seed, stores_winner=False)
+    if len({each[-1] for each in execution.effects}) > 1:
+        assert any("where an earlier pass called" in each for each in execution.log)
+
+
+@pytest.mark.parametrize("seed", sorted({*SEEDS, 136, 628}))
+def test_a_generated_race_whose_winner_is_stored_neither_fails_nor_warns(seed):
+    execution = run_outside_race(seed, stores_winner=True)
+    winner = execution.effects[0][-1]
+    assert (list(execution.times), execution.errors, execution.log) == ([f"win {winner}", f"end {winner}"], [], [])
+    assert not execution.stalls

@@ -146,3 +146,49 @@ def test_a_step_that_is_added_to_the_winner_does_not_let_a_late_event_win(read, 
 
     execution = simulate(flow, events={"paid": 25})
     assert (execution.outcome, execution.effects, execution.errors, execution.log) == ("completed", ["cancel"], [], [])
+
+
+@pytest.mark.parametrize("link", ["task", "gather", "event", "deadline"])
+def test_a_suspension_waits_for_a_task_without_calls_that_a_branch_needs(link):
+    async def flow(job, world):
+        async def poll():
+            await polling(30)
+            ready.set()
+
+        async def ask():
+            if link == "deadline":
+                await race(task, job.asleep("limit", "1h"))
+            else:
+                await (ready.wait() if link == "event" else task if link == "task" else asyncio.gather(task))
+            await job.astep("ask", world.effect, "ask")
+
+        ready, task = asyncio.Event(), asyncio.create_task(poll())
+        await asyncio.gather(ask(), job.asleep("rest", "1h"))
+
+    execution = simulate(flow)
+    assert execution.times["ask"] < 41 and not execution.log
+
+
+@pytest.mark.parametrize("seconds", [4, 8])
+def test_a_task_whose_call_is_hidden_gets_five_seconds_or_is_reported(seconds):
+    async def flow(job, world):
+        async def ask(method):
+            await asyncio.sleep(seconds)
+            await getattr(job, method)("ask", int)
+
+        task = asyncio.create_task(ask("astep"))
+        await job.asleep("rest", "1h")
+        await task
+
+    assert ['called "ask" late' in each for each in simulate(flow).log] == [True] * (seconds > 5)
+
+
+def test_a_retry_can_read_fewer_items_if_their_steps_are_named_after_them():
+    async def flow(job, world):
+        async with alongside(lambda: polling(DAY)):
+            await pages(0)
+            for item in "abcd" if job.attempt == 1 else "cd":
+                await job.astep(f"send {item}", world.effect, item, item == "c")
+
+    execution = simulate(flow)
+    assert (execution.effects, len(execution.log)) == (list("abccd"), 1)

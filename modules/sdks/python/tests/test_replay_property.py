@@ -230,9 +230,9 @@ def check(seed):
     actual, wanted = compared(execution.times), compared(expected.times)
     assert [name for name, _ in actual] == [name for name, _ in wanted]
     assert dict(actual) == pytest.approx(dict(wanted), abs=MARGIN)
+    assert not execution.stalls
     if not program.deployed_at and not execution.errors:
-        lines = [each for each in execution.log if 'task "heartbeat"' not in each and 'task "consumer"' not in each]
-        assert [line for line in lines if line.startswith("The handler")] == []
+        assert [line for line in execution.log if line.startswith("The handler")] == []
 
 
 def failures(seeds):

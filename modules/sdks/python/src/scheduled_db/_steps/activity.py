@@ -1,7 +1,7 @@
 """How much longer a pass waits for branches that work outside steps.
 
-Nothing distinguishes a heartbeat from a polling loop that precedes a call, or an idle consumer from a read through a
-queue. Even a task that nothing awaits yet can make a call. So each gets one period, and is logged if it is left behind.
+A task that may be on its way to a call gets one period, and is logged if it is left behind. Any other task
+(`background.py`) gets a few seconds, because that estimate can be wrong. An execution pays each delay once.
 """
 
 import math
@@ -9,15 +9,18 @@ from collections.abc import Collection, Iterator
 from functools import cached_property
 
 from .._wire import parse_iso_duration
+from .background import is_background, is_behind_call
 from .branches import Branch, Branches
 from .calls import Call
 from .handler_pass import HandlerPass
-from .order import time_of
-from .states import State, entering, is_variable
+from .order import Record, time_of
+from .states import State, is_variable
 
 PERIOD_SECONDS = 60
-# How long a busy branch delays a pass that can't record the delay, so that every later pass pays it too.
-_SECONDS_WITHOUT_MARKS = 5
+# What release 1.3 gave every task. It also replaces the period in a pass that can't record the delay.
+_SHORT_SECONDS = 5
+# How long other jobs get to return a permit, while a waiting branch has another.
+_PERMIT_SECONDS = 10
 # How long a branch that seems to be blocked delays the skipping of a record.
 _GRACE_SECONDS = 0.25
 _UNJOINED = (State.BUSY, State.IDLE, State.LIMITED)
@@ -65,54 +68,55 @@ class Activity:
             if not ignored or ignored.isdisjoint(each.position for each in branch.readers):
                 yield branch
 
-    def _reading(self, after: float = -math.inf) -> Iterator[Branch]:
-        """Return the branches past a rank that are busy, or that something outside the handler may unblock."""
-        yield from (each for each in self.busy() if each.rank > after)
-        own_locks: set[int] = set()
-        for each in self._undecided():
-            if each.rank <= after or self._is_busy(each):
-                continue
-            lock = entering(each.frames) if each.state is State.LIMITED else None
-            if lock is not None and (id(lock) in own_locks or self._is_own(lock, each)):
-                own_locks.add(id(lock))
-            elif (site := each.site) not in self.overdue and site not in self._marks["endless"]:
-                yield each
+    def _patience(self, branch: Branch, behind_call: dict[int, bool]) -> float:
+        """Return how many seconds a branch gets. `behind_call` caches an answer for each lock or queue."""
+        seconds = _SHORT_SECONDS
+        if branch.id in self._marks["slow"] or not is_background(branch, self._branches):
+            if self._is_busy(branch):
+                return PERIOD_SECONDS
+            if id(blocker := branch.blocker) not in behind_call:
+                behind_call[id(blocker)] = is_behind_call(branch, self._branches)
+            if not behind_call[id(blocker)]:
+                return 0 if (site := branch.site) in self.overdue or site in self._marks["endless"] else PERIOD_SECONDS
+            if branch.state is State.LIMITED:
+                if any(is_variable(blocker, each.frames) for each in branch.lineage):
+                    return 0
+                seconds = _PERMIT_SECONDS
+        return 0 if self._marks.have_room and self._subject(branch) in self._marks["quiet"] else seconds
 
-    def _is_own(self, lock: object, queued: Branch) -> bool:
-        """Return whether a lock or semaphore is a variable of the handler, and another of its branches holds it."""
-        others = (each for each in self._branches.live.values() if entering(each.frames) is not lock)
-        is_held = any(manager is lock for each in others for manager in each.managers)
-        return is_held and any(is_variable(lock, each.frames) for each in queued.lineage)
+    def wait_for_reads(self, after: float = -math.inf) -> float:
+        """Return how long to wait for the branches that are past a rank."""
+        limit = PERIOD_SECONDS if self._marks.have_room else _SHORT_SECONDS
+        behind_call: dict[int, bool] = {}
+        expired = []
+        for each in self._undecided():
+            if each.rank > after and (seconds := self._patience(each, behind_call)):
+                if left := self.left(min(seconds, limit)):
+                    return left
+                expired.append((each, seconds))
+        for each, seconds in expired:
+            if seconds == PERIOD_SECONDS:
+                self.overdue.add(self._subject(each))
+            else:
+                self._marks.add("quiet", self._subject(each))
+        return 0
 
     def _subject(self, branch: Branch) -> str:
         """Return what is ignored after a period. A blocked branch gets another period once it continues."""
         return branch.readers[-1].position if self._is_busy(branch) else branch.site
 
-    def _wait_for(self, branches: Iterator[Branch], seconds: float) -> float:
-        if left := self.left(seconds):
-            return left if any(branches) else 0
-        self.overdue.update(list(map(self._subject, branches)))
-        return 0
-
-    def _may_need_background(self, owner: Branch | None) -> bool:
-        """Return whether a branch's record may depend on a background task. If it is queued, the path check applies."""
-        if owner and owner.state is State.IDLE:
-            return not any(each.call and each.name == owner.name for each in self._branches.live.values())
-        return not owner or owner.state in (State.JOINING, State.RACING)
-
-    def before_skipping(self, owner: Branch | None) -> float:
+    def before_skipping(self, expected: Record, owner: Branch | None) -> float:
         """Return how long an expected record can still arrive. A pass grants the grace only once."""
-        counts_all = self._may_need_background(owner)
-        if counts_all and not self._marks.have_room:
-            if (left := self.left(_SECONDS_WITHOUT_MARKS)) and any(self.busy()):
-                return left
-            counts_all = False
-        busy = (each for each in self.busy() if counts_all or each is owner or not each.is_background)
-        if left := self._wait_for(busy, PERIOD_SECONDS):
+        busy = (each for each in self.busy() if owner in each.readers or not is_background(each, self._branches))
+        if not (left := self.left()):
+            self.overdue.update(list(map(self._subject, busy)))
+        elif any(busy):
             return left
         if self._stuck_at is None and any(self._undecided()):
             self._stuck_at = self._loop.time()
-        return 0 if self._stuck_at is None else self.left(_GRACE_SECONDS, self._stuck_at)
+        # Without a mark, the record may belong to a task that only seems to make no calls.
+        grace = _SHORT_SECONDS if not expected.owner and any(self.busy()) else _GRACE_SECONDS
+        return 0 if self._stuck_at is None else self.left(grace, self._stuck_at)
 
     def before_delivering(self, call: Call, horizon: float) -> float:
         """Give busy branches as much time before a fresh result as they would have had in an uninterrupted run."""
@@ -121,18 +125,19 @@ class Activity:
             self._lag = self._lag if call.is_added else -math.inf
             return 0
         if call.rank > horizon and (left := self.left(0, ended + self._lag)):
-            if left := min(left, self._wait_for(self._reading(call.since), self._period)):
+            if left := min(left, self.wait_for_reads(call.since)):
                 return left
         if call.id not in self._marks["added"]:
             self._lag = min(self._lag, self._loop.time() - ended)
         return 0
 
-    def before_suspending(self) -> float:
-        return self._wait_for(self._reading(), self._period)
-
-    @property
-    def _period(self) -> float:
-        return PERIOD_SECONDS if self._marks.have_room else _SECONDS_WITHOUT_MARKS
+    def note_first_call(self, call: Call, branch: Branch) -> None:
+        """Report a task that was mistaken for a background task."""
+        if call.is_new and branch.parent and branch.position in self._marks["quiet"]:
+            self._pass.warn(
+                f'called "{call.key[0]}" late, because an earlier pass was suspended while that task was working '
+                "outside steps; while a wait is pending, do slow work only inside steps"
+            )
 
     def note_suspension(self, waiting: Collection[Branch]) -> None:
         if any(each.has_time_limit for branch in waiting for each in branch.lineage):

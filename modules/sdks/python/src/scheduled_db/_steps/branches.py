@@ -6,7 +6,7 @@ time, the loop has a task factory that tracks new tasks, and a `call_at` that no
 
 import asyncio
 import sys
-from collections.abc import Callable, Coroutine, Generator, Iterator
+from collections.abc import Callable, Collection, Coroutine, Generator, Iterator
 from functools import partial
 from itertools import takewhile
 from types import BuiltinMethodType, FrameType
@@ -14,7 +14,8 @@ from typing import Any
 
 from .calls import Call, running_step
 from .marks import id_of
-from .states import State, frames_of, managers_of, state_of
+from .references import References
+from .states import State, frames_of, managers_of, primitive_of, sleep_of, state_of
 
 # How many loop iterations a result can spend in callbacks between two tasks. Each nested `gather` takes one.
 _CALLBACK_ITERATIONS = 8
@@ -23,7 +24,8 @@ _MAX_ANCESTORS = 100
 _MAX_TIMERS = 16
 _MAX_REMEMBERED_BRANCHES = 2000
 # A longer timer belongs to a watchdog, and not to a read.
-_MAX_PAUSE_SECONDS = 15
+MAX_PAUSE_SECONDS = 15
+_CALL_NAMES = {"astep", "asleep", "acall", "achildren", "await_for_event", "asnooze"}
 
 
 class WaitForLimit:
@@ -84,9 +86,14 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         self.hold: asyncio.Future[None] | None = None
         self._state: State | None = None
         self._is_ending = self.has_ended = self._has_new_timer = False
-        # The branches that the end of this one would notify, by their callbacks, and the number that this one watches.
-        self._watchers: dict[object, Branch] = {}
-        self._watching = 0
+        self._references: References | None = None
+        # Whether it has continued after a sleep or a timeout.
+        self.has_paused = False
+        # Whether timing may choose its next call.
+        self.has_raced = False
+        # The branches that the end of this one would notify, and those that this one watches, by their callbacks.
+        self.watchers: dict[object, Branch] = {}
+        self._watching: dict[object, set[Branch]] = {}
         # The exception that ended the branch, until something reads it. Raising it again changes its traceback.
         self._error: Exception | None = None
         self._traceback: object = None
@@ -110,10 +117,14 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
     __next__ = send
 
     def throw(self, error: Any, *_: Any) -> Any:
+        if not self.call and (self.has_timed_out or (self.limit and self.limit.expired())):
+            self._branches.on_race(self)
         return self._resume(self._coroutine.throw, error)
 
     def _resume(self, resume: Callable[[Any], Any], error: object) -> Any:
-        self.hold, self.awaited, timers = None, None, self.timers
+        if self.parent and self.awaited and not (self.has_calls or self.has_paused):
+            self.has_paused = self.has_timed_out or sleep_of(self.frames) > 0
+        self.hold, self.awaited, self._references, timers = None, None, None, self.timers
         try:
             self.awaited = self._branches.execute(self, resume, error)
         except Exception as end:
@@ -123,7 +134,18 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
             self._is_ending, self._coroutine = True, _end_after(hold, end)
             self.awaited = self._coroutine.send(None)
         self._state, self._has_new_timer = None, self.timers is not timers
+        if not self.call and any(not each.limit for each in self.children) and self._may_choose:
+            self._branches.on_race(self)
         return self.awaited
+
+    @property
+    def _may_choose(self) -> bool:
+        """Whether it awaits the first of its tasks, or joins tasks that share a lock."""
+        if self.state is not State.JOINING:
+            return self.state in (State.RACING, State.IDLE)
+        frames = next(reversed(self.children)).frames
+        values = (each for f in frames for each in (*f.f_locals.values(), *map(f.f_globals.get, f.f_code.co_names)))
+        return asyncio.Lock in map(type, values)
 
     def next_id(self, name: str) -> str:
         self.started[name] = self.started.get(name, 0) + 1
@@ -149,12 +171,31 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         return all(each.state is State.JOINING for each in self.ancestors)
 
     @property
-    def is_background(self) -> bool:
-        """Whether it has made no call, and nothing joins it or the task that it works for."""
+    def joined(self) -> Collection["Branch"]:
+        """The branches whose end it awaits."""
+        if self.state not in (State.JOINING, State.RACING):
+            return ()
+        if isinstance(self.awaited, asyncio.Task):
+            return [self._branches.live[self.awaited]]
+        joins = list(self._watching.values())
+        is_group = any(each.f_code.co_name == "__aexit__" for each in self.frames)
+        return joins[-1] if joins and not is_group else set().union(*joins)
+
+    @property
+    def references(self) -> References:
+        self._references = self._references or References(self.frames, self._branches.application, "all")
+        return self._references
+
+    @property
+    def may_call(self) -> bool:
         if self.has_calls or not self.parent:
-            return False
-        is_awaited = self._watchers or any(each.awaited is self.task for each in self._branches.live.values())
-        return not is_awaited or self.parent.is_background
+            return True
+        is_direct = any(_CALL_NAMES.intersection(each.f_code.co_names) for each in self.frames)
+        return is_direct or bool(_CALL_NAMES & self.references.names)
+
+    @property
+    def blocker(self) -> object:
+        return self.awaited if (primitive := primitive_of(self.frames)) is None else primitive
 
     @property
     def frames(self) -> list[FrameType]:
@@ -187,9 +228,9 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         if type(self.awaited) is not asyncio.Future:  # `gather` has a subclass.
             return State.JOINING if self.awaited and self._watching else State.BUSY
         if not self._state and (frames := self.frames):
-            self._state = state_of(frames, self.awaited, self._branches.application, watches=self._watching > 0)
+            self._state = state_of(frames, self.awaited, self._branches.application, watches=bool(self._watching))
             if self._state is State.IDLE and self._has_new_timer and not self.timeouts:
-                self._state = State.BUSY if self.timer_left < _MAX_PAUSE_SECONDS else State.IDLE
+                self._state = State.BUSY if self.timer_left < MAX_PAUSE_SECONDS else State.IDLE
         return State.BUSY if self._state is State.RACING and not self._watching else self._state or State.BUSY
 
     @property
@@ -201,6 +242,11 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
     def timer_left(self) -> float:
         now = self._branches.loop.time()
         return max([0, *(each.when() - now for each, _ in self.timers if not each.cancelled())])
+
+    @property
+    def has_timed_out(self) -> bool:
+        now = self._branches.loop.time() + 0.001
+        return any(each.when() <= now and not each.cancelled() for each, _ in self.timers)
 
     @property
     def has_time_limit(self) -> bool:
@@ -220,8 +266,8 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         def add_done_callback(callback: Any, **options: Any) -> None:
             # A callback such as `tasks.discard` wakes nothing.
             if (watcher := branches.current) and not task.done() and not isinstance(callback, BuiltinMethodType):
-                watcher._watching += callback not in self._watchers
-                self._watchers[callback] = watcher
+                watcher._watching.setdefault(callback, set()).add(self)
+                self.watchers[callback] = watcher
                 for timer, future in watcher.timers[-1:] if sys.version_info < (3, 12) else ():
                     if isinstance(future, asyncio.Future) and getattr(callback, "args", ()) == (future,):
                         self.limit = WaitForLimit(timer, future)
@@ -229,8 +275,7 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
             add(callback, **options)
 
         def remove_done_callback(callback: Any) -> Any:
-            if watcher := self._watchers.pop(callback, None):
-                watcher._watching -= 1
+            self._unwatch(callback)
             return remove(callback)
 
         def read_exception() -> Any:
@@ -244,15 +289,21 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         task.add_done_callback, task.remove_done_callback = add_done_callback, remove_done_callback
         task.exception = read_exception
 
+    def _unwatch(self, callback: object) -> None:
+        if watcher := self.watchers.pop(callback, None):
+            watcher._watching[callback].discard(self)
+            if not watcher._watching[callback]:
+                del watcher._watching[callback]
+
     def on_end(self, task: asyncio.Task[Any]) -> None:
         self.has_ended = True
         self._traceback = self._error and self._error.__traceback__
-        if self._error and any(each.state is State.JOINING for each in self._watchers.values()):
+        if self._error and any(each.state is State.JOINING for each in self.watchers.values()):
             self._error = None
-        for heir in self._watchers.values() or self.ancestors[:1]:
+        for heir in self.watchers.values() or self.ancestors[:1]:
             heir.rank = max(heir.rank, self.rank)
-        while self._watchers:
-            self._watchers.popitem()[1]._watching -= 1
+        for callback in list(self.watchers):
+            self._unwatch(callback)
         if self.parent:
             del self.parent.children[self]
             self.parent.calling_children.discard(self)
@@ -266,6 +317,7 @@ class Branches:
     # These return the future that a branch must await first, if any.
     before_resuming: Callable[[Branch], asyncio.Future[None] | None]
     before_ending: Callable[[Branch, Exception], asyncio.Future[None] | None]
+    on_race: Callable[[Branch], None]
 
     def __init__(self, handler: Coroutine[Any, Any, Any], application: str) -> None:
         self.loop = asyncio.get_running_loop()

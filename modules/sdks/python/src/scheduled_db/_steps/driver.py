@@ -80,9 +80,11 @@ class Driver:
 
     def enter(self, call: Call, branch: Branch) -> None:
         self.order.claim(call)
+        self.path_check.note_call(call, branch)
         branch.call = call
         if branch not in self._callers:
             self._callers[branch] = None
+            self.activity.note_first_call(call, branch)
             branch.note_first_call("" if call.is_new else self.order.records[call.id].owner)
             if branch is not self.root and not self.order.is_concurrent:
                 self.order.is_concurrent = True
@@ -162,7 +164,7 @@ class Driver:
         return self.order.hold(branch, call.rank)
 
     def _receive(self, call: Call, branch: Branch) -> None:
-        branch.rank = call.rank
+        branch.rank, branch.has_raced = call.rank, False
         if call.id not in self._marks["added"]:  # An added step leaves the IDs of later branches unchanged.
             branch.own_rank, branch.position, branch.started = call.rank, call.id, {}
 
@@ -211,7 +213,7 @@ class Driver:
             return self._unblock(expected, owner)
         if self.working or not self._waits:
             return math.inf
-        return self.activity.before_suspending() or self._suspend()
+        return self.activity.wait_for_reads() or self._suspend()
 
     def _release(self, *holds: Hold) -> float:
         for place, _, future, branch, record_id in holds:
@@ -237,7 +239,7 @@ class Driver:
             # Siblings that are in no race need not wait for each other's added steps.
             siblings = [each for each in holds if each.branch.parent is running[0].parent and each.branch.call]
             return self._release(siblings[0]) if siblings and running[0].is_joined else _STEP_CHECK_SECONDS
-        if pause := activity.before_skipping(owner):
+        if pause := activity.before_skipping(expected, owner):
             return pause
         if not is_queued and (causes := self._possible_causes(expected, owner, holds)):
             return self._release(*causes)

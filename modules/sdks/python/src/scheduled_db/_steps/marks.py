@@ -7,12 +7,15 @@ ignored. CALL and BRANCH are IDs, and `order.py` defines places.
     end BRANCH PLACE BRANCH  The branch ended while another could notice when.
     wake ID PLACE BRANCH     The branch returned from `asyncio.wait`.
     rival BRANCH             The branch was still running when a sibling's end was recorded.
+    rival CALL               The call raced against a timeout, and the one that it displaced still followed.
+    rival timing             Timing may have chosen a call, so every pass checks its path.
     added CALL PLACE         A deployment added the step, so its result comes before its order.
     delay ID PLACE           The call's result is delivered, or the branch starts, only at this place.
     void ID                  Later passes need not repeat the call, end or wake.
     instead CALL CALL        The first call was new where the second was expected.
     slow BRANCH              The branch may be reading even if it seems to be blocked.
     endless ID               A branch spent a whole period at this position or site, so no pass waits there again.
+    quiet ID                 The same for the shorter wait of a task that seemed to lead to no call.
     arguments CALL DIGEST    The step's arguments.
 """
 
@@ -22,7 +25,9 @@ from typing import Literal
 
 from .._wire import Json
 
-Word = Literal["call", "end", "wake", "rival", "added", "delay", "void", "instead", "slow", "endless", "arguments"]
+Word = Literal[
+    "call", "end", "wake", "rival", "added", "delay", "void", "instead", "slow", "endless", "quiet", "arguments"
+]
 _PREFIX = "p:"
 _MAX_MARKS = 3900
 # Less important marks leave room for the others.

@@ -170,6 +170,7 @@ class Order:
         return is_new
 
     def record_call(self, call: Call, branch: Branch) -> None:
+        self.has_decided |= branch.has_raced
         # An added step is marked with its result, so that it still counts as added after a crash.
         if call.is_new and call.kind != "snooze" and (self.is_concurrent or call.is_added):
             self._marks.add("call", call.id, f"{call.since} {branch.id}", into=call.marks if call.is_added else None)

@@ -19,6 +19,19 @@ class PathCheck:
         self._races = races
         # The records that were skipped although their branches might have arrived, and whether those were overdue.
         self.overtaken: dict[str, tuple[Branch, bool]] = {}
+        self._made: set[str] = set()
+        self._timed: list[str] = []
+
+    def note_call(self, call: Call, branch: Branch) -> None:
+        self._made.add(call.id)
+        instead = self._marks["instead"]
+        if instead.get(call.id) in self._made and (displaced := self._displaced(branch)):
+            instead[call.id] = displaced.id  # The paths have parted later in this pass.
+        if self._marks["rival"] and branch.timeouts:
+            self._timed.append(call.id)
+        for each in self._timed if instead else ():
+            if instead.get(each) == call.id:
+                self._marks.add("rival", each)
 
     def before_call(self, call: Call, branch: Branch) -> None:
         if (displaced := self._displaced(branch)) and self._allows(f'called "{call.key[0]}"', displaced, branch):
@@ -28,12 +41,13 @@ class PathCheck:
 
     def before_end(self, *, is_final: bool) -> None:
         """Report a changed path. Until the end, a displaced call may only have been postponed, as in a queue."""
-        root, unclaimed = self._branches.root, self._order.unclaimed
+        root, made = self._branches.root, self._made
         displaced = self._displaced(root)
         if (displaced and not self._allows("ended", displaced, root)) or not is_final:
             return
         for new, old in self._marks["instead"].items():
-            if (new in unclaimed) != (old in unclaimed) and self._marks["void"].keys().isdisjoint((new, old)):
+            is_exclusive = (new in made) != (old in made) and new not in self._marks["rival"]
+            if is_exclusive and self._marks["void"].keys().isdisjoint((new, old)):
                 self._warn(f"called {self._name(new)} where an earlier pass called {self._name(old)}")
                 return
         if displaced:
@@ -43,7 +57,11 @@ class PathCheck:
         """Return the call that an earlier pass made next. Without concurrency, only a deployment can change that."""
         if not (self._order.is_concurrent or self._marks["rival"]):
             return None
-        return next((each for each in self._order.successors(branch) if each.is_call), None)
+        order = self._order
+        # A call that has displaced another can have an earlier place than the branch.
+        passed = [order.records[each] for each in self._marks["instead"] if each in order.unclaimed]
+        records = order.successors(branch) + [each for each in passed if each.owner == branch.id == "root"]
+        return next((each for each in records if each.is_call and each.id not in self._marks["rival"]), None)
 
     def _allows(self, action: str, displaced: Record, branch: Branch) -> bool:
         """End the pass if its own timing may have changed the path. Each repetition needs a new mark."""

@@ -9,7 +9,7 @@ from .branches import Branch, Branches
 from .handler_pass import HandlerPass
 from .marks import id_of
 from .order import Order
-from .states import State, may_call
+from .states import State
 
 # Delayed branches read one after another, which would slow down the replay of a wide fan-out.
 _MAX_DELAYED_SIBLINGS = 8
@@ -27,6 +27,13 @@ class Races:
         self.early: dict[str, float] = {}
         self._starts = dict(self._marks["delay"])
         branches.before_resuming, branches.before_ending = self.before_resuming, self.before_ending
+        branches.on_race = self.on_race
+
+    def on_race(self, branch: Branch) -> None:
+        """Have the path checked from now on, because timing can choose the next call even if no task makes one."""
+        if (reader := branch.readers[-1]).has_calls or not reader.parent:
+            self._marks.add("rival", "timing")
+            self._order.is_concurrent = reader.has_raced = True
 
     def before_resuming(self, branch: Branch) -> asyncio.Future[None] | None:
         if not self._pass.is_active:
@@ -78,8 +85,9 @@ class Races:
     def _is_contested(self, branch: Branch, parent: Branch) -> bool:
         """Return whether the time of an end can matter. It doesn't within a read, or if all branches are joined."""
         siblings = islice(parent.children, _MAX_DELAYED_SIBLINGS)
-        has_calls = parent.calling_children or any(may_call(each.frames) for each in siblings)
-        if not has_calls or not self._can_compete(branch, parent):
+        if not self._can_compete(branch, parent):
+            return False
+        if not (parent.calling_children or any(each.may_call for each in siblings)):
             return False
         return not branch.is_joined or self._may_have_announced(branch, parent)
 

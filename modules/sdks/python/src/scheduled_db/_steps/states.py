@@ -2,16 +2,16 @@
 
 import asyncio
 import gc
+import sysconfig
 from collections.abc import Iterator
 from enum import Enum, auto
 from itertools import pairwise
-from types import AsyncGeneratorType, CoroutineType, FrameType, FunctionType, GeneratorType, MethodType
+from types import AsyncGeneratorType, CodeType, CoroutineType, FrameType, FunctionType, GeneratorType, MethodType
 
 _PRIMITIVES = ("asyncio.locks", "asyncio.queues")
+_STANDARD_LIBRARY = sysconfig.get_path("stdlib")
 _RELAYS = ("wait_for", "Event.wait")
 _LIMITERS = ("asyncio.locks", "anyio.")
-# A function that uses one of these names makes calls, or works through a queue.
-_WORK_NAMES = {"astep", "asleep", "acall", "achildren", "await_for_event", "asnooze", "task_done", "get_nowait"}
 
 
 class State(Enum):
@@ -44,9 +44,10 @@ def _module_of(frame: FrameType) -> str:
     return str(frame.f_globals.get("__name__"))
 
 
-def _is_library(frame: FrameType, application: str) -> bool:
-    package = _module_of(frame).partition(".")[0]
-    return package == "asyncio" or (package != application and "-packages" in frame.f_code.co_filename)
+def is_library(code: CodeType, scope: dict[str, object], application: str) -> bool:
+    package, file = str(scope.get("__name__")).partition(".")[0], code.co_filename
+    is_installed = package == "scheduled_db" or "-packages" in file or file.startswith(_STANDARD_LIBRARY)
+    return is_installed and package != application
 
 
 def state_of(frames: list[FrameType], awaited: object, application: str, *, watches: bool) -> State:
@@ -67,18 +68,19 @@ def state_of(frames: list[FrameType], awaited: object, application: str, *, watc
     ):
         return State.LIMITED
     # Libraries wait for I/O with events and futures, and an executor's future has a callback from `asyncio.futures`.
-    if (_is_library(caller, application) and _module_of(caller) not in _PRIMITIVES) or "futures.py" in repr(awaited):
-        return State.BUSY
-    return State.IDLE
+    is_io = is_library(caller.f_code, caller.f_globals, application) and _module_of(caller) not in _PRIMITIVES
+    return State.BUSY if is_io or "futures.py" in repr(awaited) else State.IDLE
 
 
-def may_call(frames: list[FrameType]) -> bool:
-    return any(_WORK_NAMES.intersection(each.f_code.co_names) for each in frames)
+def sleep_of(frames: list[FrameType]) -> float:
+    """Return the seconds of the `asyncio.sleep` that a coroutine is in, or 0."""
+    return float(frames[-1].f_locals["delay"]) if frames and frames[-1].f_code is asyncio.sleep.__code__ else 0
 
 
-def entering(frames: list[FrameType]) -> object:
-    """Return the innermost context manager that a coroutine waits to enter, if any."""
-    return next((each.f_locals.get("self") for each in reversed(frames) if each.f_code.co_name == "__aenter__"), None)
+def primitive_of(frames: list[FrameType]) -> object:
+    """Return the lock, queue or event that a coroutine waits for, if any."""
+    methods = (each for each in frames if _module_of(each).startswith(_PRIMITIVES + _LIMITERS))
+    return next((each.f_locals.get("self") for each in methods), None)
 
 
 def managers_of(link: object) -> Iterator[object]:
