@@ -272,3 +272,27 @@ def test_a_generated_race_whose_winner_is_stored_neither_fails_nor_warns(seed):
     winner = execution.effects[0][-1]
     assert (list(execution.times), execution.errors, execution.log) == ([f"win {winner}", f"end {winner}"], [], [])
     assert not execution.stalls
+
+
+@pytest.mark.parametrize("stores_winner", [True, False])
+def test_a_branch_that_acts_because_it_got_a_lock_first_is_reported_unless_that_is_stored(stores_winner):
+    async def handler(job):
+        async def branch(name):
+            await read((name == "b") == (execution.passes == 1))
+            async with lock:
+                if not winners:
+                    winners.append(await job.astep("winner", lambda: name) if stores_winner else name)
+                if winners == [name]:
+                    await job.astep(name, execution.effect, name)
+
+        lock, winners = asyncio.Lock(), []
+        await asyncio.gather(*map(branch, "ab"))
+        await job.asleep("rest", 40)
+
+    execution = Execution()
+    execution.run(handler)
+    if stores_winner:
+        assert (execution.effects, execution.errors, execution.log) == (["a"], [], [])
+    else:
+        [line] = execution.log
+        assert 'called "b" where an earlier pass called "a"' in line

@@ -183,12 +183,19 @@ def test_a_task_whose_call_is_hidden_gets_five_seconds_or_is_reported(seconds):
     assert ['called "ask" late' in each for each in simulate(flow).log] == [True] * (seconds > 5)
 
 
-def test_a_retry_can_read_fewer_items_if_their_steps_are_named_after_them():
+@pytest.mark.parametrize("is_parallel", [True, False])
+def test_a_retry_can_read_fewer_items_if_their_steps_are_named_after_them(is_parallel):
     async def flow(job, world):
+        async def send(item):
+            await asyncio.sleep("abcd".index(item))
+            await job.astep(f"send {item}", world.effect, item, item == "c")
+
         async with alongside(lambda: polling(DAY)):
             await pages(0)
-            for item in "abcd" if job.attempt == 1 else "cd":
-                await job.astep(f"send {item}", world.effect, item, item == "c")
+            sends = map(send, "abcd" if job.attempt == 1 else "cd")
+            for each in [in_group(*sends)] if is_parallel else sends:
+                await each
+            await job.astep("summary", int)
 
     execution = simulate(flow)
-    assert (execution.effects, len(execution.log)) == (list("abccd"), 1)
+    assert (execution.effects, execution.log[1:]) == (list("abccd"), [])

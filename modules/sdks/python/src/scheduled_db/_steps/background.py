@@ -1,6 +1,7 @@
 """Estimates which tasks can't lead to a call before a wait has ended, so that a suspension need not wait for them."""
 
 import asyncio
+from itertools import chain
 
 from .branches import MAX_PAUSE_SECONDS, Branch, Branches
 from .references import References
@@ -13,7 +14,7 @@ def is_background(branch: Branch, branches: Branches) -> bool:
     """Return whether a task is like a heartbeat: it makes no call, and no branch needs it to get to one."""
     if branch.may_call:
         return False
-    for other in branches.live.values():
+    for other in chain(branch.watchers.values(), branches.live.values()):
         if other.call or other is branch:
             continue
         if branch in (joined := other.joined):

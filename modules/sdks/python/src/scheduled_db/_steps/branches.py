@@ -122,7 +122,7 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         return self._resume(self._coroutine.throw, error)
 
     def _resume(self, resume: Callable[[Any], Any], error: object) -> Any:
-        if self.parent and self.awaited and not (self.has_calls or self.has_paused):
+        if not (self.has_calls or self.has_paused) and self.awaited and self._branches.root.has_calls:
             self.has_paused = self.has_timed_out or sleep_of(self.frames) > 0
         self.hold, self.awaited, self._references, timers = None, None, None, self.timers
         try:
@@ -134,7 +134,7 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
             self._is_ending, self._coroutine = True, _end_after(hold, end)
             self.awaited = self._coroutine.send(None)
         self._state, self._has_new_timer = None, self.timers is not timers
-        if not self.call and any(not each.limit for each in self.children) and self._may_choose:
+        if self.children and not (self.call or self.has_raced) and self._may_choose:
             self._branches.on_race(self)
         return self.awaited
 
@@ -142,7 +142,7 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
     def _may_choose(self) -> bool:
         """Whether it awaits the first of its tasks, or joins tasks that share a lock."""
         if self.state is not State.JOINING:
-            return self.state in (State.RACING, State.IDLE)
+            return self.state in (State.RACING, State.IDLE) and not all(each.limit for each in self.children)
         frames = next(reversed(self.children)).frames
         values = (each for f in frames for each in (*f.f_locals.values(), *map(f.f_globals.get, f.f_code.co_names)))
         return asyncio.Lock in map(type, values)
@@ -187,11 +187,12 @@ class Branch(Coroutine[Any, Any, Any], Generator[Any, Any, Any]):
         return self._references
 
     @property
+    def names_call(self) -> bool:
+        return any(_CALL_NAMES.intersection(each.f_code.co_names) for each in self.frames)
+
+    @property
     def may_call(self) -> bool:
-        if self.has_calls or not self.parent:
-            return True
-        is_direct = any(_CALL_NAMES.intersection(each.f_code.co_names) for each in self.frames)
-        return is_direct or bool(_CALL_NAMES & self.references.names)
+        return self.has_calls or not self.parent or self.names_call or bool(_CALL_NAMES & self.references.names)
 
     @property
     def blocker(self) -> object:

@@ -68,6 +68,7 @@ class Order:
         self.unclaimed = self.records.keys() - self._marks["void"].keys()
         self._expected = sorted(self.records[each] for each in self.unclaimed)
         self.horizon = self._expected[-1].place if self._expected else 0.0
+        self.last_skipped = ""
         self.held: list[Hold] = []
         # The branches whose new work or unrecorded end waits for the end of the replay.
         self.gated: list[Hold] = []
@@ -121,7 +122,10 @@ class Order:
         return None
 
     def skip(self) -> None:
-        self.clock = max(self.clock, heapq.heappop(self._expected).place)
+        record = heapq.heappop(self._expected)
+        self.clock = max(self.clock, record.place)
+        if record.is_call:
+            self.last_skipped = record.id
 
     def is_due(self, place: float) -> bool:
         return not (first := self.expected()) or place <= first.place

@@ -34,10 +34,20 @@ class PathCheck:
                 self._marks.add("rival", each)
 
     def before_call(self, call: Call, branch: Branch) -> None:
-        if (displaced := self._displaced(branch)) and self._allows(f'called "{call.key[0]}"', displaced, branch):
-            if call.id:
-                self._marks.add("instead", call.id, displaced.id)
-                self._order.has_decided = True
+        order, displaced = self._order, self._displaced(branch)
+        if (displaced and not self._allows(f'called "{call.key[0]}"', displaced, branch)) or not call.id:
+            return
+        old = displaced.id if displaced and self._is_choice(displaced) else None
+        # Another branch may have made its call only because it was the first to get a lock.
+        if branch.parent and self._marks["rival"] and order.last_skipped in order.unclaimed and branch.is_joined:
+            old = order.last_skipped
+        if old:
+            self._marks.add("instead", call.id, old)
+            order.has_decided = True
+
+    def _is_choice(self, displaced: Record) -> bool:
+        """Return whether a missing call is suspicious. Without a race, a fan-out may just have fewer items."""
+        return displaced.owner == "root" or bool(self._marks["rival"])
 
     def before_end(self, *, is_final: bool) -> None:
         """Report a changed path. Until the end, a displaced call may only have been postponed, as in a queue."""
@@ -50,7 +60,7 @@ class PathCheck:
             if is_exclusive and self._marks["void"].keys().isdisjoint((new, old)):
                 self._warn(f"called {self._name(new)} where an earlier pass called {self._name(old)}")
                 return
-        if displaced:
+        if displaced and self._is_choice(displaced):
             self._warn(f"ended where an earlier pass called {self._name(displaced.id)}")
 
     def _displaced(self, branch: Branch) -> Record | None:

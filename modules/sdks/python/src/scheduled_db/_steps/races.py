@@ -87,7 +87,7 @@ class Races:
         siblings = islice(parent.children, _MAX_DELAYED_SIBLINGS)
         if not self._can_compete(branch, parent):
             return False
-        if not (parent.calling_children or any(each.may_call for each in siblings)):
+        if not (parent.calling_children or any(each.names_call for each in siblings)):
             return False
         return not branch.is_joined or self._may_have_announced(branch, parent)
 

@@ -53,8 +53,10 @@ class References:
             yield value.ag_frame
         elif kind is CoroutineType and inspect.getcoroutinestate(value) == inspect.CORO_CREATED:
             yield value.cr_frame
-        elif kind in (list, tuple) or issubclass(kind, dict):
-            yield from list(islice(value if kind in (list, tuple) else dict.values(value), _MAX_ITEMS))
+        elif kind in (list, tuple):
+            yield from value[:_MAX_ITEMS]
+        elif issubclass(kind, dict):
+            yield from list(islice(dict.values(value), _MAX_ITEMS))
         else:
             for each in value.__mro__ if issubclass(kind, type) else (value, *kind.__mro__):
                 with suppress(AttributeError, TypeError):
