@@ -65,6 +65,8 @@ class Activity:
     def _undecided(self) -> Iterator[Branch]:
         ignored = self.overdue.union(self._marks["endless"])
         for branch in self._branches.outside_calls(*_UNJOINED):
+            for each in branch.readers if self._marks["quiet"] else ():
+                each.has_paused |= bool(self._marks["quiet"].get(each.position))
             if not ignored or ignored.isdisjoint(each.position for each in branch.readers):
                 yield branch
 
@@ -98,7 +100,7 @@ class Activity:
             if seconds == PERIOD_SECONDS:
                 self.overdue.add(self._subject(each))
             else:
-                self._marks.add("quiet", self._subject(each))
+                self._marks.add("quiet", self._subject(each), "paused" if each.readers[-1].has_paused else "")
         return 0
 
     def _subject(self, branch: Branch) -> str:

@@ -15,7 +15,7 @@ ignored. CALL and BRANCH are IDs, and `order.py` defines places.
     instead CALL CALL        The first call was new where the second was expected.
     slow BRANCH              The branch may be reading even if it seems to be blocked.
     endless ID               A branch spent a whole period at this position or site, so no pass waits there again.
-    quiet ID                 The same for the shorter wait of a task that seemed to lead to no call.
+    quiet ID [paused]        The same for the shorter wait of a task that seemed to lead to no call.
     arguments CALL DIGEST    The step's arguments.
 """
 
