@@ -70,6 +70,8 @@ class Execution:
         self.random = Random(seed)
         self.steps, self.marks, self.times = {}, set(), {}
         self.effects, self.requests, self.log, self.errors = [], [], [], []
+        # The lines of the attempt's log that name a background task. They aren't warnings.
+        self.background = []
         self.order = self.failures = self.points = self.passes = self.leased_seconds = self.stalls = 0
         self.attempt = 1
         self.lease = self.failed_step = self.resetting_step = self.outcome = self.result = None
@@ -169,7 +171,7 @@ class Execution:
 
     def notify(self, kind, token, value):
         if kind == "log":
-            self.log.append(value)
+            (self.background if "the background task" in value else self.log).append(value)
         elif kind == "end":
             self._point()
             if self.lease:

@@ -57,7 +57,7 @@ def test_a_generated_limiter_runs_each_step_without_a_stall(seed):
 
 @pytest.mark.parametrize("background", BACKGROUND)
 @pytest.mark.parametrize("is_awaited", [True, False])
-def test_a_background_task_delays_an_execution_by_five_seconds_and_is_not_logged(background, is_awaited):
+def test_a_background_task_delays_an_execution_by_five_seconds_without_a_warning(background, is_awaited):
     async def work(job):
         for _ in range(3):
             await job.astep("work", int)
@@ -69,7 +69,7 @@ def test_a_background_task_delays_an_execution_by_five_seconds_and_is_not_logged
 
     execution = simulate(flow)
     assert (execution.outcome, execution.passes, execution.log) == ("completed", 4, [])
-    assert execution.leased_seconds < 6
+    assert execution.leased_seconds < 6 and len(execution.background) <= 1
 
 
 def test_a_heartbeat_can_return_a_value_when_it_is_stopped():

@@ -183,6 +183,20 @@ def test_a_task_whose_call_is_hidden_gets_five_seconds_or_is_reported(seconds):
     assert ['called "ask" late' in each for each in simulate(flow).log] == [True] * (seconds > 5)
 
 
+def test_a_task_whose_hidden_call_is_dropped_is_logged():
+    async def flow(job, world):
+        async def ask(method):
+            await asyncio.sleep(8)
+            await getattr(job, method)("ask", int)
+
+        task = asyncio.create_task(ask("astep"))
+        await job.asleep("rest", "1h")
+        task.cancel()
+
+    [line] = simulate(flow).background
+    assert '"ask"' in line
+
+
 @pytest.mark.parametrize("is_parallel", [True, False])
 def test_a_retry_can_read_fewer_items_if_their_steps_are_named_after_them(is_parallel):
     async def flow(job, world):

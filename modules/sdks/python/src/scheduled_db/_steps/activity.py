@@ -100,8 +100,18 @@ class Activity:
             if seconds == PERIOD_SECONDS:
                 self.overdue.add(self._subject(each))
             else:
-                self._marks.add("quiet", self._subject(each), "paused" if each.readers[-1].has_paused else "")
+                self._leave_behind(each)
         return 0
+
+    def _leave_behind(self, branch: Branch) -> None:
+        """Stop waiting for a task. If it is still working, the estimate may change the outcome, so it is logged."""
+        subject, reader = self._subject(branch), branch.readers[-1]
+        if self._is_busy(branch) and subject not in self._marks["quiet"]:
+            self._pass.lease.log(
+                f'Continuing without the background task "{reader.name.rpartition(".")[2]}". '
+                "If it leads to a step or can win a race, move its work into a step"
+            )
+        self._marks.add("quiet", subject, "paused" if reader.has_paused else "")
 
     def _subject(self, branch: Branch) -> str:
         """Return what is ignored after a period. A blocked branch gets another period once it continues."""
