@@ -22,6 +22,7 @@ public final class RedeliveryHistory {
   private final Map<Instant, Integer> attempts = new TreeMap<>();
   private final Set<Instant> finished = new HashSet<>();
   private final Set<Instant> purged = new HashSet<>();
+  private final Map<Instant, Integer> restarts = new TreeMap<>();
 
   /// Notes that a success was purged early. A backfill of its time then starts at attempt 1.
   public void purged(Instant due) {
@@ -84,7 +85,12 @@ public final class RedeliveryHistory {
 
   private List<Instant> backfill(ManualRunCommand.BackfillJob backfill, boolean all) {
     if (backfill.again()) {
-      backfill.dues().stream().filter(purged::remove).forEach(attempts::remove);
+      for (Instant due : backfill.dues()) {
+        if (purged.remove(due)) {
+          attempts.remove(due);
+          restarts.merge(due, 1, Integer::sum);
+        }
+      }
     }
     if (all) {
       ask(backfill.dues(), true);
@@ -100,6 +106,11 @@ public final class RedeliveryHistory {
   /// Returns an upper bound on the number of redeliveries and backfills of an execution.
   public int times(Instant due) {
     return asked.getOrDefault(due, 0);
+  }
+
+  /// Returns how often a backfill has repeated a purged success, and so begun at attempt 1 again.
+  public int restarts(Instant due) {
+    return restarts.getOrDefault(due, 0);
   }
 
   /// Returns the due times whose redelivery or backfill was certainly accepted.

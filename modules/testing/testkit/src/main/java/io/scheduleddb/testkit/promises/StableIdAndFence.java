@@ -22,6 +22,7 @@ final class StableIdAndFence extends Promise {
     check(
         known == null || known.equals(execution), "two occurrences have the same webhook-id", call);
     List<SeenCall> before = history.calls().arrivals(call.due());
+    int repeats = 0;
     for (SeenCall earlier : before) {
       String id = earlier.delivery().webhookId();
       check(
@@ -33,8 +34,9 @@ final class StableIdAndFence extends Promise {
           earlier.epoch() == call.epoch() || earlier.delivery().fence() < call.delivery().fence();
       check(fenced, "the fence didn't increase under a new leader", earlier, call);
       boolean same = earlier.attempt() == call.attempt() && earlier.epoch() == call.epoch();
+      repeats += same && !history.calls().isLost(earlier) ? 1 : 0;
       check(
-          !same || history.calls().isLost(earlier),
+          repeats <= history.redeliveries().restarts(call.due()),
           "one leader sent the same attempt twice",
           earlier,
           call);
