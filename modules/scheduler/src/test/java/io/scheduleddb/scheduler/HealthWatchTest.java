@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.NotificationRule;
@@ -18,6 +19,7 @@ import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
@@ -77,6 +79,21 @@ class HealthWatchTest {
     simulation.advance(Duration.ofMinutes(3));
 
     assertEquals(List.of("overdue"), events());
+  }
+
+  @Test
+  void aCallThatFailsAfterACancellationDoesNotReportItsStreakAgain() {
+    create(Duration.ofMinutes(1), 400);
+    simulation.advance(Duration.ofSeconds(30));
+    simulation.receiver =
+        call -> new Response(call.job().isNotification() ? 200 : 400, Duration.ofSeconds(2));
+    simulation.advance(Duration.between(simulation.now(), in(66)));
+
+    simulation.ask(jobs -> jobs.cancel(new JobId("a"), "obsolete", Precondition.none()));
+    simulation.advance(Duration.ofMinutes(3));
+
+    assertEquals(2, simulation.job("a").streak().failures());
+    assertEquals(List.of("failed"), events());
   }
 
   @Test

@@ -56,8 +56,10 @@ final class IncidentTransitions {
     IncidentRules rules = rules(job.id(), job, context);
     Notification event = rules.event(kind, due, outcome);
     // A cancellation has resolved the alert permanently, even if a call in flight fails afterward.
+    // It also ends the incident, so only the streak shows whether it has been reported.
     if (event != null
-        && !(job.status() == JobStatus.CANCELLED && event.place().isRecurringAlert())) {
+        && !(job.status() == JobStatus.CANCELLED
+            && (event.place().isRecurringAlert() || job.streak().notified()))) {
       store(rules, rules.raised(stored(job.id(), context), event), context);
     }
   }
