@@ -73,6 +73,8 @@ public final class FailureStreak {
       case ExecutionCommand.RecordAttempt(var entry, _, Verdict.Retry _, _) ->
           retried.add(entry.due());
       case ExecutionCommand.RecordAttempt record -> retried.remove(record.entry().due());
+      case ExecutionCommand.SkipExecutions skip when isExpiredRetry(skip) ->
+          failures += retried.remove(skip.entry().due()) ? 1 : 0;
       case ExecutionCommand.SkipExecutions skip when skip.outcome() == Outcome.FAILED ->
           maxSuperseded += retried.remove(skip.entry().due()) ? 1 : 0;
       case ExecutionCommand.ReplaceExecutions replace -> {
@@ -83,6 +85,11 @@ public final class FailureStreak {
       }
       default -> {}
     }
+  }
+
+  private static boolean isExpiredRetry(ExecutionCommand.SkipExecutions skip) {
+    return skip.outcome() == Outcome.FAILED
+        && String.valueOf(skip.reason()).contains("retry.max_age passed");
   }
 
   /// Returns an upper bound on further failures: retries that the next scheduled time has ended.

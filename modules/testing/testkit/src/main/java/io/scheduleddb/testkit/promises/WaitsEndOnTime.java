@@ -62,6 +62,7 @@ final class WaitsEndOnTime extends Promise {
   private final Set<JobId> repeated = new HashSet<>();
 
   private final Map<List<Object>, Long> completedAtEnd = new HashMap<>();
+  private final Map<List<Object>, Instant> abandoned = new HashMap<>();
 
   WaitsEndOnTime(JobStore.Reader store, SchedulerFactory schedulers) {
     this.schedulers = schedulers;
@@ -80,16 +81,26 @@ final class WaitsEndOnTime extends Promise {
     }
   }
 
-  private static Instant deadline(SeenSteps seen, LeaseReport.Wait wait, Instant now) {
+  private Instant deadline(SeenSteps seen, LeaseReport.Wait wait, Instant now) {
     return switch (wait) {
       case LeaseReport.Sleep sleep ->
           seen.deadlines.computeIfAbsent(wait.name(), _ -> now.plus(sleep.delay()));
       case LeaseReport.AwaitEvent event ->
           seen.deadlines.computeIfAbsent(wait.name(), _ -> now.plus(event.timeout()));
-      // A group begins again only if a redelivery has reopened it.
+      // A group begins again only after a redelivery.
       case LeaseReport.AwaitChildren group ->
-          seen.deadlines.compute(wait.name(), (_, _) -> seen.deadline(group, now));
+          seen.deadlines.compute(wait.name(), (_, _) -> groupDeadline(seen, group, now));
     };
+  }
+
+  /// A wait that was open when its execution ended can keep its deadline, as a sleep does.
+  private Instant groupDeadline(SeenSteps seen, LeaseReport.AwaitChildren group, Instant now) {
+    Instant former = abandoned.remove(List.of(seen, group.name()));
+    return former != null
+            && schedulers.steps(store, seen.job, seen.due).openWaits().stream()
+                .anyMatch(step -> step.name().equals(group.name()) && former.equals(step.until()))
+        ? former
+        : seen.deadline(group, now);
   }
 
   void suspended(SeenSteps seen, LeaseId lease, LeaseReport.Suspend report, Instant now) {
@@ -180,6 +191,7 @@ final class WaitsEndOnTime extends Promise {
     if (step == null || !step.isDone()) {
       check(entry == null || isRedelivering, "a wait has disappeared", wait);
       completedAtEnd.remove(List.of(seen, name));
+      abandoned.put(List.of(seen, name), wait.until());
       return true;
     }
     StoredStep before = seen.finished.get(name);
