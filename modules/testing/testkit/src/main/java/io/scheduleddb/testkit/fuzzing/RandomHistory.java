@@ -203,6 +203,7 @@ public final class RandomHistory implements AutoCloseable {
     operator.endFaults();
     cluster.advance(Duration.ofSeconds(20));
     users.removePausesAndRates(awaitLeader());
+    users.releaseKeys(awaitLeader());
     users.removeByteQuota(awaitLeader());
     secrets.putAll(awaitLeader());
     deliveryActions.end(awaitLeader());

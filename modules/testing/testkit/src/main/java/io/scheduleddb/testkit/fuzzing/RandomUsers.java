@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
+import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -13,6 +14,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.NamespaceCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -171,6 +173,20 @@ final class RandomUsers {
       Queue queue = leader.reader().queues().queue("q" + i);
       if (queue != null && (queue.paused() || queue.rate() != null)) {
         var _ = leader.submit(new QueueCommand.DeleteQueue(queue.name()));
+      }
+    }
+  }
+
+  /// Resumes the paused jobs whose held retry keeps a concurrency key, which other jobs may need.
+  void releaseKeys(SimulatedNode leader) {
+    for (JobHistory history : all()) {
+      Job job = leader.reader().job(history.id());
+      if (job != null
+          && !job.spec().schedule().recurring()
+          && job.spec().placement().key() != null
+          && leader.reader().entries(job.number()).stream()
+              .anyMatch(entry -> entry.state() == Untimed.HELD && !entry.isFirst())) {
+        var _ = leader.submit(new PauseCommand.EndPause(job.id(), null, null, null));
       }
     }
   }

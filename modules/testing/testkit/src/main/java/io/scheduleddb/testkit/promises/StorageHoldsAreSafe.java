@@ -119,7 +119,8 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
                 && String.valueOf(skip.reason()).startsWith("an earlier execution")
                 && job != null
                 && job.spec().schedule().recurring();
-    if (isLost && job != null) {
+    Duration age = Duration.between(skip.entry().due(), now);
+    if (isLost && job != null && !PauseExpiry.explains(skip.reason(), age, job.spec())) {
       Instant start = job.spec().startOf(skip.entry().due());
       check(
           !start.isAfter(heldSince)
