@@ -242,3 +242,33 @@ it("marks have the SDK's prefix, and all others are ignored", async () => {
   assert.match([...plain.execution.marks].join('\n'), /^(t:[a-z]+ .*\n?)+$/);
   assert.deepEqual([moved.execution.reports, moved.leasedMs], [plain.execution.reports, plain.leasedMs]);
 });
+
+describe('an open wait', () => {
+  it("doesn't withhold the steps that a deployment has added before it", async () => {
+    const { effects, warnings, longestStallMs } = await simulate(async (job, { pass, act, read }) => {
+      if (pass > 1) {
+        await act('a');
+        await act('b');
+      }
+      const rest = job.sleep('rest', '1h');
+      await read(100);
+      assert.ok(pass > 1, 'the first attempt fails');
+      await rest;
+    });
+    assert.deepEqual([effects, warnings, longestStallMs], [['a', 'b'], [], 0]);
+  });
+
+  it("doesn't hide a branch that reads, after losing a race at once", async () => {
+    const { clock } = await simulate((job, { act, read }) => {
+      const branch = async () => {
+        const first = job.sleep('first', '1s');
+        await first;
+        await Promise.race([first, job.sleep('second', '50h').then(() => 'second')]);
+        await act('a');
+        await read(300);
+      };
+      return Promise.any([job.sleep('deadline', '100h'), branch()]);
+    });
+    assert.equal(clock.now, 1300);
+  });
+});

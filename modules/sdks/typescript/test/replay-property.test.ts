@@ -107,6 +107,13 @@ describe('generated handlers have the effects of one uninterrupted run', () => {
   it("if a removed step withholds a race's winner while its loser is deferred", () =>
     check(126, { deployment: 'removes', hasFaults: true }));
 
+  it('if a pass misses the end of an earlier race', () => check(158, { deployment: 'removes', hasFaults: true }));
+
+  it('if a step is added before an open wait', () => check(148, { deployment: 'adds', hasFaults: true }));
+
+  it('if a race has ended by the time that its last wait begins', () =>
+    check(103, { deployment: 'adds', hasFaults: true }));
+
   it("if an earlier race's loser is still working at a suspension", () =>
     check(39, { hasOutages: true, hasFaults: true }));
 });

@@ -2,7 +2,9 @@ import { performance } from 'node:perf_hooks';
 import { setImmediate, setTimeout } from 'node:timers';
 import v8 from 'node:v8';
 import { safely } from '../errors/error-text.js';
+import { CallPromise } from './call-promise.js';
 import type { Call } from './pending-call.js';
+import { StepSubscription } from './step-work.js';
 import { TrackedPromise, Tracking } from './tracked-promise.js';
 
 type Tracked = TrackedPromise<Branches>;
@@ -293,9 +295,8 @@ export class Branches {
     if (tracked.hasSuspension) {
       this.unwind();
     } else if (tracked.members?.size) {
-      tracked.members.forEach(
-        ({ parent }) => parent && parent.index > this.#lastCall && this.#branches.delete(parent.promise),
-      );
+      const hasNoCall = ({ index, promise }: Tracked) => index > this.#lastCall && !CallPromise.includes(promise);
+      tracked.members.forEach(({ parent }) => parent && hasNoCall(parent) && this.#branches.delete(parent.promise));
       if (running?.target === tracked && [...tracked.members].some(({ position }) => position !== running.position)) {
         const winner = (running.parent?.owner === this && running.parent.outcomeCause) || this.#cause;
         this.hasRaced = true;
@@ -318,6 +319,9 @@ export class Branches {
         awaited.owner.joined.add(awaited);
         awaited.owner.listener.onChange();
       }
+      if (parent && !current) {
+        StepSubscription.onInit(promise);
+      }
     },
     before(promise: object): void {
       const tracked = Tracking.of<Tracked>(promise);
@@ -337,6 +341,7 @@ export class Branches {
       if (tracked) {
         tracked.owner.#onSettled(tracked);
       }
+      StepSubscription.onSettled(promise);
     },
   };
 }

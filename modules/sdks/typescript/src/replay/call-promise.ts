@@ -55,6 +55,11 @@ export class CallPromise {
     BY_PROMISE.set(promise, this);
   }
 
+  /** Returns whether a promise is that of a call, or is derived from one with `then`. */
+  static includes(promise: object): boolean {
+    return BY_PROMISE.has(promise);
+  }
+
   get isObserved(): boolean {
     return this.#awaits + this.#chains.length + this.#combinators.length > 0;
   }

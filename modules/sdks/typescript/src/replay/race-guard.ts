@@ -57,7 +57,7 @@ export class RaceGuard {
       return;
     }
     const win = { ...end, key: `${idOf(winner)}/${++winner.wins}` };
-    if (this.#expected.delete(win.key) || this.#expected.delete(this.#earlierKeyOf(winner, end.branch))) {
+    if (this.#expected.delete(win.key) || this.#expected.delete(this.#earlierKeyOf(winner, end))) {
       return;
     }
     // A step that is itself a member of a race, as with a deadline, has a mark if it has lost.
@@ -98,10 +98,12 @@ export class RaceGuard {
   }
 
   /** Finds a win of the same branch, which ends with another result if it joins several, or has an added step. */
-  #earlierKeyOf(winner: Call, branch: number): string {
+  #earlierKeyOf(winner: Call, { origin, branch }: RaceEnd): string {
     for (const [key, expected] of this.#expected) {
       const call = expected.branch === branch ? expected.interval.call : undefined;
-      if (call?.settledAt && (follows(winner, call) || !(winner.overtaken || isWorkingAfter(call)))) {
+      // A result from before this race has won another one, whose end this pass may not have observed.
+      const isInRace = call !== undefined && call.settledAt > (origin?.settledAt ?? 0);
+      if (isInRace && (follows(winner, call) || !(winner.overtaken || isWorkingAfter(call)))) {
         return key;
       }
     }

@@ -113,6 +113,12 @@ export class ResultOrder {
       this.#missing.delete(call.interval);
       this.unreached.delete(call.interval);
     }
+    if (call.interval?.rank === Infinity) {
+      // A step that was added before an open wait finishes during that wait, and would seem to be concurrent with it.
+      for (let added = call.cause; added?.isAdded; added = added.cause) {
+        this.#mark(added);
+      }
+    }
     if (call.outer === undefined) {
       call.isNew = !call.interval && !this.pass.journal.find(call.name, call.use);
       // Sequential code continues from its previous call, even in a function that the worker hasn't counted.

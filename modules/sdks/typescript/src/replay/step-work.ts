@@ -1,29 +1,61 @@
 // Tracks which code runs inside the work of a step.
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { Extension } from './tracked-promise.js';
 
 interface Work {
   owner: object;
   step: string;
+  /** The number of pending `await`s and `then`s in its code. It stays 0 without promise hooks. */
+  subscriptions: number;
 }
 
 const current = new AsyncLocalStorage<Work>();
 const running = new Set<Work>();
-/** The open passes that have run a step. Tracking slows down every promise of the process, so it ends with the last. */
+/** The open passes in which a step has left code running. */
 const owners = new Set<object>();
 
 /** Runs the work of a step. */
 export function insideStep(owner: object, step: string, action: () => unknown): Promise<unknown> {
-  const work = { owner, step };
+  const work = { owner, step, subscriptions: 0 };
   running.add(work);
-  owners.add(owner);
   // Awaiting inside the context shows if the work only returns a promise of the handler.
   return current.run(work, async () => {
     try {
       return await action();
     } finally {
       running.delete(work);
+      // If only the `await` above is pending, the step has left nothing running.
+      if (work.subscriptions !== 1) {
+        owners.add(owner);
+      }
+      disableIfUnused();
     }
   });
+}
+
+/** Counts the promise of an `await` or `then` for the step whose code has made it, until it settles. */
+export class StepSubscription extends Extension {
+  #work: Work | undefined;
+
+  private constructor(promise: object, work: Work) {
+    super(promise);
+    this.#work = work;
+    work.subscriptions++;
+  }
+
+  static onInit(promise: object): void {
+    const work = current.getStore();
+    if (work) {
+      new StepSubscription(promise, work);
+    }
+  }
+
+  static onSettled(promise: object): void {
+    if (#work in promise && promise.#work) {
+      promise.#work.subscriptions--;
+      promise.#work = undefined;
+    }
+  }
 }
 
 /** Returns the name of the owner's running step that has made this call, if any. */
@@ -38,7 +70,13 @@ export function comesFromStep(owner: object): boolean {
 }
 
 export function stopTracking(owner: object): void {
-  if (owners.delete(owner) && owners.size === 0) {
+  owners.delete(owner);
+  disableIfUnused();
+}
+
+/** Tracking slows down every promise of the process, so it lasts only while the code of a step can run. */
+function disableIfUnused(): void {
+  if (running.size + owners.size === 0) {
     current.disable();
   }
 }

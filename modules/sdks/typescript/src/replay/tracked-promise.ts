@@ -37,7 +37,7 @@ export class TrackedPromise<Owner> {
 }
 
 /** Its constructor returns the given object, so that a subclass adds its fields to that. */
-const Extension = function (this: unknown, target: object) {
+export const Extension = function (this: unknown, target: object) {
   return target ?? this;
 } as unknown as ObjectConstructor;
 
