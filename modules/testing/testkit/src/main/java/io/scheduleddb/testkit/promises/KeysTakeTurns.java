@@ -26,14 +26,15 @@ final class KeysTakeTurns extends OrderPromise {
     if (step.queue().order().fair()) {
       step.stillWaiting().stream()
           .filter(QueueTicket::isPromoted)
-          .forEach(waiting -> checkRound(waiting, step));
+          .forEach(waiting -> checkRound(waiting, step, store.writeBudget().isHeld()));
     }
     if (step.queue().takesTurns()) {
       step.tickets().forEach(ticket -> checkKey(ticket, step, model.now, store));
     }
   }
 
-  private void checkRound(QueueTicket waiting, Step step) {
+  /// @param isHeld whether a storage hold chooses among the handlers of a key
+  private void checkRound(QueueTicket waiting, Step step, boolean isHeld) {
     Set<Optional<String>> keys = overtakenBy.computeIfAbsent(waiting, _ -> new HashSet<>());
     for (Start start : step.starts()) {
       check(
@@ -41,6 +42,7 @@ final class KeysTakeTurns extends OrderPromise {
                   > (step.queue().order().strictPriority()
                       ? waiting.placement().priority()
                       : QueuePlacement.USUAL_PRIORITY)
+              || (isHeld && waiting.isIn(start.placement()))
               || keys.add(Optional.ofNullable(start.placement().key())),
           "a key started twice in one round",
           start,
