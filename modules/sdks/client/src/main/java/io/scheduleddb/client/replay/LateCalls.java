@@ -60,6 +60,25 @@ final class LateCalls {
     return pass.marks.numbers(Mark.LATE, place(), 3).max().orElse(0);
   }
 
+  /**
+   * Returns how long a wait that has just ended is withheld for a late call, which may be on its
+   * way to an earlier event. An uninterrupted run would have given it the length of that wait.
+   */
+  long headStartMs(StepCall wait) {
+    StepEntry ended = pass.stored.get(wait.id);
+    if (wait.isStep() || ended == null || wait.rank.order() <= pass.history().horizon) {
+      return 0;
+    }
+    long ms = Math.min(graceMs(), ended.millis("ended_at", 0) - ended.millis("started_at", 0));
+    return ms > 0 && hasUnclaimedEventBefore(wait.rank) ? ms : 0;
+  }
+
+  private boolean hasUnclaimedEventBefore(Rank rank) {
+    return pass.stored.leased.stream()
+        .filter(each -> each.is("event") && !pass.made.containsKey(each.id()))
+        .anyMatch(each -> pass.stored.rank(each.id()).compareTo(rank) < 0);
+  }
+
   /** Records a suspension. One that still awaits calls tests whether they need a permit. */
   void suspended(long waitedMs, List<String> awaited) {
     // A pool may have reused the thread of a cancelled branch.

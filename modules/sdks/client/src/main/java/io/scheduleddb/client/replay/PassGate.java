@@ -232,6 +232,9 @@ final class PassGate {
     boolean isEarlierResultConverted =
         pass.calls(Phase.ACTIVE).stream()
             .anyMatch(each -> !each.isNested && pass.rank(each).compareTo(next.rank) < 0);
+    if (idle < late.headStartMs(next)) {
+      return true;
+    }
     return pass.hasBranches
         && (isEarlierResultConverted
             || next.rank.order() > pass.stored.cursor()

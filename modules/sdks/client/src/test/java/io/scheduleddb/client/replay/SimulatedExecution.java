@@ -27,6 +27,7 @@ final class SimulatedExecution {
   final Map<Integer, Fault> faults = new HashMap<>();
 
   Consumer<Map<String, Object>> editLease = _ -> {};
+  Runnable betweenPasses = () -> {};
   long outageMs;
   long workTimeoutMs = SimulatedJob.HOUR;
   int points;
@@ -80,6 +81,7 @@ final class SimulatedExecution {
         outcome = server.retry(null, true) ? null : "failed";
       }
       threads.now = resumeAt > threads.now ? resumeAt + outageMs : threads.now + 1;
+      betweenPasses.run();
     }
   }
 

@@ -62,6 +62,28 @@ class SlowWinnerTest {
     assertActsOn(winner, HOUR, firstReadMs, laterReadMs);
   }
 
+  @ParameterizedTest
+  @CsvSource({"paid, 2000, 3600000", "paid, 10000, 3600000", "limit, 10000, 2000"})
+  void anOutageAfterALateCallDoesNotChangeTheWinner(String winner, long readMs, long limitMs)
+      throws Exception {
+    execution.server.sendEarly("paid");
+    execution.betweenPasses = () -> execution.threads.now += 2 * HOUR;
+    Code payment =
+        job -> {
+          job.threads().sleep(readMs);
+          job.event("paid", 9 * HOUR);
+          return "paid";
+        };
+    execution.run(job -> {
+      job.step(
+          "after "
+              + job.threads().anyOf(job.fork(true, payment, _ -> job.sleep("limit", limitMs))));
+      return job.sleep("rest", 9 * HOUR);
+    });
+    assertEquals(List.of("after " + winner), execution.effects, execution::toString);
+    assertEquals(List.of(), execution.errors);
+  }
+
   @Test
   void noDelayOrKillLeadsToBothPaths() throws Exception {
     for (int seed = 0; seed < 40; seed++) {
