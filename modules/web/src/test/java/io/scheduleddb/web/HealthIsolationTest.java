@@ -23,8 +23,9 @@ class HealthIsolationTest extends HealthFixture {
     create("a", HOURLY + WORKER + ",'labels':{'team':'a'}");
     hours(1);
     JsonObject parent = worker.take();
-    String fields = ",'handler':'payroll','queue':'%s','labels':{'team':'%s'}";
-    String child = worker.children(parent, fields.formatted(queue, team), "1").getFirst();
+    String fields =
+        ",'handler':'payroll','queue':'%s','labels':{'team':'%s'}".formatted(queue, team);
+    String child = worker.children(parent, fields, "1").getFirst();
     worker.awaitChildren(parent);
     minutes(65);
 
