@@ -17,7 +17,7 @@ final class ExpiredCalls {
   /** One of those that has arrived after all. */
   private @Nullable String returned;
 
-  /** Whether the handler has since made an added call in place of a stored one. */
+  /** Whether the handler has since made an added call instead of a stored one. */
   private boolean isOffPath;
 
   private boolean hasWork;
