@@ -8,7 +8,7 @@ spec:
     spec:
       containers:
         - name: relay
-          image: scheduled-db:1.3.0
+          image: scheduled-db:1.4.0
           args: [relay, "--listen=:9464"]
           env:
             - {name: SCHEDULED_DB_URL, value: "http://prod-scheduled-db-api:8080"}

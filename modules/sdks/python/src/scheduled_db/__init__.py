@@ -26,7 +26,7 @@ from ._webhooks import WebhookCall, WebhookVerifier
 from ._wire import Duration
 from ._worker.embedded import Worker
 
-__version__ = "1.3.0"
+__version__ = "1.4.0"
 __all__ = [
     "ApiError",
     "App",
