@@ -36,7 +36,9 @@ class CommittedLogTest {
       assertFalse(rest.entries().isEmpty());
       assertEquals(log.committedAfter(null).last(), first.plus(rest).last());
       assertEquals(ArchivedEntries.decode(0, first.entries().getLast()).time(), first.time());
-      assertConflict(log, new LogPosition(start.term() + 1, start.index()));
+      assertConflict(log, new LogPosition(first.last().term() + 1, first.last().index()));
+      assertConflict(log, new LogPosition(1, LogPosition.START.index()));
+      assertTrue(log.committedAfter(LogPosition.START).isFull());
       assertConflict(log, new LogPosition(start.term(), rest.last().index() + 100));
     }
   }

@@ -64,11 +64,14 @@ public final class CommittedLogReader {
 
   private void requireContinues(RaftLog log, LogPosition after, LogPosition applied) {
     // Entries up to an installed snapshot can remain on disk, although they were never committed.
-    long installed = new InstallMark(options.raftDirectory()).read().index();
-    if (after.index() < installed) {
+    LogPosition installed = new InstallMark(options.raftDirectory()).read();
+    if (after.index() < installed.index()) {
       throw compacted(after.index() + 1);
     }
-    TermIndex logged = after.index() == installed ? null : log.getTermIndex(after.index());
+    TermIndex logged =
+        after.index() == installed.index()
+            ? TermIndex.valueOf(installed.term(), installed.index())
+            : log.getTermIndex(after.index());
     if (after.index() >= applied.index() || (logged != null && logged.getTerm() != after.term())) {
       throw new ProblemException(
           Problem.Kind.CONFLICT,
