@@ -83,6 +83,62 @@ def test_jobs_wait_for_the_commits_of_all_databases(scheduled_db):
 
 
 @pytest.mark.django_db(transaction=True)
+def test_a_failing_hook_of_the_application_drops_no_job(scheduled_db):
+    def commit():
+        with transaction.atomic():
+            count.enqueue("before")
+            transaction.on_commit(lambda: 1 / 0)
+            count.enqueue("after")
+
+    with pytest.raises(ZeroDivisionError):
+        commit()
+    assert sorted(names()) == ["after", "before"]
+
+
+@pytest.mark.django_db(transaction=True, databases="__all__")
+@pytest.mark.parametrize("database", ["default", "other"])
+def test_a_manual_rollback_to_a_savepoint_drops_only_later_jobs(scheduled_db, database):
+    with transaction.atomic(database):
+        first = transaction.savepoint(database)
+        count.enqueue("dropped first")
+        transaction.savepoint_rollback(first, database)
+        count.enqueue("before")
+        second = transaction.savepoint(database)
+        with transaction.atomic(database):
+            count.enqueue("dropped second")
+        transaction.savepoint_rollback(second, database)
+        count.enqueue("after")
+    assert sorted(names()) == ["after", "before"]
+
+
+@pytest.fixture
+def manual_transactions(transactional_db):
+    transaction.set_autocommit(False)
+    yield
+    transaction.rollback()
+    transaction.set_autocommit(True)
+
+
+def test_without_autocommit_jobs_in_atomic_follow_the_manual_commit(scheduled_db, manual_transactions):
+    for name, end in (("committed", transaction.commit), ("rolled back", transaction.rollback)):
+        with transaction.atomic():
+            count.enqueue(name)
+        assert name not in names()
+        end()
+    assert names() == ["committed"]
+
+
+def test_a_job_that_bypasses_a_manual_transaction_warns(scheduled_db, manual_transactions, caplog):
+    _logs.warn_once.cache_clear()
+    count.enqueue("no transaction")
+    assert "autocommit is off" not in caplog.text
+    Group.objects.create(name="staff")
+    transaction.savepoint()  # SQLite's driver begins no transaction by itself.
+    count.enqueue("bypassed")
+    assert "autocommit is off" in caplog.text
+
+
+@pytest.mark.django_db(transaction=True)
 def test_a_job_that_is_rejected_after_the_commit_is_logged_and_stops_no_other(scheduled_db, caplog):
     with transaction.atomic():
         rejected = count.using(after=["missing"]).enqueue("rejected")

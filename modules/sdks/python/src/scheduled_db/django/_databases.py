@@ -29,6 +29,20 @@ def open_transactions() -> list[Any]:
     ]
 
 
+def has_manual_transaction() -> bool:
+    """Return whether a connection without autocommit has begun a transaction outside `atomic()`."""
+    return any(
+        each.connection is not None and not (each.autocommit or each.in_atomic_block) and _has_begun(each.connection)
+        for each in connections.all(initialized_only=True)
+    )
+
+
+def _has_begun(driver: Any) -> bool:
+    """Ask psycopg or SQLite. Other drivers don't tell."""
+    status = getattr(getattr(driver, "info", None), "transaction_status", None)
+    return bool(getattr(driver, "in_transaction", True) if status is None else status)
+
+
 def outbox_aliases() -> list[str]:
     """Return the databases in which the routers allow the outbox, with `default` first."""
     aliases = [

@@ -14,8 +14,9 @@ from django.utils.module_loading import autodiscover_modules
 
 from .. import _app, _hooks
 from .._clock import running_timers
+from .._logs import warn_once
 from ._commits import CommitHook
-from ._databases import DjangoDatabase, open_transactions, outbox_aliases
+from ._databases import DjangoDatabase, has_manual_transaction, open_transactions, outbox_aliases
 
 
 class _AfterCommit:
@@ -82,6 +83,16 @@ class _Django(_hooks.Framework):
         if not aliases:
             send()
 
+    def defer(self, descriptions: Sequence[str], send: Callable[[], None]) -> bool:
+        is_deferred = super().defer(descriptions, send)
+        # Holding the job could lose it, because the caller may have made its last commit.
+        if not is_deferred and has_manual_transaction():
+            warn_once(
+                "A job was sent at once, because autocommit is off and the call is outside atomic(), so it runs "
+                "despite a later rollback; enqueue it inside atomic(), or after the commit"
+            )
+        return is_deferred
+
     def outbox(self) -> DjangoDatabase:
         return DjangoDatabase()
 
@@ -91,7 +102,7 @@ class _Django(_hooks.Framework):
     def flush_test_commits(self) -> None:
         if _hooks.fixture and not self.in_transaction():
             for connection in connections.all(initialized_only=True):
-                for _, callback, _ in connection.run_on_commit:
+                for _, callback, _ in connection.run_on_commit if connection.in_atomic_block else ():
                     if isinstance(callback, CommitHook) and isinstance(callback.action, _AfterCommit):
                         callback()
 
