@@ -4,7 +4,7 @@ import asyncio
 import functools
 from collections.abc import Callable, Sequence
 
-from sqlalchemy import Connection, Engine, event, table, text, update
+from sqlalchemy import Connection, Engine, table, text, update
 from sqlalchemy.exc import UnboundExecutionError
 from sqlalchemy.orm import Session, SessionTransaction
 from sqlalchemy.util import greenlet_spawn
@@ -14,7 +14,7 @@ from .._errors import ScheduledDbError
 from .._outbox.rows import Row
 from .._outbox.table import StoredRow, Table, mark_committed
 from .._threads import REQUESTS
-from .sessions import Pending, defer, in_greenlet, session_of, track
+from .sessions import Pending, defer, in_greenlet, listen, session_of, track
 
 # A session that routes statements chooses its primary database for this one.
 _A_WRITE = update(table("scheduled_db_outbox"))
@@ -35,9 +35,9 @@ class _Writer:
         self.unwritten: list[tuple[Sequence[Row], Pending]] = []
         # Concurrent calls of aenqueue share the session's connection.
         self.lock = asyncio.Lock()
-        event.listen(session, "before_commit", self.flush)
-        event.listen(session, "after_transaction_create", self._on_begin)
-        event.listen(session, "after_transaction_end", self._on_end)
+        listen(session, "before_commit", self.flush)
+        listen(session, "after_transaction_create", self._on_begin)
+        listen(session, "after_transaction_end", self._on_end)
 
     def flush(self, session: Session) -> None:
         if self.unwritten:

@@ -31,11 +31,13 @@ class _Tracker(PerProcess):
 
     def __init__(self, session: Session) -> None:
         super().__init__()
-        self._committed: SessionTransaction | None = None
-        event.listen(session, "after_begin", self._on_begin)
-        event.listen(session, "after_commit", self._on_commit)
-        event.listen(session, "after_rollback", self._on_rollback)
-        event.listen(session, "after_transaction_end", self._on_end)
+        # One of the application's listeners for after_commit can create the tracker. No public attribute shows that.
+        transaction = _innermost(session)
+        self._committed = transaction if transaction and transaction._state.name == "COMMITTED" else None
+        listen(session, "after_begin", self._on_begin)
+        listen(session, "after_commit", self._on_commit)
+        listen(session, "after_rollback", self._on_rollback)
+        listen(session, "after_transaction_end", self._on_end)
 
     def _reset(self) -> None:
         self.pending: dict[SessionTransaction | None, list[Pending]] = {}
@@ -75,6 +77,14 @@ class _Tracker(PerProcess):
                     each.on_commit()
         elif operations:
             self.pending.setdefault(_innermost(session), []).extend(operations)
+
+
+def listen(session: Session, name: str, listener: Callable[..., None]) -> None:
+    """Add a listener, even while SQLAlchemy iterates over the session's listeners for that event."""
+    collection = getattr(session.dispatch, name)
+    if getattr(collection, "listeners", None):
+        collection.listeners = collection.listeners.copy()
+    event.listen(session, name, listener)
 
 
 def _report(dropped: list[Pending]) -> None:
