@@ -35,6 +35,8 @@ describe('a statement for the outbox', () => {
     assert.throws(() => outbox.cancel('..'), /id is '..'/);
     assert.throws(() => outbox.enqueue(echo, 1, { delay: 1, timestamp: new Date() }), /expected only one/);
     assert.throws(() => outbox.enqueue(echo, 'é'.repeat(600_000)), /at most 1048576/);
+    assert.throws(() => outbox.enqueue(echo, 'x'.repeat(262_143)), /payload has 262145 bytes/);
+    assert.ok(outbox.enqueue(echo, 'x'.repeat(262_142)).id);
     for (const delay of ['', '5', '5M', 'P1M', 'PT', '-1s', '1s1h', '01:30', '9999d', -1]) {
       assert.throws(() => outbox.enqueue(echo, 1, { delay }), /delay is/, String(delay));
     }

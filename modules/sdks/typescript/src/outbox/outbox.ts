@@ -18,6 +18,7 @@ import type { Fixed, OneTimeOptions, TaskArguments, TaskJobOptions } from '../ta
 import { delaySeconds } from './delay.js';
 
 const MAX_JOB_BYTES = 1_048_576;
+const MAX_PAYLOAD_BYTES = 262_144;
 const JOB_ID = /^(?!\.\.?$)[\w.~:-]{1,128}$/;
 /** Every parameter is text, because drivers differ in how they bind other types. */
 const ARGUMENTS = "$1::text, statement_timestamp() + $2::text::float8 * interval '1 second', $3::text";
@@ -127,5 +128,16 @@ function valuesOf(job: JobRequest, isDebounced: boolean): (string | null)[] {
   if (bytes > MAX_JOB_BYTES) {
     throw new RangeError(`The job has ${bytes} bytes; expected at most ${MAX_JOB_BYTES}`);
   }
+  if (bytes > MAX_PAYLOAD_BYTES) {
+    requireSmallPayload(job);
+  }
   return [json, keepsDelay ? null : seconds, currentSpan()?.traceparent ?? null];
+}
+
+function requireSmallPayload({ handler, payload }: JobRequest): void {
+  const size = (value: unknown) => Buffer.byteLength(encodeJob({ handler, payload: value }));
+  const bytes = size(payload) - size(0) + 1;
+  if (bytes > MAX_PAYLOAD_BYTES) {
+    throw new RangeError(`The payload has ${bytes} bytes as JSON; expected at most ${MAX_PAYLOAD_BYTES}`);
+  }
 }
