@@ -52,7 +52,9 @@ BEGIN
     RAISE invalid_parameter_value USING MESSAGE = mistake;
   END IF;
   IF 'null' IN (parsed->'id', parsed->'timestamp', parsed->'delay') THEN
-    SELECT coalesce(json_object_agg(key, value), '{}') INTO job FROM json_each(job::json) WHERE fields ? key;
+    -- json_each refuses those escapes too, so they are masked reversibly.
+    SELECT replace(replace(coalesce(json_object_agg(key, value), '{}')::text, E'\\/u', E'\\u'), E'\\/s', E'\\/') INTO job
+      FROM json_each(replace(replace(job, E'\\/', E'\\/s'), E'\\u', E'\\/u')::json) WHERE fields ? key;
     parsed := fields;
   END IF;
 

@@ -108,12 +108,15 @@ class RelayIT extends RelayTestBase {
     connect(TestDatabase.POSTGRESQL);
     String payload = "{\"zz\":\"'); --\\u0000 \\\\u0000 \uD83D\uDE00\",\"a\":[1.0,1E+20,null]}";
     String id = call("enqueue(?)", "{\"payload\":" + payload + "} \n");
+    String withNullId = call("enqueue(?)", "{\"id\":null,\"payload\":[" + payload + ",\"\\/u\"]}");
     jdbc.execute(
         "SELECT scheduled_db_enqueue(json_build_object('payload', repeat('x', 250000))) FROM generate_series(1, 40)");
     environment.put("SCHEDULED_DB_JVM_OPTIONS", "-Xmx32m");
     relay(0, "--once");
     String stored = NODE.client().jobs().get(id).json().toString();
     assertTrue(stored.contains(payload), stored);
+    stored = NODE.client().jobs().get(withNullId).json().toString();
+    assertTrue(stored.contains(payload + ",\"/u\""), stored);
     assertEquals(0, rows());
   }
 
