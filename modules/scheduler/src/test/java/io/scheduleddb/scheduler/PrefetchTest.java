@@ -52,19 +52,33 @@ class PrefetchTest {
         .collect(Collectors.joining(" "));
   }
 
-  static Stream<JobValues> jobsThatMustStartAtOnce() {
+  static Stream<JobValues> jobsThatCanSpareNoAttempt() {
     return Stream.of(
         new JobValues().set(JobSchema.DELIVERY, Guarantee.AT_MOST_ONCE),
         new JobValues().set(JobSchema.MAX_ATTEMPTS, 1L),
         new JobValues().set(JobSchema.MAX_AGE, Duration.ofSeconds(30)),
-        new JobValues().set(JobSchema.RETRY_ON, RetryOn.parse("work_failed")),
+        new JobValues().set(JobSchema.RETRY_ON, RetryOn.parse("work_failed")));
+  }
+
+  static Stream<JobValues> limitedJobs() {
+    return Stream.of(
         new JobValues().set(JobSchema.FIXED_DELAY, Duration.ofHours(1)),
         new JobValues().set(JobSchema.CONCURRENCY_KEY, "key"));
   }
 
   @ParameterizedTest
-  @MethodSource("jobsThatMustStartAtOnce")
-  void aResponseEndsBeforeAJobThatMustStartAtOnce(JobValues job) {
+  @MethodSource("jobsThatCanSpareNoAttempt")
+  void aJobThatCanSpareNoAttemptIsNeitherLeasedAheadNorFollowedByOne(JobValues job) {
+    workers.enqueue("a", "b");
+    workers.request("c", job);
+    workers.advance(1);
+    workers.enqueue("d", "e");
+    assertEquals(List.of("a b", "c", "d e"), List.of(poll(POLL), poll(POLL), poll(POLL)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("limitedJobs")
+  void aResponseEndsBeforeALimitedJob(JobValues job) {
     workers.enqueue("a", "b");
     workers.request("c", job);
     workers.advance(1);
@@ -106,7 +120,7 @@ class PrefetchTest {
   void aRepeatedResponseBeginsWithWhatMustStartAtOnce() {
     workers.enqueue("a");
     workers.request(
-        "b", new JobValues().set(JobSchema.MAX_ATTEMPTS, 1L).set(JobSchema.PRIORITY, 9L));
+        "b", new JobValues().set(JobSchema.CONCURRENCY_KEY, "key").set(JobSchema.PRIORITY, 9L));
     LeaseRequest request = new LeaseRequest("work", List.of("run"), "w1", 1, "r1", 3);
     assertEquals(List.of("b a", "b a"), List.of(poll(request), poll(request)));
   }

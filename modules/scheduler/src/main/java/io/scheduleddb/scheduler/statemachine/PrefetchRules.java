@@ -32,6 +32,12 @@ final class PrefetchRules {
         && !followsExpiry(entry, context);
   }
 
+  /// Returns whether a response with this execution may lease others ahead. One of them could crash
+  /// the worker before this one's outcome has been sent.
+  static boolean allowsLaterLeases(Job started, SlotEntry entry, ApplyContext context) {
+    return canSpareAttempt(started.spec(), entry, context);
+  }
+
   /// Moves the leases that must start at once to the front of a repeated response.
   static void order(List<Reply.LeasesTaken.Taken> repeated, ApplyContext context) {
     List<Reply.LeasesTaken.Taken> ahead =

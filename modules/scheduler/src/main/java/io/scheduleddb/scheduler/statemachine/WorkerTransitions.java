@@ -97,6 +97,7 @@ public final class WorkerTransitions {
     WriteBudget budget = context.writer().writeBudget();
     boolean isResumable = request.isResumable();
     long reserved = 0;
+    boolean mayLeaseAhead = request.prefetch() > 0;
     for (int left = allowed; left > 0 && ready.hasNext(left); left--) {
       QueueTicket ticket = ready.next();
       Job job = Objects.requireNonNull(context.writer().job(ticket.job()));
@@ -108,7 +109,7 @@ public final class WorkerTransitions {
       SlotEntry entry = context.entry(job, ticket.due());
       if (entry != null
           && taken.size() >= request.max()
-          && !PrefetchRules.allows(job, entry, context)) {
+          && !(mayLeaseAhead && PrefetchRules.allows(job, entry, context))) {
         break;
       }
       // Missing an earlier execution of this batch may have ended or moved this one.
@@ -134,8 +135,13 @@ public final class WorkerTransitions {
       if (characters > 0 && characters + size > MAX_RESPONSE_CHARACTERS) {
         break;
       }
+      boolean allowsLaterLeases =
+          mayLeaseAhead
+              && (taken.size() >= request.max()
+                  || PrefetchRules.allowsLaterLeases(job, entry, context));
       StoredLease lease = lease(job, entry, ticket, command, context);
       if (lease != null) {
+        mayLeaseAhead = allowsLaterLeases;
         ready.update(promoter.started(ticket, context.now()));
         if (!mayHaveInputs || !RefusedSteps.snoozeAgain(lease, context)) {
           reserved += budget.isLimited() ? reservations.of(job) : 0;

@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A lease beyond the `max` of its poll isn't at-most-once, isn't a last attempt, follows no
-/// expired lease, and counts toward no limit.
+/// A lease beyond the `max` of its poll follows no expired lease, and counts toward no limit. Its
+/// response has no lease that is at-most-once or a last attempt.
 final class OnlySafeJobsAreLeasedAhead extends LeasePromise {
 
   private final Set<LeaseId> ahead = new HashSet<>();
+  private List<LeaseId> responded = List.of();
 
   OnlySafeJobsAreLeasedAhead(LeaseModel model) {
     super(model);
@@ -25,12 +26,16 @@ final class OnlySafeJobsAreLeasedAhead extends LeasePromise {
 
   @Override
   void polled(LeaseRequest request, List<StoredLease> response, long index) {
+    responded = response.stream().map(StoredLease::id).toList();
     ahead.clear();
     response.stream().skip(request.max()).map(StoredLease::id).forEach(ahead::add);
   }
 
   @Override
   void leased(SeenLease lease, @Nullable SeenLease previous) {
+    if (!ahead.isEmpty() && responded.contains(lease.id)) {
+      checkCanSpareAttempt(lease, previous);
+    }
     if (!ahead.contains(lease.id)) {
       return;
     }
@@ -46,18 +51,21 @@ final class OnlySafeJobsAreLeasedAhead extends LeasePromise {
         "a limited job was leased ahead",
         lease);
     check(
-        lease.spec.policies().delivery() != Guarantee.AT_MOST_ONCE,
-        "at-most-once work was leased ahead",
-        lease);
-    check(
         previous == null || previous.state != SeenLease.State.EXPIRED,
         "the retry of an expired lease was leased ahead",
+        lease);
+  }
+
+  private void checkCanSpareAttempt(SeenLease lease, @Nullable SeenLease previous) {
+    check(
+        lease.spec.policies().delivery() != Guarantee.AT_MOST_ONCE,
+        "at-most-once work is in a response that leases ahead",
         lease);
     check(
         model.redelivered.contains(ExecutionKey.of(lease.id))
             || lease.id.attempt() - (previous == null ? 0 : previous.shutdowns)
                 < lease.spec.retry().maxAttempts(),
-        "a last attempt was leased ahead",
+        "a last attempt is in a response that leases ahead",
         lease);
   }
 }
