@@ -79,7 +79,8 @@ export function headersOf({ idempotencyKey, ifRevision }: ApiRequest): Record<st
 /** Returns an option that must be an integer in a range. */
 export function inRange(name: string, value: number, min: number, max: number): number {
   if (!Number.isInteger(value) || value < min || value > max) {
-    throw new RangeError(`${name} is ${value}; expected an integer from ${min} to ${max}`);
+    const shown = typeof value === 'string' ? JSON.stringify(value) : value;
+    throw new RangeError(`${name} is ${shown}; expected an integer from ${min} to ${max}`);
   }
   return value;
 }
