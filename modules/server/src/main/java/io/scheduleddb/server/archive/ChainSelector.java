@@ -37,6 +37,13 @@ final class ChainSelector {
         }
         defects.forEach(each -> warnings.accept(each + "; an older base and the log replace it"));
         chain.warnings().forEach(warnings);
+        if (!until.equals(Instant.MAX) && chain.reached().isBefore(until)) {
+          warnings.accept(
+              "the writes after %s may be missing, because they were made while the base was copied, and %s"
+                  .formatted(
+                      chain.reached(),
+                      Objects.requireNonNullElse(chain.defect(), "the archived log ends there")));
+        }
         return chain;
       } catch (UnusableFileException e) {
         defects.add(String.valueOf(e.getMessage()));
@@ -54,9 +61,14 @@ final class ChainSelector {
       ClusterArchive archive, LogChain chain, Instant until, List<String> defects) {
     String end = until.equals(Instant.MAX) ? "that base" : "--until " + until;
     defects.add(Objects.requireNonNullElse(chain.defect(), "the archived log ends before " + end));
+    String doubt =
+        chain.reached().isBefore(chain.latestUsable())
+            ? ", although it may lack the writes after " + chain.reached()
+            : "";
     return badData(
-        "%s. The latest usable time is %s; to restore that state, use --until %2$s%s"
-            .formatted(String.join("; ", defects), chain.latestUsable(), nextBase(archive, until)));
+        "%s. The latest usable time is %s%s; to restore that state, use --until %2$s%4$s"
+            .formatted(
+                String.join("; ", defects), chain.latestUsable(), doubt, nextBase(archive, until)));
   }
 
   private static String nextBase(ClusterArchive archive, Instant until) {

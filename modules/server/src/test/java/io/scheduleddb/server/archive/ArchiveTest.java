@@ -96,6 +96,24 @@ class ArchiveTest {
   }
 
   @Test
+  void aGapDuringTheCopyOfABaseIsReported() throws IOException {
+    write("a");
+    now = now.plus(Duration.ofDays(1));
+    cluster.duringCopy = () -> now = now.plusSeconds(60);
+    run(1);
+    write("lost");
+    Instant copied = files().bases().getLast().time();
+    List<ArchiveFile> later = files().logs(copied).filter(it -> it.time().isAfter(copied)).toList();
+    write("b");
+    for (ArchiveFile file : later) {
+      Files.delete(file.path());
+    }
+
+    assertEquals("a", restore(latestUsable(null, "although it may lack the writes after")));
+    assertTrue(warnings.getFirst().matches("the writes after .* has a gap.*"), warnings::toString);
+  }
+
+  @Test
   void aKilledArchiverContinuesWithoutANewBase() throws IOException {
     write("a");
     cluster.write("b");
