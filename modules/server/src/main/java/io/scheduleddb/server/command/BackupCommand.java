@@ -1,5 +1,6 @@
 package io.scheduleddb.server.command;
 
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.store.StorageException;
@@ -117,7 +118,7 @@ public final class BackupCommand {
     try (ProgressLine progress = new ProgressLine("Waiting for the node to create the backup")) {
       return client.download(node, new ProgressChannel(out, progress));
     } catch (ProblemException e) {
-      throw CommandFailedException.refused(node + " refused the backup request", e.problem());
+      throw CommandFailedException.refused(node + " refused the backup request", withAdvice(e));
     } catch (PeerLinkException e) {
       throw new CommandFailedException(
           CommandFailedException.UNAVAILABLE,
@@ -126,6 +127,15 @@ public final class BackupCommand {
       throw new CommandFailedException(
           CommandFailedException.OUTPUT, "the backup " + String.valueOf(e.getMessage()));
     }
+  }
+
+  private static Problem withAdvice(ProblemException refusal) {
+    Problem problem = refusal.problem();
+    String advice =
+        ". Without a leader, GET /backup?consistency=local returns the node's own copy, which may lack the latest writes";
+    return problem.kind() == Problem.Kind.UNAVAILABLE
+        ? problem.reworded(problem.detail() + advice, problem.errors())
+        : problem;
   }
 
   private void store(Path wanted, Configuration configuration) throws IOException {

@@ -31,7 +31,7 @@ public final class CommandFailedException extends RuntimeException {
   /// Creates an exception for an error response from a node.
   public static CommandFailedException refused(String what, Problem problem) {
     boolean unknown = problem.kind() == Problem.Kind.UNAUTHORIZED;
-    String advice = unknown ? ". Use --key-file to specify your key" : "";
+    String advice = unknown ? ". Use --key-file to specify your key, or set CLUSTER_TOKEN" : "";
     return new CommandFailedException(UNAVAILABLE, what + ": " + problem.detail() + advice);
   }
 }

@@ -32,6 +32,8 @@ class RecoverIT {
         lost.wipe();
       }
       assertTrue(survivor.isRunning(), survivor::lastOutput);
+      assertEquals(69, survivor.run(WAIT_TIMEOUT, "backup", "--output", folder.toString()));
+      assertTrue(survivor.lastOutput().contains("consistency=local"), survivor::lastOutput);
       survivor.terminate(WAIT_TIMEOUT);
       assertEquals(0, survivor.run(WAIT_TIMEOUT, "recover"), survivor::lastOutput);
       survivor.start();
