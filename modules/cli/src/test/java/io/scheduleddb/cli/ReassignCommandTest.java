@@ -33,6 +33,17 @@ class ReassignCommandTest extends CommandLineTest {
   }
 
   @Test
+  void anInvalidDestinationIsNamedByItsOwnOption() {
+    String problem =
+        "400 {\"detail\":\"/handler must match\",\"errors\":[{\"pointer\":\"/handler\"}]}";
+    responses.put("POST /jobs/bulk?handler=old&dry_run=true", problem);
+
+    run("jobs", "reassign", "--handler=old", "--to-handler=a b", "--dry-run");
+
+    assertTrue(err().contains("--to-handler must match"), this::err);
+  }
+
+  @Test
   void aDestinationIsRequired() {
     assertEquals(64, run("jobs", "reassign", "--handler=old"));
     assertTrue(err().contains("missing --to-handler or --to-queue"), this::err);

@@ -148,6 +148,16 @@ final class ReassignmentTest {
   }
 
   @Test
+  void leavingAConcurrencyKeyCausesAWarning() {
+    worker.create("a", ",'concurrency_key':'account'");
+
+    assertEquals("", reassign(http.client(), "q=a", "'handler':'new'", "'done':1"));
+    assertTrue(
+        reassign(http.client(), "q=a", "'queue':'other'", "'done':1")
+            .contains("by the concurrency keys of queue q"));
+  }
+
+  @Test
   void aHandlerThatTheQueuesWorkersLackCausesAWarning() {
     assertEquals("", worker.payloads());
     worker.create("a", "");

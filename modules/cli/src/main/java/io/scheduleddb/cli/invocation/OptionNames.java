@@ -60,6 +60,10 @@ final class OptionNames {
         .matcher(message)
         .replaceAll(match -> {
           String path = match.group(1) != null ? match.group(1) : match.group(2);
+          // In `jobs reassign`, --handler is a query parameter, and --to-handler is in the body.
+          if (match.group().startsWith("/") && parsed.hasMatchedOption("--to-" + path)) {
+            return "--to-" + path;
+          }
           return Matcher.quoteReplacement(
               path == null ? match.group() : option(path).orElse(match.group()));
         });

@@ -35,7 +35,7 @@ final class DestinationWarnings {
   /// @param queue a qualified name
   private record Place(String queue, @Nullable String handler) {}
 
-  private record Move(Place from, Place to, boolean mayKeepHandler) {}
+  private record Move(Place from, Place to, boolean mayKeepHandler, boolean hasKey) {}
 
   /// Notes where the jobs are, before they are changed. Other actions have no such warnings.
   DestinationWarnings(ApiRequest request, BulkForm form, List<JobId> ids) {
@@ -62,7 +62,8 @@ final class DestinationWarnings {
           from,
           to,
           !Objects.equals(from.handler, to.handler)
-              && request.parts().services().steps().mayStoreFirstStep(job));
+              && request.parts().services().steps().mayStoreFirstStep(job),
+          job.spec().placement().key() != null);
     } catch (ProblemException e) {
       return null; // The change reports the problem.
     }
@@ -92,8 +93,13 @@ final class DestinationWarnings {
   private Stream<String> ofLimits(Move move) {
     // A key that covers a job may learn what holds the job, even if it can't read the queue.
     QueueService queues = Objects.requireNonNull(request.node()).services().queues();
-    List<String> lost = restraints(queues.settings(move.from.queue));
+    Queue from = queues.settings(move.from.queue);
+    List<String> lost = restraints(from);
     lost.removeAll(restraints(queues.settings(move.to.queue)));
+    // Each queue has its own keys, so a moved job can run beside the holder of its key.
+    if (move.hasKey && from.keyConcurrency() > 0 && !move.from.queue.equals(move.to.queue)) {
+      lost.add("concurrency keys");
+    }
     return lost.isEmpty()
         ? Stream.empty()
         : Stream.of(
