@@ -87,7 +87,8 @@ function noMatches({ contains, ...others }) {
     ${qualifier && !EXECUTION_FILTERS.includes(qualifier)
       && ` "${qualifier}:" isn't a filter; select the search box to see them all.`}
     ${contains && html`
-      ${' '}Text is searched in IDs, names, URLs, handlers and payloads.${' '}
+      ${' '}Text is searched in IDs, names, URLs, handlers and payloads, but not in a payload that an edit has
+      ${' '}replaced.${' '}
       <a href="#/executions${query({ ...others, error: contains })}">Search errors instead</a>`}`;
 }
 

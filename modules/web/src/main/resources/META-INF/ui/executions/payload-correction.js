@@ -15,6 +15,7 @@ const NOTIFICATION_ID = /^notice-(overflow$|\d+-\d+-)/;
  * @typedef {object} Correction
  * @property {import('../components/dialogs.js').Input} input
  * @property {string} action the label of the confirm button once the payload is edited
+ * @property {boolean} [startsOver] an edit starts a new execution, which has no stored steps
  * @property {(text: string) => boolean} isEdited
  * @property {(text: string, redeliver: () => Promise<void>) => Promise<void>} run
  */
@@ -34,6 +35,7 @@ const byTrigger = (job, payload) => ({
   ...editor(payload, 'This execution keeps its own payload. If you edit it, a new execution starts from the beginning'
     + ' instead, with another ID.'),
   action: 'Run as a new execution',
+  startsOver: true,
   run: async text => {
     await post(pathOf(job, `${jobPath(job.id)}/trigger`), `{"payload":${validJson(text, '')}}`);
     toast('A new execution was started with this payload.');

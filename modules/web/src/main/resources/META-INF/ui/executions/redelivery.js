@@ -166,9 +166,13 @@ export async function confirmRedelivery(listed, can, onChange, onlyIfNeeded = fa
       ${[warning, restarts && RESTART_HINT, job.paused && PAUSE_HINT].map(text => text && html`
         <p class="notice warn">${text}</p>`)}
       It runs again with the same execution ID, using the job's current settings.
-      ${steps.length > 0 && !restarts && ' Its finished steps aren\'t repeated.'}`,
+      ${steps.length > 0 && !restarts
+        && ` Its finished steps aren't repeated${correction?.startsOver ? ', unless you edit the payload' : ''}.`}`,
     inputs: [...correction ? [correction.input] : [], ...options.map(([, label]) => ({ label, type: 'checkbox' }))],
     action: payload => correction?.isEdited(payload) ? correction.action : `Redeliver${risky ? ' anyway' : ''}`,
+    caution: payload => steps.length > 0 && correction?.startsOver && correction.isEdited(payload)
+      ? 'The new execution repeats the finished steps, with other idempotency keys.'
+      : '',
     risky,
     run: async (...values) => {
       const checked = values.slice(correction ? 1 : 0);

@@ -2,7 +2,11 @@
 import { duration, period, plural } from '../lib/format.js';
 
 const DAYS = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'];
-const ABBREVIATIONS = ['SUN', 'MON', 'TUE', 'WED', 'THU', 'FRI', 'SAT'];
+const MONTHS = [
+  'January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September', 'October', 'November',
+  'December',
+];
+const STEP = /^\*\/(\d+)$/;
 const NUMBER = /^\d+$/;
 const NUMBERS = /^\d+(,\d+)*$/;
 const MAX_LISTED_TIMES = 6;
@@ -13,37 +17,74 @@ const MACROS = {
   '@MIDNIGHT': '0 0 * * *',
   '@WEEKLY': '0 0 * * 0',
   '@MONTHLY': '0 0 1 * *',
+  '@YEARLY': '0 0 1 1 *',
+  '@ANNUALLY': '0 0 1 1 *',
 };
 /** @type {Record<string, string>} */
 const FREQUENCIES = { MINUTELY: 'minute', HOURLY: 'hour', DAILY: 'day', WEEKLY: 'week', MONTHLY: 'month', YEARLY: 'year' };
 
-/** @type {(text: string) => string|undefined} */
-const dayName = text => DAYS[ABBREVIATIONS.includes(text) ? ABBREVIATIONS.indexOf(text) : Number(text)];
-
-/** @type {(field: string) => string|null} */
-function describeWeekdays(field) {
-  if (field === '*') {
-    return 'Every day';
-  }
-  const [from, to] = field.split('-');
-  if (to && dayName(from) && dayName(to)) {
-    return `${dayName(from)} to ${dayName(to)}`;
-  }
-  const names = field.split(',').map(dayName);
-  return names.every(Boolean) ? names.join(', ') : null;
+/**
+ * Describes a cron field that consists of values and ranges.
+ * @param {string} field
+ * @param {(value: string) => string|undefined} nameOf
+ * @returns {string|null}
+ */
+function describeList(field, nameOf) {
+  const items = field.split(',').map(item => item.split('-').map(nameOf));
+  const isKnown = items.every(names => names.length <= 2 && names.every(Boolean));
+  return isKnown ? items.map(names => names.join(' to ')).join(', ') : null;
 }
+
+/** @type {(names: string[], first: number) => (value: string) => string|undefined} reads a number or an abbreviation */
+const namesFrom = (names, first) => value =>
+  NUMBER.test(value) ? names[Number(value) - first] : names.find(name => name.slice(0, 3).toUpperCase() === value);
 
 /** @type {(field: string) => string|null} */
 function describeMinutes(field) {
-  if (field === '*') {
-    return 'Every minute';
-  }
-  const step = /^\*\/(\d+)$/.exec(field);
+  const step = field === '*' ? 1 : Number(STEP.exec(field)?.[1]);
   // A step starts again at each full hour, so the gaps are equal only if it divides 60.
-  if (step && 60 % Number(step[1]) === 0) {
-    return Number(step[1]) === 1 ? 'Every minute' : `Every ${step[1]} minutes`;
+  if (60 % step === 0) {
+    return step === 1 ? 'every minute' : `every ${step} minutes`;
   }
-  return NUMBER.test(field) ? `Every hour at minute ${field}` : null;
+  const minutes = expand(field, 0, 60);
+  return NUMBERS.test(minutes) ? `every hour at minute ${minutes.replaceAll(',', ', ')}` : null;
+}
+
+/** @type {(field: string, first: number, count: number) => string} turns a step into the list of its values */
+function expand(field, first, count) {
+  const step = Number(STEP.exec(field)?.[1]);
+  return step > 0 ? Array.from({ length: Math.ceil(count / step) }, (_, i) => first + i * step).join() : field;
+}
+
+/** @type {(hour: string, minute: string) => string|null} describes times that aren't a short list */
+function describeRepetition(hour, minute) {
+  const step = Number(STEP.exec(hour)?.[1]);
+  if (24 % step === 0 && NUMBER.test(minute)) {
+    return `every ${step === 1 ? 'hour' : `${step} hours`} at minute ${minute}`;
+  }
+  const minutes = describeMinutes(minute);
+  if (!minutes || hour === '*') {
+    return minutes;
+  }
+  const [, from, to = from] = /^(\d+)(?:-(\d+))?$/.exec(hour) ?? [];
+  return from ? `${minutes} from ${from.padStart(2, '0')}:00 to ${to.padStart(2, '0')}:59` : null;
+}
+
+/** @type {(day: string, month: string, weekday: string) => string|null} */
+function describeDays(day, month, weekday) {
+  const months = month === '*' ? 'each month' : describeList(expand(month, 1, 12), namesFrom(MONTHS, 1));
+  const weekdays = weekday === '*' ? 'Every day' : describeList(weekday, namesFrom(DAYS, 0));
+  if (!months || !weekdays) {
+    return null;
+  }
+  const everyWeek = month === '*' ? weekdays : `${weekdays} in ${months}`;
+  if (day === '*') {
+    return everyWeek;
+  }
+  const days = describeList(day, value => NUMBER.test(value) ? value : undefined);
+  const dates = day === 'L' ? 'the last day' : days && `${NUMBER.test(day) ? 'day' : 'days'} ${days}`;
+  // If both fields are restricted, a day needs to match only one.
+  return dates && `On ${dates} of ${months}${weekday === '*' ? '' : `, and also every ${everyWeek},`}`;
 }
 
 /** @type {(hours: string, minutes: string) => string|null} null unless both are short lists of numbers */
@@ -78,25 +119,20 @@ export function describeCron(expression, dialect) {
   const text = expression.trim().toUpperCase();
   const fields = (MACROS[text] ?? text).split(/\s+/);
   const [minute, hour, day, month, weekday] = fields;
-  if ((dialect || 'unix') !== 'unix' || fields.length !== 5 || month !== '*') {
+  const days = (dialect || 'unix') === 'unix' && fields.length === 5 && describeDays(day, month, weekday);
+  if (!days) {
     return null;
   }
-  if (hour === '*' && day === '*' && weekday === '*') {
-    return describeMinutes(minute);
+  const isEven = 24 % Number(STEP.exec(hour)?.[1]) === 0;
+  const times = !isEven && describeTimes(expand(hour, 0, 24), minute);
+  if (times) {
+    return `${days} at ${times}`;
   }
-  const step = Number(/^\*\/(\d+)$/.exec(hour)?.[1]);
-  if (24 % step === 0 && NUMBER.test(minute) && day === '*' && weekday === '*') {
-    return `Every ${step === 1 ? 'hour' : `${step} hours`} at minute ${minute}`;
-  }
-  const time = describeTimes(hour, minute);
-  if (!time) {
+  const repetition = describeRepetition(hour, minute);
+  if (!repetition) {
     return null;
   }
-  if (day === '*') {
-    const days = describeWeekdays(weekday);
-    return days && `${days} at ${time}`;
-  }
-  return NUMBER.test(day) && weekday === '*' ? `On day ${day} of each month at ${time}` : null;
+  return days === 'Every day' ? `E${repetition.slice(1)}` : `${days.replace(/,$/, '')}, ${repetition}`;
 }
 
 /** @type {(job: Api.Job) => string} */

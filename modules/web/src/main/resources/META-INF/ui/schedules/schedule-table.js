@@ -10,10 +10,16 @@ import { dateTime, humanize, inLocalTime, readableLimits } from '../lib/format.j
 import { jobLink, query } from '../lib/links.js';
 import { linkOf } from '../lib/namespace.js';
 import { useData } from '../lib/use-data.js';
+import { loadPausedPredecessors } from './paused-predecessors.js';
 import { loadRuns, RecentRuns } from './recent-runs.js';
 import { REFRESH_SECONDS } from './schedule-count.js';
 
 const FAILURES = ['failed', 'timeout', 'missed', 'unknown'];
+/** With these reasons, the stalled execution may have no attempt, and so be missing from the recent runs. */
+const STALLS = ['no_worker', 'blocked', 'overdue'];
+
+/** @type {(job: Api.Job) => string} */
+const openExecutions = job => linkOf(job, `#/executions${query({ job: job.id, status: 'open' })}`);
 
 /** @type {(job: Api.Job) => string} */
 const keyOf = job => `${job.namespace}/${job.id}`;
@@ -43,23 +49,39 @@ function activity(job, runs) {
       ${last.reason && html`<div class="sub">${briefError(asSentence(inLocalTime(last.reason)))}</div>`}`}
     ${(job.sleeping || job.retrying || job.status === 'in_progress') && html`
       <div>
-        <a href=${linkOf(job, `#/executions${query({ job: job.id, status: 'open' })}`)}><${JobStatus} job=${job} /></a>
+        <a href=${openExecutions(job)}><${JobStatus} job=${job} /></a>
       </div>`}`;
 }
 
-/** @type {(job: Api.Job, runs: Api.Execution[]) => View} */
-function health(job, runs) {
+/** @type {(runs: Api.Execution[]) => string|undefined} is newer than the health's detail, which isn't updated */
+function currentError(runs) {
+  const attempt = runs.findLast(run => !run.outcome)?.attempts.findLast(each => each.error_type);
+  return attempt && `The last error was: ${resultOf(attempt)}`;
+}
+
+/** @type {(job: Api.Job, predecessor: string) => View} */
+const behindPause = (job, predecessor) => html`
+  <span class="state warn">${statusIcon('paused')}Waits for a paused job</span>
+  <div class="sub"><a href=${linkOf(job, jobLink(predecessor))}>${predecessor}</a></div>`;
+
+/** @type {(job: Api.Job, runs: Api.Execution[], pausedPredecessor?: string) => View} */
+function health(job, runs, pausedPredecessor) {
   const { reason, since, detail } = job.health ?? {};
   const status = html`<div><${JobStatus} job=${job} /></div>`;
   if (!reason) {
-    return job.status === 'paused' ? status : activity(job, runs);
+    if (job.status === 'paused') {
+      return status;
+    }
+    return pausedPredecessor ? behindPause(job, pausedPredecessor) : activity(job, runs);
   }
   const label = reason === 'paused' ? 'Paused by the server' : humanize(reason);
-  const cause = detail ? inLocalTime(detail[0].toUpperCase() + detail.slice(1)) : lastError(runs);
+  const cause = (reason === 'failing' && currentError(runs))
+    || (detail ? inLocalTime(detail[0].toUpperCase() + detail.slice(1)) : lastError(runs));
   return html`
     <span class="state bad">${statusIcon('failed')}${label}</span>
     ${since && html` <span class="sub">since ${dateTime(since)}</span>`}
     ${cause && html`<div class="sub">${briefError(cause)}</div>`}
+    ${STALLS.includes(reason) && html`<div class="sub"><a href=${openExecutions(job)}>Open executions</a></div>`}
     ${job.status === 'paused' && reason !== 'paused' && status}`;
 }
 
@@ -71,6 +93,7 @@ function nextRun({ status, next_due: due }) {
 /** @param {{jobs: Api.Job[]}} props */
 export function ScheduleTable({ jobs }) {
   const { data: runs } = useData(() => Promise.all(jobs.map(loadRuns)), jobs.map(keyOf), REFRESH_SECONDS);
+  const { data: paused } = useData(() => loadPausedPredecessors(jobs), jobs.map(keyOf), REFRESH_SECONDS);
   /** @param {Api.Job} job */
   const runsOf = job => runs?.[jobs.indexOf(job)];
   return html`<div class="schedules">${table(jobs, [
@@ -84,7 +107,7 @@ export function ScheduleTable({ jobs }) {
         </div>`,
     },
     namespaceColumn(),
-    { label: 'Health', class: 'text', cell: job => health(job, runsOf(job) ?? []) },
+    { label: 'Health', class: 'text', cell: job => health(job, runsOf(job) ?? [], paused?.[jobs.indexOf(job)]) },
     {
       label: 'Last success',
       class: 'time',

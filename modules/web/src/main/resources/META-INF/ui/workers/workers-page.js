@@ -133,13 +133,18 @@ const workerTable = (rows, scope, { isCounted, seesAll }) => table(rows, [
     && { label: 'Most frequent error', class: 'text', cell: row => row.failures && mostFrequentError(row.failures) },
 ], keyOf);
 
+/** @param {Api.Queue} queue its handlers that only a worker that is too busy to poll could still offer */
+const unconfirmedWorkers = ({ obstacles = [], handlers = [] }) => obstacles.filter(({ code, handler }) =>
+  code === 'workers_busy' && handlers.some(each => each.handler === handler && each.workers === 0));
+
 /** @param {{queue?: string}} props */
 function UnservedHandlers({ queue: wanted }) {
   /** @type {Source<import('../lib/scan.js').Scan<Api.Queue>>} */
   const { data, error } = useExcerpt('/queues', 'queues', { explain: 'true' }, MAX_QUEUES);
   const queues = (data?.items ?? []).filter(queue => !wanted || queue.name === wanted);
   const rows = queues
-    .flatMap(queue => missingWorkers(queue).map(each => ({ ...each, namespace: queue.namespace, queue: queue.name })));
+    .flatMap(queue => [...missingWorkers(queue), ...unconfirmedWorkers(queue)]
+      .map(each => ({ ...each, namespace: queue.namespace, queue: queue.name })));
   /** @type {(row: typeof rows[number], page: string, status?: string) => string} */
   const listOf = (row, page, status) =>
     linkOf(row, `#/${page}${query({ queue: row.queue, handler: row.handler, status })}`);
@@ -157,7 +162,7 @@ function UnservedHandlers({ queue: wanted }) {
             class: 'lead',
             cell: row => html`
               <a class="main" href=${listOf(row, 'executions', 'queued')}>${row.handler}</a>
-              <span class="state bad wrap">${row.text}</span>`,
+              <span class="state ${row.code === 'no_worker' ? 'bad' : 'warn'} wrap">${row.text}</span>`,
           },
           namespaceColumn(),
           { label: 'Queue', cell: row => html`<a href=${linkOf(row, `#${queuePath(row.queue)}`)}>${row.queue}</a>` },

@@ -275,14 +275,38 @@ class DashboardOnCallIT {
   }
 
   @Test
+  void schedulesAreDescribedAndNameAPausedPredecessor() throws Exception {
+    String later = "','start_date':'2090-01-01T00:00:00Z'";
+    create("ledger-1", "ledger", "'cron_expression':'0 9 1-7 * MON" + later);
+    create("ledger-2", "ledger", "'after':['ledger-1']");
+    create("ledger-3", "books", "'after':['ledger-2']");
+    create("office", "books", "'cron_expression':'*/15 9-17 * * 1-5" + later);
+    create("quarter", "books", "'cron_expression':'0 */5 L */3 *" + later);
+    post("/jobs/ledger-1/pause", "{}");
+
+    browser
+        .open("schedules?queue=books")
+        .sees("Waits for a paused job\nledger-1")
+        .sees("Monday to Friday, every 15 minutes from 09:00 to 17:59")
+        .sees("On the last day of January, April, July, October at 00:00, 05:00, 10:00");
+    browser
+        .go("schedules?queue=ledger")
+        .sees("On days 1 to 7 of each month, and also every Monday, at 09:00");
+  }
+
+  @Test
   void theCorrectedPayloadOfATriggerRunsAsANewExecution() throws Exception {
     create("reindex", "reindex", "'manual':true");
     Object at = post("/jobs/reindex/trigger", "{'payload':41}").json().get("scheduled_at");
-    fail("reindex", "unknown customer");
+    String lease = lease("reindex");
+    post(lease + "/step", "{'name':'charge','result':1}");
+    post(lease + "/fail", "{'final':true}");
 
     browser.open("executions/reindex/" + at).click("Redeliver");
     assertEquals("41", browser.value("Payload"));
-    browser.set("Payload", "42").confirm("Run as a new execution").sees("was started");
+    browser.sees("unless you edit the payload").set("Payload", "42");
+    browser.confirm("Run as a new execution").sees("repeats the finished steps");
+    browser.confirm("This is intended").confirm("Run as a new execution").sees("was started");
 
     String leased = post("/queues/reindex/leases", "{'handlers':['reindex']}").body();
     assertTrue(leased.contains("\"data\":42"), leased);
