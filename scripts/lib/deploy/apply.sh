@@ -1,6 +1,8 @@
 # Sourced by scripts/deploy: applies and deletes the selected overlay. All checks run before the first change.
 # shellcheck shell=sh disable=SC2154 # scripts/deploy and overlay.sh set the variables
 
+NODE_IMAGE='.spec.template.spec.containers[?(@.name=="scheduled-db")].image'
+
 apply_overlay() {
   require_namespace
   for set in $sets; do check_owner; done
@@ -23,6 +25,9 @@ delete_overlay() {
     [ -n "$requested_namespace" ] || check_namespace
     check_owner
     record_protections
+    current=$(installed "$NODE_IMAGE")
+    [ -z "$current" ] ||
+      echo "$set has $(installed .spec.replicas) replicas of $current. To reuse its volumes, deploy that image or a later one."
   done
   cat >>"$folder/kustomization.yaml" <<'EOF'
 patches:
@@ -118,9 +123,8 @@ namespaces_of_set() {
 # image's repository from the overlay.
 check_image() {
   [ -z "$requested_image" ] || [ -n "${DEPLOY_TAG_ONLY:-}" ] || return 0
-  field='.spec.template.spec.containers[?(@.name=="scheduled-db")].image'
-  current=$(installed "$field")
-  wanted=$(query "$folder/set.yaml" "jsonpath={$field}")
+  current=$(installed "$NODE_IMAGE")
+  wanted=$(query "$folder/set.yaml" "jsonpath={$NODE_IMAGE}")
   [ "${current:-$wanted}" != "$wanted" ] || return 0
   image_source=
   [ -n "$requested_image" ] || image_source=$(installed .metadata.annotations.scheduled-db/image-source)

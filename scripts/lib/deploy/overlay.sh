@@ -51,6 +51,7 @@ repositories() {
 
 # Prints the `images` list that replaces the nodes' image, and every image named scheduled-db, in all containers.
 replace_images() {
+  case $requested_image in *://*) fail "IMAGE is \"$requested_image\", but must be a name without a URL scheme" ;; esac
   echo "$requested_image" | grep -Eqx '[[:alnum:]][[:alnum:]._:/-]*(:[[:alnum:]_][[:alnum:]._-]*|@[a-z0-9]+:[a-f0-9]{32,})' ||
     fail "IMAGE is \"$requested_image\", but must have a tag or a digest, as in NAME:TAG or NAME@sha256:DIGEST"
   repository=$(echo "$requested_image" | repositories)

@@ -55,7 +55,11 @@ metadata:
 {{- end }}
 
 {{- define "scheduled-db.image" -}}
-{{ include "scheduled-db.withRegistry" (list . .Values.image.repository) }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{- $image := printf "%s:%s" (include "scheduled-db.withRegistry" (list . .Values.image.repository)) (.Values.image.tag | default .Chart.AppVersion) }}
+{{- if not (regexMatch "^([^/@]+/)?[^/:@][^:@]*(:[^/:@]+)?(@[a-z0-9]+:[^/:@]+)?$" $image) }}
+{{- fail (printf "image.repository and image.tag give the invalid image %s; expected a name without a tag, and TAG or TAG@sha256:DIGEST" $image) }}
+{{- end }}
+{{- $image }}
 {{- end }}
 
 {{/* Prints a scalar as it was written. Helm reads numbers as floats, and would print a million as 1e+06. */}}

@@ -68,7 +68,8 @@ add_components minimal gitops
 documented operating.md 'deploy stop'
 apply_without_pods
 expect "the number of autoscaled replicas after a stop" "$(replicas)" 5
-make delete OVERLAY=minimal
+make delete OVERLAY=minimal >deleted.txt
+grep "5 replicas of $image" deleted.txt
 expect_failure 'allowRemoving={TLS_CA_FILE,TLS_CERT_FILE}' helm install prod $chart
 
 helm install prod $chart --values $chart/values-secure.yaml \

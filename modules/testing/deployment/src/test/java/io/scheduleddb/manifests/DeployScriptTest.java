@@ -69,6 +69,9 @@ class DeployScriptTest {
   @CsvSource({
     "show team registry:5000/jobs, must have a tag or a digest",
     "show team Team db:1, must consist of lowercase letters",
+    "show team https://registry/jobs:1, without a URL scheme",
+    "stop scheduled-db \"\", is empty",
+    "restore scheduled-db team \"\", is empty",
     "resize scheduled-db team 5, must be a size such as 5Gi",
   })
   void invalidArgumentsAreRejected(String arguments, String expected) {

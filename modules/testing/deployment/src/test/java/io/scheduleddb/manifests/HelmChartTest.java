@@ -145,6 +145,8 @@ class HelmChartTest {
     "settings.TLS_CLIENT_AUTH=required, certificatesSecretName must name",
     "'serviceMonitor.enabled=true,settings.METRICS_AUTH=required', endpoint.authorization",
     "'serviceMonitor.enabled=true,settings.TLS_CLIENT_AUTH=required,certificatesSecretName=a', keySecret",
+    "image.repository=registry/jobs:2, the invalid image registry/jobs:2:",
+    "image.tag=sha256:0123, TAG@sha256:DIGEST",
     "replica=3, replica",
     "backups.keep=0, keep",
     "settings.HTTP_PORT=80, settings.HTTP_PORT",
