@@ -1,6 +1,7 @@
 package io.scheduleddb.consensus;
 
 import io.scheduleddb.api.FailStop;
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.ClusterView.Member;
@@ -168,8 +169,22 @@ public final class TestCluster implements AutoCloseable {
   public void form(String... ids) {
     node(ids[0]).start(true);
     for (int i = 1; i < ids.length; i++) {
-      node(ids[i]).start(false);
-      add(ids[i], null);
+      String id = ids[i];
+      node(id).start(false);
+      Await.LONG.until(id + " is added", () -> tryToAdd(id));
+    }
+  }
+
+  /// Returns false if an election interrupts the change, after which a joining node also retries.
+  private boolean tryToAdd(String id) {
+    try {
+      add(id, null);
+      return true;
+    } catch (ProblemException e) {
+      if (e.problem().kind() != Problem.Kind.UNAVAILABLE) {
+        throw e;
+      }
+      return false;
     }
   }
 

@@ -283,6 +283,7 @@ class CopyTest {
   /// Except for the trace and the row checksums, which older nodes don't have, and the size of a
   /// spec. `long_value` counts through the columns that refer to it; see [LongValueMigrationTest].
   @Test
+  @Timeout(300) // It copies and digests the store once for each column.
   void everyColumnOfEveryTableIsInTheDigest() throws SQLException, IOException {
     filled("a.db", 20).close();
     Path file = directory.resolve("a.db");
