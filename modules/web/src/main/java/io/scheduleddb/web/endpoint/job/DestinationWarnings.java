@@ -96,7 +96,7 @@ final class DestinationWarnings {
     Queue from = queues.settings(move.from.queue);
     List<String> lost = restraints(from);
     lost.removeAll(restraints(queues.settings(move.to.queue)));
-    // Each queue has its own keys, so a moved job can run beside the holder of its key.
+    // Each queue has its own keys, so a moved job can run alongside the holder of its key.
     if (move.hasKey && from.keyConcurrency() > 0 && !move.from.queue.equals(move.to.queue)) {
       lost.add("concurrency keys");
     }
