@@ -60,7 +60,7 @@ class CreateBatchingTest {
     if (request.body().contains("hangs")) {
       return ScriptedNode.HANGS;
     }
-    return request.body().contains("bad")
+    return request.body().contains("\"id\":\"taken")
         ? ScriptedNode.response(409, "{\"detail\":\"the ID is taken\"}")
         : ScriptedNode.response(201, request.body());
   }
@@ -73,7 +73,7 @@ class CreateBatchingTest {
     List<Map<String, ?>> results = new ArrayList<>();
     for (JsonObject element : elements(batch)) {
       results.add(
-          element.toString().contains("\"id\":\"bad")
+          element.toString().contains("\"id\":\"taken")
               ? Map.of("status", 409)
               : Map.of("status", 201, "job", element.value("job")));
     }
@@ -156,9 +156,9 @@ class CreateBatchingTest {
   @Test
   void aRejectedCallGetsTheErrorOfASingleRequest() throws Exception {
     AsyncJobs jobs = busyClient(CreateBatchingTest::results);
-    List<CompletableFuture<Job>> bad = createAll(jobs, "bad");
+    List<CompletableFuture<Job>> taken = createAll(jobs, "taken");
     assertOwnResults(createAll(jobs, "j"));
-    for (CompletableFuture<Job> each : bad) {
+    for (CompletableFuture<Job> each : taken) {
       Throwable cause = assertThrows(CompletionException.class, each::join).getCause();
       assertEquals(
           "409: the ID is taken", assertInstanceOf(ApiException.class, cause).getMessage());
