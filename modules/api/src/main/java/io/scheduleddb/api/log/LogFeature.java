@@ -169,7 +169,10 @@ public enum LogFeature {
 
   /// A one-time job keeps events before it is due, and while it waits for predecessors. A wait that
   /// ends early leaves the deadline of its execution as it is, if others are open.
-  EARLY_EVENTS(VERSION_1_4);
+  EARLY_EVENTS(VERSION_1_4),
+
+  /// Early purging keeps the success of a dependent job while a predecessor could unblock it again.
+  KEPT_DEPENDENT_SUCCESSES(VERSION_1_4);
 
   private final int since;
 

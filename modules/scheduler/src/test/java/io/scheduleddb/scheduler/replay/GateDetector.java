@@ -65,6 +65,7 @@ public final class GateDetector implements Predicate<String> {
           "OverdueCancellationTest#nothingChangesDuringARollingUpgrade",
           "DeclarationMarkerTest#markersAreLeftOnlyAfterARollingUpgrade",
           "EventRulesTest#anEarlyEventIsKeptOnlyAfterARollingUpgrade",
+          "PurgedDependentsTest#aSuccessIsPurgedDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",
