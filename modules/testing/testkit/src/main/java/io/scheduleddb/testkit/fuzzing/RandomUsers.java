@@ -4,10 +4,10 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
-import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
@@ -177,15 +177,15 @@ final class RandomUsers {
     }
   }
 
-  /// Resumes the paused jobs whose held retry keeps a concurrency key, which other jobs may need.
+  /// Resumes the paused jobs whose retry keeps a concurrency key, which other jobs may need.
   void releaseKeys(SimulatedNode leader) {
     for (JobHistory history : all()) {
       Job job = leader.reader().job(history.id());
       if (job != null
+          && job.status() == JobStatus.PAUSED
           && !job.spec().schedule().recurring()
           && job.spec().placement().key() != null
-          && leader.reader().entries(job.number()).stream()
-              .anyMatch(entry -> entry.state() == Untimed.HELD && !entry.isFirst())) {
+          && leader.reader().entries(job.number()).stream().anyMatch(entry -> !entry.isFirst())) {
         var _ = leader.submit(new PauseCommand.EndPause(job.id(), null, null, null));
       }
     }

@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.lease.LeaseId;
@@ -19,8 +20,10 @@ import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationObserver;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Leases stay within the write budget, no call starts once the headroom is spent, and no execution
@@ -39,6 +42,7 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
 
   private final SimulatedCluster cluster;
   private final Set<LeaseId> leased = new HashSet<>();
+  private final Map<JobId, CallSender.Delivery> lastCallsWithoutHold = new HashMap<>();
   private WriteBudget budget = WriteBudget.UNLIMITED;
   private Instant spentSince = Instant.MAX;
   private Instant heldSince = Instant.MAX;
@@ -62,6 +66,9 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
         cluster.now().minus(REACTION).isBefore(spentSince),
         "a call started without headroom",
         delivery);
+    if (!budget.isHeld()) {
+      lastCallsWithoutHold.put(delivery.job(), delivery);
+    }
   }
 
   @Override
@@ -118,7 +125,8 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
                 && skip.entry().cause().origin() == SlotEntry.Origin.SCHEDULED
                 && String.valueOf(skip.reason()).startsWith("an earlier execution")
                 && job != null
-                && job.spec().schedule().recurring();
+                && job.spec().schedule().recurring()
+                && !overlapsUndelayedCall(job, skip.entry(), node);
     Duration age = Duration.between(skip.entry().due(), now);
     if (isLost && job != null && !PauseExpiry.explains(skip.reason(), age, job.spec())) {
       Instant start = job.spec().startOf(skip.entry().due());
@@ -129,5 +137,16 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
           "an execution that was due during a storage hold was missed or skipped",
           skip);
     }
+  }
+
+  /// Returns whether a call that began before the hold is still running. The hold didn't cause that
+  /// overlap, and a leader whose log is slow can find it before it learns of the hold.
+  private boolean overlapsUndelayedCall(Job job, SlotEntry skipped, SimulatedNode node) {
+    CallSender.Delivery call = lastCallsWithoutHold.get(job.id());
+    return call != null
+        && budget.isHeld()
+        && call.due().isBefore(skipped.due())
+        && node.reader().entries(job.number()).stream()
+            .anyMatch(open -> open.due().equals(call.due()) && open.attempt() == call.attempt());
   }
 }
