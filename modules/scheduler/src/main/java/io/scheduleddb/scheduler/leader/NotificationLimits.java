@@ -100,11 +100,12 @@ final class NotificationLimits {
         log.tracksHealth()
             ? Notification.overflowJobs(name)
             : List.of(Notification.overflowJob(name));
+    // A new leader may not know the cluster's log format yet, so it looks at all IDs.
     List<Job> unfinished =
         overflowJobs.computeIfAbsent(
             name,
             _ ->
-                ids.stream()
+                Notification.overflowJobs(name).stream()
                     .flatMap(id -> Stream.ofNullable(reader.job(id)))
                     .filter(job -> !job.status().isFinal())
                     .toList());
