@@ -62,6 +62,16 @@ final class RepairEndpointsTest {
   }
 
   @Test
+  void aDryRunOfARetryRevealsNoJobToAKeyThatCanOnlyTrigger() {
+    shop.enqueue("a", "mail", LONG_BACKOFF);
+    shop.fail("mail", "SMTP");
+    String dryRun = "/jobs/a/retry?dry_run=true";
+    admin.issue("'scopes':['trigger']").expect(403, "POST", dryRun, "", "read");
+    admin.issue("'scopes':['trigger','read']").expect(200, "POST", dryRun, "");
+    admin.issue("'scopes':['trigger','write']").expect(200, "POST", dryRun, "");
+  }
+
+  @Test
   void aBulkRedeliveryRunsEachUnrepairedOneTimeJobOnce() {
     for (String id : List.of("repaired", "running", "failed-twice")) {
       shop.enqueue(id, id, ONE_ATTEMPT);

@@ -140,6 +140,11 @@ public record AccessRights(
     return (mayRead() && scopes.contains(Scope.WRITE)) || scopes.contains(Scope.ADMIN);
   }
 
+  /// Returns whether the caller can learn the payload of any job, by reading or redirecting it.
+  public boolean seesPayloads() {
+    return mayRead() || scopes.contains(Scope.WRITE);
+  }
+
   /// Returns whether the caller may read jobs.
   public boolean mayRead() {
     return scopes.contains(Scope.READ) || scopes.contains(Scope.ADMIN);

@@ -9,6 +9,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.endpoint.common.PauseWarnings;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -33,6 +34,10 @@ public final class RetryEndpoints {
   }
 
   private static ApiResponse preview(ApiRequest request, @Nullable IdempotencyKey key) {
+    // The response has the job, which a dry run would reveal without leaving a trace.
+    if (!request.rights().seesPayloads()) {
+      request.rights().require(Permission.READ);
+    }
     Job job = job(request);
     Problem violation = request.ifMatch().violation(job.id(), job);
     if (violation != null) {
