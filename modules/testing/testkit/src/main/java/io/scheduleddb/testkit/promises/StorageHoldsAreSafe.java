@@ -42,7 +42,8 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
 
   private final SimulatedCluster cluster;
   private final Set<LeaseId> leased = new HashSet<>();
-  private final Map<JobId, CallSender.Delivery> lastCallsWithoutHold = new HashMap<>();
+  private final Map<JobId, CallSender.Delivery> lastCalls = new HashMap<>();
+  private Map<JobId, CallSender.Delivery> lastCallsBeforeHold = Map.of();
   private WriteBudget budget = WriteBudget.UNLIMITED;
   private Instant spentSince = Instant.MAX;
   private Instant heldSince = Instant.MAX;
@@ -66,9 +67,7 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
         cluster.now().minus(REACTION).isBefore(spentSince),
         "a call started without headroom",
         delivery);
-    if (!budget.isHeld()) {
-      lastCallsWithoutHold.put(delivery.job(), delivery);
-    }
+    lastCalls.put(delivery.job(), delivery);
   }
 
   @Override
@@ -95,6 +94,7 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
 
   private void replace(WriteBudget next, Instant now) {
     if (next.isHeld() != budget.isHeld()) {
+      lastCallsBeforeHold = next.isHeld() ? Map.copyOf(lastCalls) : lastCallsBeforeHold;
       heldSince = next.isHeld() ? now : heldSince;
       heldUntil = next.isHeld() ? Instant.MAX : now;
     }
@@ -139,14 +139,21 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
     }
   }
 
-  /// Returns whether a call that began before the hold is still running. The hold didn't cause that
-  /// overlap, and a leader whose log is slow can find it before it learns of the hold.
+  /// Returns whether a call that began before the hold was still running at the skipped time. The
+  /// hold didn't cause that overlap, and a slow or deposed leader can find it without knowing of
+  /// the hold.
   private boolean overlapsUndelayedCall(Job job, SlotEntry skipped, SimulatedNode node) {
-    CallSender.Delivery call = lastCallsWithoutHold.get(job.id());
-    return call != null
-        && budget.isHeld()
-        && call.due().isBefore(skipped.due())
-        && node.reader().entries(job.number()).stream()
-            .anyMatch(open -> open.due().equals(call.due()) && open.attempt() == call.attempt());
+    CallSender.Delivery call = lastCallsBeforeHold.get(job.id());
+    if (call == null || !call.due().isBefore(skipped.due())) {
+      return false;
+    }
+    return node.reader().entries(job.number()).stream()
+            .anyMatch(open -> open.due().equals(call.due()) && open.attempt() == call.attempt())
+        || node.reader().executions(job.number(), null, Integer.MAX_VALUE).stream()
+            .filter(execution -> execution.due().equals(call.due()))
+            .flatMap(execution -> execution.attempts().stream())
+            .anyMatch(attempt ->
+                attempt.number() == call.attempt()
+                    && attempt.result().endedAt().isAfter(skipped.at()));
   }
 }
