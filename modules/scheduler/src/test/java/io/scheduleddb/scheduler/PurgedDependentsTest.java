@@ -3,11 +3,14 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
@@ -65,17 +68,19 @@ class PurgedDependentsTest {
 
   @Test
   void aSecondFailureInOneRunRepeatsNoCall() {
-    failing.addAll(List.of("quick", "slow"));
-    assertTrue(after("quick", AfterOutcome.COMPLETED, "root").put());
-    assertTrue(
-        after("slow", AfterOutcome.COMPLETED, "root")
-            .set(JobSchema.DELAY, Duration.ofMinutes(4))
-            .put());
-    assertTrue(after("alert", AfterOutcome.FAILED, "quick", "slow").put());
-    runRoot();
-    simulation.advance(UNTIL_PURGED);
-    assertEquals(List.of(Outcome.FAILED), simulation.outcomes("slow"));
+    failTwiceInOneRun(() -> {});
     assertEquals(1, simulation.arrivals("alert").size());
+  }
+
+  @Test
+  void theLastResortAtAByteQuotaRepeatsNoCall() {
+    simulation.diskPressure = false;
+    failTwiceInOneRun(() -> {
+      Quota full = new Quota(0, null, null, 0, 1);
+      simulation.apply(new NamespaceCommand.PutNamespace(NamespaceName.DEFAULT, full));
+    });
+    assertEquals(1, simulation.arrivals("alert").size());
+    assertEquals(List.of(), simulation.outcomes("alert"));
   }
 
   @Test
@@ -86,6 +91,18 @@ class PurgedDependentsTest {
     assertEquals(List.of(), simulation.outcomes("alert"));
     redeliver("root");
     assertEquals(1, simulation.arrivals("alert").size());
+  }
+
+  private void failTwiceInOneRun(Runnable inBetween) {
+    Duration delay = Duration.ofMinutes(15);
+    failing.addAll(List.of("quick", "slow"));
+    assertTrue(after("quick", AfterOutcome.COMPLETED, "root").put());
+    assertTrue(after("slow", AfterOutcome.COMPLETED, "root").set(JobSchema.DELAY, delay).put());
+    assertTrue(after("alert", AfterOutcome.FAILED, "quick", "slow").put());
+    runRoot();
+    inBetween.run();
+    simulation.advance(delay);
+    assertEquals(List.of(Outcome.FAILED), simulation.outcomes("slow"));
   }
 
   private void runCleanupAfterTwoFailures() {
@@ -112,7 +129,9 @@ class PurgedDependentsTest {
   }
 
   private ScenarioJob after(String id, AfterOutcome outcome, String... predecessors) {
-    return job(id).set(JobSchema.AFTER, List.of(predecessors)).set(JobSchema.AFTER_OUTCOME, outcome);
+    return job(id)
+        .set(JobSchema.AFTER, List.of(predecessors))
+        .set(JobSchema.AFTER_OUTCOME, outcome);
   }
 
   private ScenarioJob job(String id) {

@@ -171,8 +171,11 @@ public enum LogFeature {
   /// ends early leaves the deadline of its execution as it is, if others are open.
   EARLY_EVENTS(VERSION_1_4),
 
-  /// Early purging keeps the success of a dependent job while a predecessor could unblock it again.
-  KEPT_DEPENDENT_SUCCESSES(VERSION_1_4);
+  /// Early purging keeps the execution of a dependent job while a predecessor could start it again.
+  LATE_SIGNALS(VERSION_1_4),
+
+  /// An execution can't complete without a call once its job has a target.
+  CHECKED_COMPLETIONS(VERSION_1_4);
 
   private final int since;
 

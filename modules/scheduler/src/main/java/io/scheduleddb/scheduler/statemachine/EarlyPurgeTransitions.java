@@ -2,7 +2,6 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.ExecutionNote;
-import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.Declarations;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
@@ -15,7 +14,6 @@ import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.RecordUsageStore;
@@ -84,7 +82,7 @@ public final class EarlyPurgeTransitions {
     Instant due = execution.due();
     return isUnchanged(stage, execution, context)
         && (stage == PurgeStage.SUCCESSES
-            ? hasPassed(job, due, context) && !awaitsSignal(job, due, context)
+            ? hasPassed(job, due, context) && !LateSignals.arePossible(job, due, context)
             : isUnneeded(job, due, context))
         && isIdle(job, due, context);
   }
@@ -105,23 +103,6 @@ public final class EarlyPurgeTransitions {
   static boolean hasPassed(Job job, Instant due, ApplyContext context) {
     Instant next = job.status().isFinal() ? null : job.nextDue();
     return (next == null || due.isBefore(next)) && due.isBefore(context.now());
-  }
-
-  /// Returns whether a predecessor can still send a signal that looks like the first of a run: one
-  /// that hasn't ended, or one that was skipped and can be skipped again. A purge mark stops only
-  /// the signals of redeliveries and backfills, because it also covers runs that are merely late.
-  private static boolean awaitsSignal(Job job, Instant due, ApplyContext context) {
-    if (!(job.spec().schedule() instanceof Schedule.After after)
-        || !after.recurring()
-        || after.outcome() == AfterOutcome.COMPLETED
-        || !context.has(LogFeature.KEPT_DEPENDENT_SUCCESSES)) {
-      return false;
-    }
-    // A triggered execution has no results.
-    List<PredecessorResult> results = context.dependencies().results(job.number(), due);
-    return !results.isEmpty()
-        && (results.size() < after.predecessors().size()
-            || results.stream().anyMatch(each -> each.outcome() == Outcome.SKIPPED));
   }
 
   /// Returns whether nothing is in progress for an execution. A job is also kept during its

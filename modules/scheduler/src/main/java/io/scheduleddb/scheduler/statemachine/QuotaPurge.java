@@ -105,7 +105,12 @@ final class QuotaPurge {
     return rows + purgeOutput(namespace, kept, limit - rows, context);
   }
 
+  /// A skipped predecessor keeps nothing here, because that would stop the purge of its dependent
+  /// for good. The failure whose redelivery could skip it again is older, and so goes first.
   private static boolean mustStay(Job job, Instant due, ApplyContext context) {
+    if (LateSignals.areExpected(job, due, context)) {
+      return true;
+    }
     if (context.writer().earlyPurge().hasLaterOutcome(job.number(), due)) {
       return !EarlyPurgeTransitions.hasPassed(job, due, context);
     }

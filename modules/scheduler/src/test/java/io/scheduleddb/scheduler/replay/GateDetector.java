@@ -66,6 +66,7 @@ public final class GateDetector implements Predicate<String> {
           "DeclarationMarkerTest#markersAreLeftOnlyAfterARollingUpgrade",
           "EventRulesTest#anEarlyEventIsKeptOnlyAfterARollingUpgrade",
           "PurgedDependentsTest#aSuccessIsPurgedDuringARollingUpgrade",
+          "LateCompletionTest#theCompletionAppliesDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

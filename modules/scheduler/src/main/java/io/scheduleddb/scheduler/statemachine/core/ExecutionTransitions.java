@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
@@ -78,7 +79,10 @@ public final class ExecutionTransitions {
     // Commands from earlier versions carry no fence.
     boolean grantIsCurrent =
         skip.fence() == 0 || GrantTransitions.isUnder(skip.fence(), entry, context);
-    if (job == null || !grantIsCurrent || !context.executions().remove(entry)) {
+    if (job == null
+        || !grantIsCurrent
+        || omitsCall(skip, job, context)
+        || !context.executions().remove(entry)) {
       return new Reply.Stale();
     }
     // A missed execution doesn't count toward `max_occurrences`, so the count stays the same when
@@ -101,6 +105,15 @@ public final class ExecutionTransitions {
     }
     end(moved, entry, skip.outcome(), skip.reason(), context);
     return new Reply.Done();
+  }
+
+  /// Returns whether the job has got a target since a leader, perhaps a deposed one, decided to
+  /// complete its execution without a call.
+  private static boolean omitsCall(
+      ExecutionCommand.SkipExecutions skip, Job job, ApplyContext context) {
+    return skip.outcome() == Outcome.COMPLETED
+        && !(job.spec().target() instanceof Target.None)
+        && context.has(LogFeature.CHECKED_COMPLETIONS);
   }
 
   private static boolean hasAdvancedPast(SlotEntry entry, Job job) {

@@ -6,7 +6,6 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Overlap;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.simulation.Exemption;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
@@ -41,9 +40,6 @@ record ExemptionRules(JobHistory history) {
     }
     if (!before.placement().equals(after.placement())) {
       grant(Exemption.PLACEMENT_CHANGED, dueBy(time.plus(DEPOSED_REACH)));
-    }
-    if (before.target() instanceof Target.None && !(after.target() instanceof Target.None)) {
-      grant(Exemption.TARGET_ADDED, dueBy(time.plus(CLOCK_REACH)));
     }
   }
 

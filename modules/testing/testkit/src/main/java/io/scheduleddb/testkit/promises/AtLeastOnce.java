@@ -44,7 +44,7 @@ final class AtLeastOnce extends Promise {
   void logged(LoggedCommand logged, JobHistory history) {
     if (logged.command() instanceof ExecutionCommand.SkipExecutions skip
         && skip.outcome() == Outcome.COMPLETED
-        && needsNoCall(skip.entry().due(), history)) {
+        && needsNoCall(history)) {
       uncalled.add(new ExecutionKey(skip.entry().job(), skip.entry().due()));
     }
   }
@@ -58,7 +58,7 @@ final class AtLeastOnce extends Promise {
               new Finished(
                   job.number(), execution.due(), execution.outcome(), execution.recordedAt()))) {
         check(
-            allowed(execution, history),
+            allowed(job, execution, history),
             "no call, policy or request explains the outcome",
             execution,
             history);
@@ -66,13 +66,13 @@ final class AtLeastOnce extends Promise {
     }
   }
 
-  private static boolean allowed(Execution execution, JobHistory history) {
+  private boolean allowed(Job job, Execution execution, JobHistory history) {
     Instant due = execution.due();
     Policies policies = history.spec().policies();
     return switch (Objects.requireNonNull(execution.outcome())) {
       case COMPLETED ->
           history.calls().responses(due).stream().anyMatch(AtLeastOnce::isSuccess)
-              || (needsNoCall(due, history) && execution.recordedAt() != null);
+              || uncalled.contains(new ExecutionKey(job.number(), due));
       case FAILED -> history.calls().hasStarted(due) && !execution.attempts().isEmpty();
       case TIMEOUT -> history.calls().hasStarted(due) && !execution.attempts().isEmpty();
       case MISSED ->
@@ -129,9 +129,8 @@ final class AtLeastOnce extends Promise {
         : null;
   }
 
-  private static boolean needsNoCall(Instant due, JobHistory history) {
-    return history.spec().target() instanceof Target.None
-        || history.exemptions().covers(due, Exemption.TARGET_ADDED);
+  private static boolean needsNoCall(JobHistory history) {
+    return history.spec().target() instanceof Target.None;
   }
 
   private static boolean wasSuperseded(Execution execution, JobHistory history) {

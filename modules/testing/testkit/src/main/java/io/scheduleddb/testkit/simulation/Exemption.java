@@ -24,9 +24,6 @@ public enum Exemption {
   /// checks of limits and queue order.
   PLACEMENT_CHANGED,
 
-  /// It was due and open when its job got a URL. It may complete without a call.
-  TARGET_ADDED,
-
   /// It was open ahead of a trigger with the overlap policy `replace`. It may end as `cancelled`.
   REPLACED_BY_TRIGGER,
 

@@ -1,0 +1,48 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.dependency.PredecessorResult;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.schedule.AfterOutcome;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import java.time.Instant;
+import java.util.List;
+
+/// Finds the finished executions of recurring dependent jobs that a predecessor can still signal.
+///
+/// If such an execution were purged, the signal would look like the first of its run, and start the
+/// job again. A purge mark stops only the signals of redeliveries and backfills, because it also
+/// covers runs that are merely late.
+final class LateSignals {
+  private LateSignals() {}
+
+  /// Returns whether a predecessor hasn't ended, or was skipped. A redelivery further upstream can
+  /// skip it again.
+  static boolean arePossible(Job job, Instant due, ApplyContext context) {
+    List<PredecessorResult> results = results(job, due, context);
+    return isIncomplete(job, results)
+        || results.stream().anyMatch(each -> each.outcome() == Outcome.SKIPPED);
+  }
+
+  /// Returns whether a predecessor hasn't ended.
+  static boolean areExpected(Job job, Instant due, ApplyContext context) {
+    return isIncomplete(job, results(job, due, context));
+  }
+
+  /// A triggered execution has no results.
+  private static boolean isIncomplete(Job job, List<PredecessorResult> results) {
+    return !results.isEmpty() && results.size() < job.spec().schedule().predecessors().size();
+  }
+
+  /// Returns none for a job that runs only once all its predecessors have completed.
+  private static List<PredecessorResult> results(Job job, Instant due, ApplyContext context) {
+    return job.spec().schedule() instanceof Schedule.After after
+            && after.recurring()
+            && after.outcome() != AfterOutcome.COMPLETED
+            && context.has(LogFeature.LATE_SIGNALS)
+        ? context.dependencies().results(job.number(), due)
+        : List.of();
+  }
+}
