@@ -3,10 +3,12 @@
 import json
 import pickle
 import subprocess
+import sys
 from dataclasses import dataclass, field, make_dataclass
 from decimal import Decimal
 from enum import StrEnum
 from http import HTTPStatus
+from pathlib import Path
 from typing import Literal
 
 import httpx
@@ -196,6 +198,27 @@ def test_children_over_a_set_get_their_own_results(app, run):
     assert run(flow) == "aA bB cC dD eE fF"
 
 
+@pytest.mark.parametrize("falls_back", [True, False])
+def test_a_snooze_that_revokes_a_failure_warns_if_a_later_step_has_run(falls_back):
+    tries = []
+
+    def primary():
+        tries.append(None)
+        if len(tries) == 1:
+            raise OSError
+
+    def flow(job):
+        try:
+            job.step("primary", primary)
+        except OSError:
+            if falls_back:
+                job.step("backup", lambda: None)
+            job.snooze(1)
+
+    warnings = [line for line in Execution().run(flow).log if line.startswith("The handler")]
+    assert ['snoozes after the step "primary" has failed' in line for line in warnings] == [True] * falls_back
+
+
 def test_restored_sets_behave_like_sets():
     model = pytest.importorskip("pydantic").create_model("Team", users=(list[set[str]], ...))
     [users] = (team := decode({"users": [list("fedcba")]}, model, "x")).users
@@ -223,3 +246,21 @@ def test_a_step_with_uncommitted_writes_is_reported(commits):
             job.step("insert", insert)
 
     assert ["uncommitted writes" in line for line in Execution().run(flow).log] == [True] * (not commits)
+
+
+def test_uncommitted_writes_are_reported_if_the_handler_imports_sqlalchemy():
+    pytest.importorskip("sqlalchemy")
+    program = """
+from simulation import Execution
+
+def flow(job):
+    from sqlalchemy import create_engine, text
+
+    with create_engine("sqlite://").begin() as connection:
+        connection.execute(text("create table numbers (number)"))
+        job.step("insert", lambda: connection.execute(text("insert into numbers values (1)")).rowcount)
+
+print(Execution().run(flow).log)
+"""
+    output = subprocess.check_output([sys.executable, "-c", program], cwd=Path(__file__).parent, text=True)
+    assert "uncommitted writes" in output

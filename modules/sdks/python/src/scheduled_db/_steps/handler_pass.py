@@ -138,6 +138,7 @@ class HandlerPass:
         """Give a call the next use of its name."""
         outer = running_step.get()
         self._check(kind, name, outer)
+        _open_writes.listen()  # The handler may have imported SQLAlchemy just now.
         if kind == "snooze":
             yield Call(kind, ("", 0), failures_before=len(self.failures))
             return

@@ -33,7 +33,11 @@ def suspension_report(handler_pass: HandlerPass) -> Json:
     if any(call.kind == "snooze" for call in calls):
         handled = max((call.failures_before for call in waiting), default=0)
     handler_pass.store_failures(failures[:handled], provisional=not waiting)
-    _revoke(handler_pass, failures[handled:])
+    if revoked := _revoke(handler_pass, failures[handled:]):
+        handler_pass.warn(
+            f'snoozes after the step "{revoked[0][0]}" has failed and later steps have run. That step will run again, '
+            "but no stored step will. If the later steps replace it, catch its error inside the step"
+        )
     if waiting and handler_pass.lease.granted.get("hold_key_unset"):
         handler_pass.warn(
             "waits while its job has a concurrency key, so other jobs with that key can run in between; "
