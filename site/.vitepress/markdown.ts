@@ -3,9 +3,9 @@
 import { dirname, join } from 'node:path/posix';
 import { renderMermaidSVG } from 'beautiful-mermaid';
 import type { MarkdownEnv, MarkdownOptions, MarkdownRenderer } from 'vitepress';
-import { isPage, sitePath } from './pages';
+import { isFile, isPage, sitePath } from './pages';
 
-/** Links to source files lead to `sourceUrl`. Without it, they become text with the file's path as a tooltip. */
+/** Links to source files lead to `sourceUrl`. Without it, they lead to a copy, and those to directories become text. */
 export function markdownOptions(sourceUrl: string | undefined): MarkdownOptions {
   return {
     html: false,
@@ -42,9 +42,18 @@ function resolveLinks(markdown: MarkdownRenderer, sourceUrl: string | undefined)
       if (token.type === 'image') token.attrSet('src', `/${target}`);
       else if (isPage(target)) token.attrSet('href', `/${sitePath(target)}${anchor}`);
       else if (sourceUrl) token.attrSet('href', `${sourceUrl}/${target}${anchor}`);
+      else if (isFile(target)) token.attrs = linkToCopy(file);
       else token.attrs = [['title', `${target} in the repository`]];
     }
   });
+}
+
+/** With a target, the generator doesn't take the file for a page. */
+function linkToCopy(file: string): [string, string][] {
+  return [
+    ['href', file],
+    ['target', '_blank'],
+  ];
 }
 
 function drawDiagrams(markdown: MarkdownRenderer): void {

@@ -1,6 +1,6 @@
 // Selects the site's files. Each keeps its path in the repository, so relative links work in both places.
 
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
 
@@ -11,13 +11,13 @@ const RELATIVE_LINK = /]\((?![a-z]+:)([^)#\s]+)[^)\s]*\)/g;
 
 export const read = (path: string) => readFileSync(join(ROOT, path), 'utf8');
 export const isPage = (path: string) => path.endsWith('.md') && !path.includes('/src/');
-export const isImage = (path: string) => /\.(png|svg)$/.test(path);
+export const isFile = (path: string) => statSync(join(ROOT, path)).isFile();
 export const titleOf = (page: string) => /^# (.*)/m.exec(read(page))?.[1]?.replaceAll('`', '') ?? page;
 
 /** Returns a page's path in the site, where a README is its directory's index. */
 export const sitePath = (page: string) => page.replace(/README\.md$/, 'index.md');
 
-/** Returns the README, the manual, and all pages and images that links lead to from there. */
+/** Returns the README, the manual, and all files that links lead to from there. */
 export function findFiles(): string[] {
   const manual = readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' }).filter(isPage);
   const files = new Set(['README.md', ...manual.sort().map((page) => join('docs', page))]);
@@ -26,7 +26,7 @@ export function findFiles(): string[] {
     for (const [, link = ''] of read(file).replace(CODE_BLOCK, '').matchAll(RELATIVE_LINK)) {
       const target = join(dirname(file), link);
       if (!existsSync(join(ROOT, target))) throw new Error(`${file} links to ${link}, which doesn't exist`);
-      if (isPage(target) || isImage(target)) files.add(target);
+      if (isFile(target)) files.add(target);
     }
   }
   return [...files];

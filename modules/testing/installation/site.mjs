@@ -37,6 +37,10 @@ export function siteTests() {
     }
   });
 
+  it('has the files that its pages link to', () => {
+    for (const file of ['LICENSE', 'NOTICE']) assert.ok(existsSync(`${site}/${file}`), file);
+  });
+
   it("lists the index's pages in the sidebar and in llms.txt", () => {
     const [sidebar] = captures(read(`${site}/index.html`), /id="VPSidebarNav"(.*?)<\/nav>/gs);
     const listed = captures(read(`${site}/docs/README.md`), /]\((\w[^)#]*)\.md\)/g);
