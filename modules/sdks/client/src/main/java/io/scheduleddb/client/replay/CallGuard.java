@@ -76,7 +76,10 @@ final class CallGuard {
       throw pass.reject(
           INSIDE_STEP, method + (call.isSnooze() ? "()" : "(\"" + call.id.name() + "\")"));
     }
-    RuntimeException overtaken = pass.failure == null ? order.expired.lateClaim(call) : null;
+    RuntimeException overtaken = pass.isOpen() ? gate.races.changedWinner(call) : null;
+    if (overtaken == null && pass.failure == null) {
+      overtaken = order.expired.lateClaim(call);
+    }
     if (overtaken != null) {
       late.wake();
       throw pass.fail(overtaken);

@@ -215,12 +215,16 @@ final class CallOrder {
         && awaitedBy(call).anyMatch(each -> each.rank().compareTo(call.rank) < 0);
   }
 
-  /** Returns whether an earlier pass has cancelled a wait. */
+  boolean wasCancelled(StepCall call) {
+    boolean isFree = marks.has(Mark.FREE, call.markId());
+    return call.isStep() ? isFree : !isFree && marks.has(Mark.CANCELLED, call.markId());
+  }
+
+  /** Returns whether a wait is withheld until it is cancelled again. */
   boolean isLoser(StepCall call) {
     return call.isBranch
         && !call.isStep()
-        && marks.has(Mark.CANCELLED, call.markId())
-        && !marks.has(Mark.FREE, call.markId())
+        && wasCancelled(call)
         && !expired.contains(call.markId());
   }
 

@@ -50,6 +50,11 @@ final class ExpiredCalls {
     }
   }
 
+  /** Makes later passes wait for the expired calls again. */
+  void awaitAgain() {
+    ids.forEach(each -> marks.add(Mark.RETURNED, each));
+  }
+
   void workStarts() {
     hasWork |= isOffPath;
   }
@@ -77,7 +82,7 @@ final class ExpiredCalls {
     }
     // A call that keeps arriving after the suspension would wake the execution forever.
     boolean isFinal = hasWork || (pass.suspension != null && marks.has(Mark.RETURNED, id));
-    ids.forEach(each -> marks.add(Mark.RETURNED, each));
+    awaitAgain();
     if (isFinal) {
       marks.add(Mark.DIVERGED, id);
     }

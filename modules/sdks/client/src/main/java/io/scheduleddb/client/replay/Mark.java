@@ -30,7 +30,7 @@ enum Mark {
   UNLIMITED,
   /** ID ID: the period ran out for the first call, and the second, if any, was withheld. */
   EXPIRED,
-  /** ID: an expired call has arrived after all, and withholds results again. */
+  /** ID: an expired call withholds results again, because it has arrived or a loser has won. */
   RETURNED,
   /** ID: the same, if new work had started in between. */
   DIVERGED,

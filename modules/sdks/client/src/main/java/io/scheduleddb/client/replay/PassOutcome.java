@@ -102,11 +102,13 @@ public final class PassOutcome {
 
   /** Ends all waits, and returns the exception if it takes precedence over the pass's record. */
   private @Nullable Throwable close(@Nullable Throwable thrown, boolean isHandler) {
-    if (isHandler
-        && pass.isOpen()
-        && !pass.host.isStopped()
-        && gate.races.needsTrialAtEnd(thrown != null)) {
-      gate.repeatPass();
+    if (isHandler && pass.isOpen() && !pass.host.isStopped()) {
+      RuntimeException changedWinner = gate.races.changedWinner("ends");
+      if (changedWinner != null) {
+        pass.fail(changedWinner);
+      } else if (gate.races.needsTrialAtEnd(thrown != null)) {
+        gate.repeatPass();
+      }
     }
     if (isHandler && pass.isOpen() && (thrown == null || pass.host.isFinal(thrown))) {
       PathWarning.check(pass);

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * withholds the last rival, to see whether the handler needs it. If not, each further trial
  * delivers only one rival. A trial that stays on the stored path has found the winner, and later
  * passes do the same. If none does, the one that got furthest applies.
+ *
+ * <p>A result that the handler didn't have when it first left the race needs no trial. No added,
+ * removed or replaced step lets a loser win, so leaving the stored path then fails the attempt.
  */
 final class RaceTrials {
   private static final int MAX_RIVALS = 8;
@@ -41,6 +45,8 @@ final class RaceTrials {
   /** The last race that the handler has left, if it could have had another winner. */
   private @Nullable Race contested;
 
+  private @Nullable ChangedWinner changed;
+
   /**
    * The calls up to this serial were pending during an {@code invokeAll}, so they are no rivals.
    */
@@ -52,6 +58,9 @@ final class RaceTrials {
       return JOIN_TRIAL + rivals.size();
     }
   }
+
+  /** A race, and the loser whose result this pass has delivered before the handler left it. */
+  private record ChangedWinner(Race race, StepId loser) {}
 
   RaceTrials(PassState pass, CallOrder order) {
     this.pass = pass;
@@ -163,6 +172,13 @@ final class RaceTrials {
 
   void delivered(StepCall call) {
     if (call.isBranch) {
+      if (changed == null) {
+        ahead.stream()
+            .filter(each -> hasLost(call, each) && !pass.threads.isIn("invokeAll"))
+            .findFirst()
+            .or(() -> nestedRaceLostBy(call))
+            .ifPresent(each -> changed = new ChangedWinner(each, call.id));
+      }
       delivered.put(call.markId(), call);
       if (call.serial > joinedSerial
           && finishers.size() <= MAX_RIVALS
@@ -175,10 +191,89 @@ final class RaceTrials {
     }
   }
 
+  /** Returns whether a call was a pending loser when the handler first left a race. */
+  private boolean hasLost(StepCall call, Race race) {
+    if (call.since > race.end || call.rank.order() <= race.end) {
+      return false;
+    }
+    if (order.wasCancelled(call)) {
+      return true;
+    }
+    // A handler that is no longer in the race may merely join the call after a removed step.
+    return order.expired.contains(race.next)
+        && pass.made.values().stream().allMatch(each -> each.since <= race.end)
+        && !(call.isAdded && call.since == race.end)
+        && (pass.threads.isIn("invokeAny") || race.rivals.stream().allMatch(this::isAtWork));
+  }
+
+  /** Returns the race that a branch has left by cancelling this call. No mark records those. */
+  private Optional<Race> nestedRaceLostBy(StepCall call) {
+    if (!order.wasCancelled(call)) {
+      return Optional.empty();
+    }
+    return pass.history()
+        .unreached()
+        .filter(each -> each.role() == Mark.FOLLOWER && order.expired.contains(each.id()))
+        .filter(each -> call.since < each.since() && each.since() < call.rank.order())
+        .min(Comparator.comparingLong(PastCall::since))
+        .map(next -> new Race(next.id(), resultsAt(next.since()), next.since(), 0));
+  }
+
+  private List<String> resultsAt(long order) {
+    return pass.history()
+        .all()
+        .filter(each -> each.rank().order() == order)
+        .map(PastCall::id)
+        .toList();
+  }
+
+  private boolean isAtWork(String id) {
+    return delivered.containsKey(id) && delivered.get(id).probe.get() == Activity.WORKING;
+  }
+
+  /** Returns the failure if a loser has won and the handler makes a new call, or else null. */
+  @Nullable RuntimeException changedWinner(StepCall call) {
+    return changed != null && !call.isNested && isNew(call)
+        ? changedWinner("calls " + call.id)
+        : null;
+  }
+
+  /** Returns the failure if a loser has won and the handler has skipped a call, or else null. */
+  @Nullable RuntimeException changedWinner(String action) {
+    if (changed == null) {
+      return null;
+    }
+    Race race = changed.race;
+    CallHistory history = pass.history();
+    PastCall skipped =
+        history
+            .unreached()
+            .filter(each -> each.role() != Mark.BRANCH && each.since() >= race.end)
+            .min(Comparator.comparingLong(PastCall::since))
+            .orElse(null);
+    if (skipped == null) {
+      return null;
+    }
+    order.expired.awaitAgain();
+    String winner =
+        race.rivals.stream()
+            .filter(id -> history.rankOf(id).order() <= race.end)
+            .findFirst()
+            .orElse("");
+    return pass.host.newFailure(
+        "%s won a race in an earlier pass, but the call %s has won it now, and the handler %s without %s; work outside steps in the earlier winner's branch failed or took too long, so move that work into a step"
+            .formatted(history.nameOf(winner), changed.loser, action, history.nameOf(skipped.id())),
+        false);
+  }
+
+  private boolean isNew(StepCall call) {
+    return pass.history().get(call.markId()) == null && !pass.stored.isDone(call.id);
+  }
+
   /** Returns whether a call may follow another winner, and otherwise records the race before it. */
   boolean needsTrial(StepCall call) {
     Race race = ahead.peek();
-    boolean isNew = pass.history().get(call.markId()) == null && !pass.stored.isDone(call.id);
+    boolean isNew = isNew(call);
     if (call.isBranch) {
       String previous = finishers.remove(call.thread);
       // A loser must not get further than it did before its cancellation.
@@ -187,7 +282,7 @@ final class RaceTrials {
           && race.rivals.size() > 1
           && race.rivals.contains(previous)
           && pass.threads.isIn("invokeAny")
-          && endTrial(race, "calls " + call.id);
+          && endTrial(race, call);
     }
     boolean lacksWinner =
         race != null
@@ -195,7 +290,7 @@ final class RaceTrials {
             && race.rivals.stream().noneMatch(delivered::containsKey);
     boolean isRecorded = leaveRace(isNew || lacksWinner);
     if (((isNew && order.nextOfHandler().isPresent()) || (lacksWinner && isRecorded))
-        && endTrial(contested, "calls " + call.id)) {
+        && endTrial(contested, call)) {
       return true;
     }
     if (isNew && !isRecorded && !finishers.isEmpty() && marks.allowWakeUp()) {
@@ -239,10 +334,11 @@ final class RaceTrials {
   /** Returns whether the handler may have ended early because of another winner. */
   boolean needsTrialAtEnd(boolean hasThrown) {
     leaveRace(true);
-    return contested != null && (!hasThrown || contested.trial > 0) && endTrial(contested, "ends");
+    return contested != null && (!hasThrown || contested.trial > 0) && endTrial(contested, null);
   }
 
-  private boolean endTrial(@Nullable Race race, String action) {
+  /** Records that a call, or the handler's end if that is null, has left the stored path. */
+  private boolean endTrial(@Nullable Race race, @Nullable StepCall call) {
     PastCall skipped = order.nextOfHandler().orElse(null);
     if (race == null
         || skipped == null
@@ -253,9 +349,13 @@ final class RaceTrials {
     }
     int trial = race.rivals.size() > 1 ? race.trial : Math.max(race.trial, JOIN_TRIAL);
     marks.add(Mark.TRIED, race.next + " " + trial + " " + (skipped.since() + 1));
+    String difference =
+        call != null && call.markId().equals(skipped.id())
+            ? "without the result that preceded it in an earlier pass"
+            : "where an earlier pass made " + pass.history().nameOf(skipped.id());
     pass.host.log(
-        "The handler %s where an earlier pass made %s, so the pass is repeated to check that a race keeps its winner"
-            .formatted(action, pass.history().nameOf(skipped.id())));
+        "The handler %s %s, so the pass is repeated to check that a race keeps its winner"
+            .formatted(call == null ? "ends" : "calls " + call.id, difference));
     return true;
   }
 }

@@ -17,7 +17,8 @@
  *       Only a suspension can show that there is no room, so a stalled pass tries one.
  *   <li>Delivering a result has no effect, but new work has. If the handler leaves its stored path
  *       after a possible race, the pass is repeated with each possible winner before that work
- *       starts ({@link RaceTrials}). If stored calls are never reached, the worker warns.
+ *       starts ({@link RaceTrials}). If a loser has won, the attempt fails instead. If stored calls
+ *       are never reached, the worker warns.
  *   <li>A branch that is at work after its result delays later results and the suspension ({@link
  *       BusyBranches}). A call after the suspension, or the end of a blocked branch, wakes the
  *       execution ({@link LateCalls}).
