@@ -109,6 +109,9 @@ describe('generated handlers have the effects of one uninterrupted run', () => {
 
   it('if a pass misses the end of an earlier race', () => check(158, { deployment: 'removes', hasFaults: true }));
 
+  it('if a removed step has cost the period before a race that reads', () =>
+    check(500_024, { deployment: 'removes', hasFaults: true }));
+
   it('if a step is added before an open wait', () => check(148, { deployment: 'adds', hasFaults: true }));
 
   it('if a race has ended by the time that its last wait begins', () =>

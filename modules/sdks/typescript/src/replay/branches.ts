@@ -9,13 +9,16 @@ import { TrackedPromise, Tracking } from './tracked-promise.js';
 
 type Tracked = TrackedPromise<Branches>;
 
-/** A combinator has settled before all its branches. */
+/** A combinator has settled before all its branches, or after it has ignored the rejection of one. */
 export interface RaceEnd {
   /** The result that has led to its creation. */
   origin: Call | undefined;
   /** The result that has led to its end. */
   winner: Call | undefined;
   branch: number;
+  /** The last replayed results of the rejected branches. */
+  failed: Call[];
+  hasLoser: boolean;
 }
 
 interface BranchListener {
@@ -276,8 +279,21 @@ export class Branches {
       if (!this.isUnwinding) {
         last?.work?.clear();
       }
+      if (last?.interval && input.parent && !this.isUnwinding) {
+        this.#watchRejection(input.parent, target, last);
+      }
       this.listener?.onChange(last);
     }
+  }
+
+  /** The hooks don't show a promise's outcome, so `Promise.any` after a rejection would look like `Promise.all`. */
+  #watchRejection({ promise }: Tracked, combinator: Tracked, last: Call): void {
+    const record = () => {
+      last.hasFailedBranch = true;
+      combinator.failed ??= [];
+      combinator.failed.push(last);
+    };
+    Branches.run(undefined, () => CallPromise.onRejection(promise, record));
   }
 
   #onSettled(tracked: Tracked): void {
@@ -294,13 +310,15 @@ export class Branches {
     this.#onFired(tracked);
     if (tracked.hasSuspension) {
       this.unwind();
-    } else if (tracked.members?.size) {
+    } else if (tracked.members?.size || tracked.failed) {
+      const { members = new Set(), failed = [] } = tracked;
       const hasNoCall = ({ index, promise }: Tracked) => index > this.#lastCall && !CallPromise.includes(promise);
-      tracked.members.forEach(({ parent }) => parent && hasNoCall(parent) && this.#branches.delete(parent.promise));
-      if (running?.target === tracked && [...tracked.members].some(({ position }) => position !== running.position)) {
+      members.forEach(({ parent }) => parent && hasNoCall(parent) && this.#branches.delete(parent.promise));
+      const hasLoser = [...members].some(({ position }) => position !== running?.position);
+      if (running?.target === tracked && (hasLoser || failed.length > 0)) {
         const winner = (running.parent?.owner === this && running.parent.outcomeCause) || this.#cause;
-        this.hasRaced = true;
-        this.listener?.onRaceEnd({ origin: tracked.cause, winner, branch: running.position });
+        this.hasRaced ||= hasLoser;
+        this.listener?.onRaceEnd({ origin: tracked.cause, winner, branch: running.position, failed, hasLoser });
       }
     }
   }

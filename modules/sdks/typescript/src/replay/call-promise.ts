@@ -60,6 +60,13 @@ export class CallPromise {
     return BY_PROMISE.has(promise);
   }
 
+  /** Reacts to the rejection of any promise, without counting as a consumer. */
+  static onRejection(promise: object, action: () => void): void {
+    const consumers = BY_PROMISE.get(promise);
+    const chain = () => nativeThen.call(promise, undefined, action);
+    void (consumers ? consumers.#chaining(chain) : chain());
+  }
+
   get isObserved(): boolean {
     return this.#awaits + this.#chains.length + this.#combinators.length > 0;
   }
@@ -90,7 +97,7 @@ export class CallPromise {
 
   /** Keeps a rejection from being unhandled, without counting as a consumer. */
   ignoreRejection(): void {
-    void this.#chaining(() => nativeThen.call(this.promise, undefined, () => {}));
+    CallPromise.onRejection(this.promise, () => {});
   }
 
   #subscribe(onValue: Callback, onError: Callback): Promise<unknown> {

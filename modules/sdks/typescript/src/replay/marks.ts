@@ -41,7 +41,7 @@ const LIMITS = {
   probed: ORDINARY,
   /** ID OTHER ORDER FENCE: the period ran out while the result of the call OTHER was waiting for this one. */
   expired: ESSENTIAL,
-  /** ID ATTEMPT FENCE: an expired call has arrived after all. Unless ATTEMPT is 0, that attempt must still fail. */
+  /** ID ATTEMPT FENCE: an expired call has arrived, or is awaited again. Unless ATTEMPT is 0, that attempt must still fail. */
   arrived: ESSENTIAL,
   /** ORDER MS: the execution was suspended although a branch seemed to be working, while `late` had this value. */
   suspended: ORDINARY,

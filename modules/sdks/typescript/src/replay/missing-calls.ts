@@ -1,3 +1,4 @@
+import { Branches } from './branches.js';
 import { GRACE_MS, type IdleTimer, LONG_DELAY_MS, PERIOD_MS } from './idle-timer.js';
 import { idOf, NO_KEY } from './marks.js';
 import type { PassState } from './pass-state.js';
@@ -49,6 +50,25 @@ export class MissingCalls {
       return false;
     }
     return idle.hasWaitedForBranches(call);
+  }
+
+  /**
+   * Makes later passes wait again for the calls that have expired in this one, after the result `since` and on the way to
+   * `result`. Returns whether any had.
+   */
+  revokeExpiry(since: Call, result: Call): boolean {
+    const { marks, order, queue, listener } = this.pass;
+    const { fence } = this.pass.host.lease;
+    const ids = marks.keys('expired').filter((id) => {
+      const other = order.find(marks.get('expired', id)?.[0])?.call;
+      const isRecent = order.hasExpired(id) && marks.number('expired', id) === fence;
+      return isRecent && other && other.settledAt > since.settledAt && (other === result || follows(result, other));
+    });
+    if (ids.length > 0) {
+      ids.forEach((id) => marks.add('arrived', id, 0, fence));
+      Branches.run(undefined, () => queue.track(listener.flush().catch(() => {})));
+    }
+    return ids.length > 0;
   }
 
   /** Throws if a result has overtaken this call after the period, or one that arrived after the last suspension. */

@@ -23,6 +23,8 @@ export class Call {
   work?: Set<object>;
   /** How often a timer or I/O has resumed that code. */
   rounds = 0;
+  /** Whether its result was the last in a combinator's branch that has then been rejected. */
+  hasFailedBranch?: boolean;
   /** Whether its result has led to another call. */
   hasSuccessor?: boolean;
   /** Set if an earlier pass has made it. */
@@ -118,6 +120,15 @@ export function isUnhandled({ rejection, promise }: Call): boolean {
 /** Returns whether a result has led to a call. Every call follows the start of the handler, which is `undefined`. */
 export function follows({ cause }: Call, result: Call | undefined): boolean {
   return cause === result || (cause !== undefined && follows(cause, result));
+}
+
+/** Returns the call with which the branch of this one began after the result `origin`. */
+export function firstOf(call: Call, origin: Call | undefined): Call {
+  let first = call;
+  while (first.cause && first.cause !== origin) {
+    first = first.cause;
+  }
+  return first;
 }
 
 /** Returns whether the branch that has received this result has neither ended nor made another call. */

@@ -1,19 +1,24 @@
 import type { RaceEnd } from './branches.js';
 import { idOf, NO_KEY } from './marks.js';
 import type { CheckedPass } from './missing-calls.js';
-import { type Call, describe, follows, type Interval, isWorkingAfter } from './pending-call.js';
+import { type Call, describe, firstOf, follows, type Interval, isWorkingAfter } from './pending-call.js';
 
-/** The end of a race, with the key of its mark if a result has caused it. */
-type Win = RaceEnd & { key?: string };
+interface Win extends RaceEnd {
+  /** The key of its mark, if a result has caused it and it can be confirmed. */
+  key?: string;
+  /** The last result in the branch of the recorded winner, if that branch has thrown or is stuck. */
+  replaced?: Call | undefined;
+}
 
 /**
  * Keeps the winners of races. A win is confirmed by its mark, or once the handler has repeated everything that earlier
- * passes did. Until then, no new work starts.
+ * passes did. Until then, no new work starts. If the branch of a recorded winner has got its result, and then
+ * throws or outlasts the period, no other win is confirmed, and the attempt fails.
  */
 export class RaceGuard {
   /** The wins of earlier passes that this one hasn't repeated, by key. */
   readonly #expected = new Map<string, { interval: Interval; origin?: string; first?: string; branch: number }>();
-  readonly #unconfirmed: Win[] = [];
+  #unconfirmed: Win[] = [];
   /** The new calls, which haven't started, and those whose results are deferred. */
   readonly #held = new Map<Call, () => void>();
   /** The IDs of the results to defer, each with the key of its rival if that is known. */
@@ -49,6 +54,16 @@ export class RaceGuard {
     if (suspension || !marks.isSupported) {
       return;
     }
+    const thrown = end.failed.find((last) => this.#shouldWin(last, origin));
+    const replaced = thrown ?? this.#stuckRival(end);
+    const hasExpired = replaced && winner && winner !== origin && this.pass.missing.revokeExpiry(replaced, winner);
+    if (thrown || hasExpired) {
+      this.#unconfirmed.push({ ...end, replaced });
+      return;
+    }
+    if (!end.hasLoser) {
+      return;
+    }
     if (!winner || winner === origin) {
       // A read can have a race of its own, as for a timeout, inside the one that a result should win.
       if (this.rivals.some((call) => follows(call, origin)) && this.pass.host.branches.waiting.length === 0) {
@@ -58,6 +73,10 @@ export class RaceGuard {
     }
     const win = { ...end, key: `${idOf(winner)}/${++winner.wins}` };
     if (this.#expected.delete(win.key) || this.#expected.delete(this.#earlierKeyOf(winner, end))) {
+      // A join inside the winning branch, such as `allSettled`, has replaced no winner.
+      this.#unconfirmed = this.#unconfirmed.filter(
+        (each) => each.hasLoser || !each.replaced || this.#shouldWin(each.replaced, each.origin),
+      );
       return;
     }
     // A step that is itself a member of a race, as with a deadline, has a mark if it has lost.
@@ -65,7 +84,7 @@ export class RaceGuard {
     if ((isDirect && !marks.get('free', idOf(winner))) || marks.get('deferred', win.key)) {
       // A deferred result that still beats the former winner can't be repaired, so its win gets no key.
       const hasRival = !isDirect && this.#expected.get(this.#rivalAt(origin))?.interval.call;
-      hasRival ? this.#unconfirmed.push(end) : this.#confirm(win);
+      hasRival ? this.#unconfirmed.push({ ...end, replaced }) : this.#confirm(win);
       return;
     }
     this.#unconfirmed.push(win);
@@ -83,6 +102,19 @@ export class RaceGuard {
     return rival
       ? marks.add('deferred', key, rival)
       : Boolean(winner.overtaken?.some(mayBeRival)) && marks.add('ordered', idOf(winner));
+  }
+
+  /** Returns whether the branch of this result has a recorded win that this pass hasn't repeated. */
+  #shouldWin(last: Call, origin: Call | undefined): boolean {
+    const id = this.#expected.size > 0 && idOf(firstOf(last, origin));
+    return [...this.#expected.values()].some(({ interval, first }) => interval.call === last || first === id);
+  }
+
+  /** Finds the result after which a branch that should have won this race is still working. */
+  #stuckRival({ origin, winner, hasLoser }: RaceEnd): Call | undefined {
+    const resumed = hasLoser && this.#expected.size > 0 ? this.pass.order.resumed : [];
+    const isInRace = (call: Call) => firstOf(call, origin).cause === origin;
+    return resumed.find((call) => call !== winner && isInRace(call) && this.#shouldWin(call, origin));
   }
 
   #rivalAt(origin: Call | undefined): string {
@@ -103,21 +135,23 @@ export class RaceGuard {
       const call = expected.branch === branch ? expected.interval.call : undefined;
       // A result from before this race has won another one, whose end this pass may not have observed.
       const isInRace = call !== undefined && call.settledAt > (origin?.settledAt ?? 0);
-      if (isInRace && (follows(winner, call) || !(winner.overtaken || isWorkingAfter(call)))) {
+      if (isInRace && (follows(winner, call) || (!winner.overtaken && this.#mayHaveJoined(call, winner)))) {
         return key;
       }
     }
     return '';
   }
 
+  /** Returns whether the branch of a result has ended. If it has thrown, its combinator must have led to the winner. */
+  #mayHaveJoined(last: Call, winner: Call): boolean {
+    const isJoin = (end: Win) => end.failed.includes(last) && (end.winner === winner || follows(winner, end.winner));
+    return last.hasFailedBranch ? this.#unconfirmed.some(isJoin) : !isWorkingAfter(last);
+  }
+
   #confirm({ key, origin, winner, branch }: Win): void {
     if (key && winner) {
-      let first = winner;
-      while (first.cause && first.cause !== origin) {
-        first = first.cause;
-      }
       const kind = winner.failure ? 'failure' : winner.kind;
-      this.pass.marks.add('won', key, kind, origin ? idOf(origin) : NO_KEY, idOf(first), branch);
+      this.pass.marks.add('won', key, kind, origin ? idOf(origin) : NO_KEY, idOf(firstOf(winner, origin)), branch);
     }
   }
 
@@ -131,7 +165,7 @@ export class RaceGuard {
 
   /** A timer may take over a race that is followed by a step with a value, because that can be the former winner. */
   #onStoredWinner({ kind, interval, cause }: Call): void {
-    const end = this.#unconfirmed.find(({ key, winner }) => !key && winner === cause);
+    const end = this.#unconfirmed.find(({ key, winner, replaced }) => !key && !replaced && winner === cause);
     if (end && interval && kind === 'step' && (!interval.entry || interval.entry.result != null)) {
       this.#expected.forEach((win, key) => win.interval.rank <= interval.since && this.#expected.delete(key));
     }
@@ -170,7 +204,8 @@ export class RaceGuard {
   onStall(): void {
     const calls = [...this.#held.keys()];
     const call = calls.find(({ isNew }) => isNew) ?? calls.sort((a, b) => a.rank - b.rank)[0];
-    if (call && this.pass.missing.hasWaitedForBranches(call)) {
+    const isLost = call?.isNew && this.#unconfirmed.some(({ replaced, winner }) => replaced && follows(call, winner));
+    if (call && (isLost || this.pass.missing.hasWaitedForBranches(call))) {
       call.isNew ? this.verify(describe(call)) : this.#release(call);
       this.pass.queue.schedule();
     }
@@ -179,8 +214,15 @@ export class RaceGuard {
   /** Keeps a handler from doing new work or ending its execution after an unconfirmed win. */
   verify(description: string): void {
     this.update();
-    const [win] = this.pass.isOver ? [] : this.#unconfirmed;
-    if (win && !win.key) {
+    const wins = this.pass.isOver ? [] : this.#unconfirmed;
+    const win = wins.find(({ replaced }) => replaced) ?? wins[0];
+    if (win?.replaced) {
+      const winner = win.winner && win.winner !== win.origin ? describe(win.winner) : 'a branch without a call';
+      const message =
+        `the handler reached ${description} after ${winner} won a race that the branch of ${describe(win.replaced)} ` +
+        "had won before; work outside steps in the earlier winner's branch failed or took too long";
+      this.pass.reject(message, false);
+    } else if (win && !win.key) {
       this.pass.reject(`the handler ${this.pass.missing.describeDetour(description, this.pass.order.ahead)}`, false);
     } else if (win && this.pass.marks.add('deferred', win.key)) {
       this.pass.repeat();

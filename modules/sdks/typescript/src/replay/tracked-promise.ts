@@ -12,6 +12,8 @@ export class TrackedPromise<Owner> {
   inputs: this[] | undefined;
   /** For a combinator, the inputs that haven't fired. */
   members: Set<this> | undefined;
+  /** For a combinator, the last replayed result of each branch that has been rejected. */
+  failed: Call[] | undefined;
   /** The latest result that has led to its outcome. */
   outcomeCause: Call | undefined;
   /** Whether its inputs are like those of `Promise.race`. */
