@@ -44,6 +44,7 @@ final class SeenSteps {
   final Map<String, String> events = new TreeMap<>();
 
   Set<String> eventsBeforeLease = Set.of();
+  boolean wasLeased;
 
   /// Each step that has finished, as it was stored then.
   final Map<String, StoredStep> finished = new TreeMap<>();

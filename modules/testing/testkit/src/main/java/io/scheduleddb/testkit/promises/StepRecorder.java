@@ -186,6 +186,10 @@ public final class StepRecorder extends Promise {
           created(create, created);
       case ManualRunCommand.SendEvent event when reply instanceof Reply.EventSent sent ->
           sent(event, sent);
+      case ManualRunCommand.TriggerJob _
+          when reply instanceof Reply.Placed placed
+              && !placed.job().spec().schedule().recurring() ->
+          moveEvents(seen(placed.job().number(), placed.due()));
       case ManualRunCommand.RetryJob retry
           when !retry.keepsSleeps() && reply instanceof Reply.Changed(Job job) ->
           waits.retried(job.number());
@@ -209,6 +213,7 @@ public final class StepRecorder extends Promise {
       seen.budget.leased(lease.attempt(), firstAttempt(seen));
     }
     seen.lease = lease.id();
+    seen.wasLeased = true;
   }
 
   private void sent(ManualRunCommand.SendEvent event, Reply.EventSent reply) {
@@ -219,6 +224,21 @@ public final class StepRecorder extends Promise {
         "the first value of an event didn't win",
         event);
     changed.add(seen);
+  }
+
+  /// Expects a triggered execution to have the events of one that it has replaced before its start.
+  private void moveEvents(SeenSteps triggered) {
+    for (SeenSteps seen : executions.values()) {
+      if (seen.job == triggered.job
+          && !seen.due.equals(triggered.due)
+          && !seen.wasLeased
+          && store.openExecutions().entry(seen.job, seen.due) == null
+          && store.outcome(seen.job, seen.due) == null) {
+        triggered.events.putAll(seen.events);
+        seen.events.clear();
+        changed.add(triggered);
+      }
+    }
   }
 
   private SeenSteps holder(LeaseId lease) {
