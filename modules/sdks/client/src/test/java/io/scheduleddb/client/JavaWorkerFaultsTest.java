@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Timeout;
 /** Tests how a worker handles the faults that a real node can't be made to show on demand. */
 @Timeout(30)
 class JavaWorkerFaultsTest {
-  private static final String SHORT_TIMEOUT = ",\"work_timeout\":\"PT0.01S\"";
+  /** A handler whose thread starts after its timeout doesn't run, and so can't hang. */
+  private static final String SHORT_TIMEOUT = ",\"work_timeout\":\"PT0.5S\"";
+
   private static final String OK = "{\"status\":200}";
 
   private final BlockingQueue<String> pollResponses = new LinkedBlockingQueue<>();
@@ -323,10 +325,10 @@ class JavaWorkerFaultsTest {
     assertEquals(12, polls.size());
     polls.clear();
     finish.release(12);
-    while (worker.running() > 0) {
+    while (!worker.abandonedHandlers().isEmpty()) {
       reports.poll(10, TimeUnit.MILLISECONDS);
     }
-    assertEquals(List.of(), worker.abandonedHandlers());
+    assertEquals(0, worker.running());
     assertEquals(1L, polls.take().value("max"));
   }
 
