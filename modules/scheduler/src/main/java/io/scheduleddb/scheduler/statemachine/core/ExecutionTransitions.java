@@ -108,10 +108,11 @@ public final class ExecutionTransitions {
   }
 
   /// Returns whether the job has got a target since a leader, perhaps a deposed one, decided to
-  /// complete its execution without a call.
+  /// complete its execution without a call. A command that repeats an earlier outcome has a reason.
   private static boolean omitsCall(
       ExecutionCommand.SkipExecutions skip, Job job, ApplyContext context) {
     return skip.outcome() == Outcome.COMPLETED
+        && skip.reason() == null
         && !(job.spec().target() instanceof Target.None)
         && context.has(LogFeature.CHECKED_COMPLETIONS);
   }
