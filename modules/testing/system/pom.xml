@@ -19,6 +19,8 @@
     <test.reads>${test.modules}</test.reads>
     <!-- The image under test. Override it with -Dscheduled-db.image=... -->
     <scheduled-db.image>${image.directory}</scheduled-db.image>
+    <!-- The upgrade soak sets 1, because two of its clusters starve each other. -->
+    <test.system.forks>2</test.system.forks>
   </properties>
 
   <dependencies>
@@ -149,7 +151,7 @@
             </goals>
             <configuration>
               <!-- These tests spend most of their time waiting for elections and slow receivers. -->
-              <forkCount>2</forkCount>
+              <forkCount>${test.system.forks}</forkCount>
               <environmentVariables>
                 <SCHEDULED_DB_JVM_OPTIONS>${test.node.jvm}</SCHEDULED_DB_JVM_OPTIONS>
               </environmentVariables>

@@ -18,6 +18,8 @@ import java.util.function.Predicate;
 /// Tries each feature that an earlier release lacks, while a cluster is upgraded from that release.
 final class NewFeatures implements AutoCloseable {
   private static final Path REQUESTS = Path.of("src/test/resources/upgrade/new-features.txt");
+  private static final String NEWEST_FEATURE =
+      "POST /jobs {\"delay\":\"1h\",\"on_failure\":{\"overdue_after\":\"1h\"}}";
 
   private final Receiver receiver = new Receiver().on("/broken", Behavior.status(500));
   private final List<String> requests = new ArrayList<>();
@@ -78,6 +80,15 @@ final class NewFeatures implements AutoCloseable {
 
   /// Asserts that an upgraded node refuses each feature, and names the nodes in `outdated`.
   void assertRefused(ServerProcess node, String outdated) throws Exception {
+    // A node that has just become the leader may not have heard from every member.
+    Await.LONG.untilValue(
+        "a refusal names " + outdated,
+        () -> {
+          Response response = ReleasedRequests.send(node.api(), NEWEST_FEATURE);
+          assertEquals(503, response.status(), response::body);
+          return String.valueOf(response.json().get("detail"));
+        },
+        detail -> detail.startsWith(outdated + " run"));
     assertEach(
         node,
         response ->
@@ -99,10 +110,7 @@ final class NewFeatures implements AutoCloseable {
   void assertAccepted(ServerProcess node) throws Exception {
     Await.LONG.untilValue(
         "a feature of the newest log format is accepted",
-        () ->
-            ReleasedRequests.send(
-                node.api(),
-                "POST /jobs {\"delay\":\"1h\",\"on_failure\":{\"overdue_after\":\"1h\"}}"),
+        () -> ReleasedRequests.send(node.api(), NEWEST_FEATURE),
         it -> it.isOk());
     assertEquals(404, node.api().get("/jobs/new-first").status(), "a refused batch stores nothing");
     assertEach(node, Response::isOk);
