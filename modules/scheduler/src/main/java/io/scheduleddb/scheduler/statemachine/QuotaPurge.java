@@ -106,7 +106,7 @@ final class QuotaPurge {
   }
 
   /// A skipped predecessor keeps nothing here, because that would stop the purge of its dependent
-  /// for good. The failure whose redelivery could skip it again is older, and so goes first.
+  /// permanently. The failure whose redelivery could skip it again is older, and so goes first.
   private static boolean mustStay(Job job, Instant due, ApplyContext context) {
     if (LateSignals.areExpected(job, due, context)) {
       return true;
