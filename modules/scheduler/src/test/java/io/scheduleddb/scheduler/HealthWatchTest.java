@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Incident;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
@@ -29,6 +31,7 @@ import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -115,16 +118,48 @@ class HealthWatchTest {
     simulation.format = LogFormat.VERSION_1_3;
     simulation.receiver =
         call -> new Response(call.job().isNotification() ? 503 : 400, Duration.ofMillis(3));
-    for (String id : List.of("a", "b")) {
-      simulation.ask(jobs ->
-          jobs.create(
-              JobSamples.draft(id, in(5))
-                  .with(JobSchema.ON_FAILURE, new NotificationRule(ALARMS + id))));
-    }
+    createReporting("a", 5, ALARMS + "a");
+    createReporting("b", 5, ALARMS + "b");
     simulation.shortage = "the disk is full";
     simulation.advance(Duration.ofSeconds(30));
 
     assertEquals(3, simulation.store().reader().count(JobFilter.ALL, 9));
+  }
+
+  @Test
+  void aNewLeaderGivesAUrlNoSecondOverflowJob() {
+    String down = ALARMS + "down";
+    simulation.receiver =
+        call -> new Response(call.job().isNotification() ? 503 : 400, Duration.ofMillis(3));
+    createReporting("takes-first-id", 5, ALARMS);
+    createReporting("takes-second-id", 20, down);
+    createReporting("waits", 40, down);
+    simulation.shortage = "the disk is full";
+    simulation.advance(Duration.ofSeconds(45));
+    simulation.receiver =
+        call -> new Response(down.equals(call.target().url()) ? 503 : 200, Duration.ofMillis(3));
+    simulation.advance(Duration.ofMinutes(5));
+    assertEquals(List.of(down), urlsOfUnfinishedOverflowJobs());
+
+    simulation.crash();
+    simulation.advance(Duration.ofSeconds(30));
+
+    assertEquals(List.of(down), urlsOfUnfinishedOverflowJobs());
+  }
+
+  private void createReporting(String id, int dueSeconds, String url) {
+    simulation.ask(jobs ->
+        jobs.create(
+            JobSamples.draft(id, in(dueSeconds))
+                .with(JobSchema.ON_FAILURE, new NotificationRule(url))));
+  }
+
+  private List<String> urlsOfUnfinishedOverflowJobs() {
+    return Notification.overflowJobs(NamespaceName.DEFAULT).stream()
+        .flatMap(id -> Stream.ofNullable(simulation.store().reader().job(id)))
+        .filter(job -> !job.status().isFinal())
+        .map(job -> String.valueOf(job.spec().target().url()))
+        .toList();
   }
 
   /// An older node would reject a job that a client has copied with that field.
