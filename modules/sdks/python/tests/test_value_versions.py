@@ -4,7 +4,7 @@ import json
 from collections import Counter, OrderedDict
 from collections.abc import Sequence
 from dataclasses import dataclass, field, make_dataclass
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from pathlib import Path
 from typing import Any, Literal, NamedTuple
@@ -36,6 +36,10 @@ class Patch(pydantic.BaseModel):
     note: str = ""
 
 
+class Choice(pydantic.BaseModel):
+    code: str | Code
+
+
 @pydantic.dataclasses.dataclass
 class Blob:
     content: bytes
@@ -55,10 +59,22 @@ ARGUMENTS = {
 }
 STEP = [UUID(int=1), (date.max, b"a"), {1: {"a"}}, frozenset([1]), Counter("aa"), {"$type": "set", "value": []}]
 
+# The same for release 1.4, which added tags.
+TAGGED_ARGUMENTS = {
+    "union of texts": (list[str | bytes | UUID], ["aGk=", b"hi", UUID(int=1)]),
+    "union of enums": (list[str | Code | Color], ["red", Code.RED, Color.RED]),
+    "union of collections": (list[list[int] | tuple[int, ...] | set[int]], [[1], (1,), {1}]),
+    "union of records": (list[dict[str, int] | Options], [{"retries": 5}, Options(5)]),
+    "texts without a hint": (Any, [UUID(int=1), Decimal("1.50"), b"\xff", Path("/a")]),
+    "times without a hint": (Any, [datetime(2027, 1, 1, tzinfo=UTC), date.max, time(1, 2), timedelta(1)]),
+    "collections without a hint": (dict[str, Any], {"set": {1}, "keys": {1: "a"}}),
+    "field of a model": (Choice, Choice(code=Code.RED)),
+    "own field $python": (Any, {"$python": "bytes", "value": "aGk="}),
+}
 
-@pytest.fixture
-def released():
-    return json.loads((Path(__file__).parent / "released" / "1.3-values.json").read_text())
+
+def written_by(release):
+    return json.loads((Path(__file__).parent / "released" / f"{release}-values.json").read_text())
 
 
 def argument(value, hint):
@@ -86,14 +102,18 @@ def stepped(value, writer_hint, reader_hint):
     return step_values.restored(step_values.stored(value, writer_hint, "x", APP), reader_hint, "x", APP)
 
 
-@pytest.mark.parametrize("name", ARGUMENTS)
-def test_arguments_are_written_and_read_as_in_release_1_3(released, name):
-    hint, *values = ARGUMENTS[name]
-    assert described(argument(values[0], hint)) == described(released[name])
-    assert described(decode(released[name], hint, "x")) == described(values[-1])
+@pytest.mark.parametrize(
+    ("release", "name"), [*(("1.3", name) for name in ARGUMENTS), *(("1.4", name) for name in TAGGED_ARGUMENTS)]
+)
+def test_arguments_are_written_and_read_as_in_their_release(release, name):
+    hint, *values = (ARGUMENTS | TAGGED_ARGUMENTS)[name]
+    written = written_by(release)[name]
+    assert described(argument(values[0], hint)) == described(written)
+    assert described(decode(written, hint, "x")) == described(values[-1])
 
 
-def test_steps_are_written_and_read_as_in_release_1_3(released):
+def test_steps_are_written_and_read_as_in_release_1_3():
+    released = written_by("1.3")
     assert step_values.stored(STEP, Any, "x", APP) == released["step"]
     assert repr(step_values.restored(released["step"], Any, "x", APP)) == repr(STEP)
 
