@@ -20,11 +20,13 @@ final class SavedWork {
   private final ApiClient api;
   private final RestWorker worker;
   private final RestWorker resumable;
+  private final RestWorker replaying;
 
   SavedWork(ApiClient api) {
     this.api = api;
     worker = new RestWorker(api, "exports", false);
     resumable = new RestWorker(api, "exports", true);
+    replaying = new RestWorker(api, "exports-replays", true);
   }
 
   /// Takes the last lease token of each file of requests, starting with `format-18.txt`.
@@ -45,6 +47,33 @@ final class SavedWork {
       assertHeldKey();
       assertEquals("new-failed", requestUnique("failed"));
     }
+    if (tokens.size() > 3) {
+      assertMarks();
+      assertHeldRetry();
+      assertEarlyEvent();
+    }
+  }
+
+  private void assertMarks() throws Exception {
+    if (isWaiting("reminding")) {
+      replaying.assertNoWork("reminding");
+      replaying.post("/jobs/reminding/events", "{\"name\":\"ok\",\"value\":true}");
+    }
+    Map<String, @Nullable Object> lease = replaying.complete("reminding", 0);
+    assertEquals(List.of("first"), lease.get("marks"));
+    assertEquals(List.of(true, true), RestWorker.each(lease, "steps", "done"));
+  }
+
+  private void assertHeldRetry() throws Exception {
+    replaying.assertNoWork("held");
+    replaying.post("/jobs/held-retry/resume", "{}");
+    assertEquals(2.0, replaying.complete("held", 0).get("attempt"));
+  }
+
+  private void assertEarlyEvent() throws Exception {
+    replaying.post("/jobs/early-event/trigger", "{}");
+    replaying.report(replaying.take("early"), "suspend", "{\"event\":\"paid\",\"timeout\":\"1h\"}");
+    assertEquals(List.of(5.0), RestWorker.each(replaying.complete("early", 0), "steps", "result"));
   }
 
   private void assertRepeatedSteps(String token) throws Exception {
