@@ -20,7 +20,7 @@ expect "the list of members" "$(peer_ids)" "$members"
 expect "the status of a secret without a key" "$(status_of /secrets/early --request PUT --json '{"value":"x"}')" 409
 
 documented security.md 'create secret generic scheduled-db-files'
-documented security.md 'kubectl rollout restart'
+documented security.md 'Load an added file'
 store_signing_secret
 expect_signed_call signed
 expect_no_restarts

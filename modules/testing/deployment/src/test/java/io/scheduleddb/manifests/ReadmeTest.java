@@ -28,6 +28,7 @@ class ReadmeTest {
   private static final Pattern OURS =
       Pattern.compile("(?:(\\w+)[/ ])?((?:data-)?(?:dev|staging|prod)-[\\w-]*[a-z0-9])");
   private static final Pattern TARGET = Pattern.compile("make ((?:[a-z0-9-]+ ?)+)");
+  private static final Pattern SELECTOR = Pattern.compile("(?m)^ *documented (\\S+) '([^']+)'");
   private static final Set<String> TARGETS =
       Set.of("docker-build", "docker-push", "k8s-deploy", "k8s-status");
   private static final Map<String, String> KINDS =
@@ -120,24 +121,40 @@ class ReadmeTest {
         .forEach(each -> assertTrue(TARGETS.contains(each), each));
   }
 
-  /// A scenario of `scripts/k8s-test` selects a block by a part of its text.
-  @ParameterizedTest
-  @MethodSource("cluster")
-  void aScenarioRunsTheCommandsThatNeedACluster(Readme.Block block) throws IOException {
-    Path scenarios = Kustomize.K8S.resolveSibling("scripts/lib/kubernetes/scenarios");
+  /// A scenario of `scripts/k8s-test` selects a block by its page and a part of its text.
+  record Selector(String page, String text) {
+    boolean selects(Readme.Block block) {
+      return page.equals(block.page()) && block.text().contains(text);
+    }
+  }
+
+  static Stream<Selector> selectors() throws IOException {
     StringBuilder scripts = new StringBuilder();
-    try (Stream<Path> files = Files.list(scenarios)) {
-      for (Path file : files.toList()) {
+    try (Stream<Path> files = Files.walk(Kustomize.K8S.resolveSibling("scripts/lib/kubernetes"))) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".sh")).sorted().toList()) {
         scripts.append(Files.readString(file));
       }
     }
-    assertTrue(
-        Pattern.compile("(?m)^documented (\\S+) '([^']+)'$")
-            .matcher(scripts)
-            .results()
-            .anyMatch(
-                each -> each.group(1).equals(block.page()) && block.text().contains(each.group(2))),
-        "no scenario runs " + block);
+    return SELECTOR
+        .matcher(scripts)
+        .results()
+        .map(each -> new Selector(each.group(1), each.group(2)))
+        .distinct();
+  }
+
+  @ParameterizedTest
+  @MethodSource("cluster")
+  void aScenarioRunsTheCommandsThatNeedACluster(Readme.Block block) throws IOException {
+    assertTrue(selectors().anyMatch(each -> each.selects(block)), "no scenario runs " + block);
+  }
+
+  /// CI doesn't run the scenarios, so it wouldn't otherwise notice an edit that breaks one.
+  @ParameterizedTest
+  @MethodSource("selectors")
+  void aScenarioSelectsExactlyOneBlock(Selector selector) {
+    List<Readme.Block> selected =
+        Stream.concat(here(), cluster()).filter(selector::selects).toList();
+    assertEquals(1, selected.size(), selector + " selects " + selected);
   }
 
   private static boolean exists(@Nullable String kind, String name) {
