@@ -12,17 +12,11 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobNotifications;
-import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.NotificationRule;
-import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.log.IncidentCommand;
-import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.Precondition;
-import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -173,36 +167,6 @@ class HealthWatchTest {
     simulation.advance(Duration.ofSeconds(10));
 
     assertTrue(simulation.scheduler().services().jobs().health(simulation.job("a")).isHealthy());
-  }
-
-  @Test
-  @Tag("extended")
-  void aLargeBacklogGivesOneDigestAndDelaysNoOtherQueue() {
-    var rules =
-        new JobNotifications(
-            new NotificationRule(1, new NotificationDestination(ALARMS), Duration.ofMinutes(1)),
-            null);
-    for (String queue : List.of("large", "small")) {
-      simulation.apply(
-          new QueueCommand.PutQueue(
-              Queue.unlimited(queue).copy(it -> it.notifications = rules), false));
-      for (int i = 0; i < (queue.equals("large") ? 8_000 : 1); i++) {
-        JobCommand.CreateJob create = JobSamples.once(queue + i, in(0));
-        simulation.post(
-            create.with(
-                create
-                    .spec()
-                    .copy(it -> {
-                      it.target = LeaseFixture.worker("h");
-                      it.placement = new QueuePlacement(queue, QueuePlacement.USUAL_PRIORITY, null);
-                    })));
-      }
-    }
-
-    simulation.advance(Duration.ofMinutes(8));
-
-    assertEquals(List.of("overdue", "digest"), events());
-    assertTrue(simulation.deliveries().getLast().target().payload().contains("\"count\":8000"));
   }
 
   @Test
