@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.api.log.HistoryCommand;
-import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
@@ -81,9 +79,7 @@ class ReleasedLogsTest {
   @Test
   void theLogsContainEveryReleasedCommand() {
     // List a new command here until the logs of its release are recorded.
-    Set<Class<?>> unreleased =
-        new HashSet<>(Set.of(IncidentCommand.class.getPermittedSubclasses()));
-    unreleased.add(HistoryCommand.MakeRoom.class);
+    Set<Class<?>> unreleased = Set.of();
 
     Set<Class<?>> missing =
         implementations(Command.class).collect(Collectors.toCollection(HashSet::new));
