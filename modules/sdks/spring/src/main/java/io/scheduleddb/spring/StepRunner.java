@@ -92,7 +92,9 @@ final class StepRunner {
             + " template that a method creates or changes, if its propagation is NESTED or its"
             + " manager is not a bean of one of Spring's JDBC or JPA classes."
             + " Set scheduled-db.steps.transactional to false, and use"
-            + " TransactionalSteps where a step needs one, or set it to true to keep this behavior");
+            + " TransactionalSteps where a step needs one, or set it to true to keep this behavior."
+            + " Before you set it to false, check the existing steps: one that changes a JPA entity"
+            + " without saving it would silently lose that change");
     return inTransaction(job, call, TransactionDefinition.withDefaults(), this::warnOnce);
   }
 
