@@ -79,6 +79,8 @@ public final class SpaceReclaimer {
   private void reclaim(long maxRewriteBytes) {
     long walBytes = Math.max(MIN_WAL_BYTES, usableBytes.getAsLong() / FREE_PER_WAL_BYTE);
     store.limitLog(WAL_LIMIT_FACTOR * walBytes);
+    // Read first, so that concurrent growth can't make the file look too large.
+    long fileBytes = store.read(OpenDatabase::size).database();
     PageUsage usage = store.usage();
     if (usage.freeBytes() > SLACK_BYTES) {
       if (usage.shrinkable()) {
@@ -86,6 +88,10 @@ public final class SpaceReclaimer {
       } else if (usage.usedBytes() <= maxRewriteBytes && isWorthRewriting(usage)) {
         store.rewrite(rewritten);
       }
+    } else if (fileBytes > usage.usedBytes() + usage.freeBytes()) {
+      // Only a complete checkpoint truncates the file. A read can prevent the one that follows a
+      // shrink, and an idle store has no other.
+      store.checkpoint();
     }
     store.trimLog(walBytes);
   }

@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.FrozenState;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,7 +45,7 @@ class SpaceReclaimerTest {
   }
 
   /// Keeps the newest job, whose pages are at the end of the file.
-  private void assertDeletingShrinksTheFile(SqliteJobStore store) {
+  private static void addAndDelete(SqliteJobStore store) {
     add(store, JOBS);
     store.write(writer -> {
       for (long number = 1; number < JOBS; number++) {
@@ -49,6 +53,10 @@ class SpaceReclaimerTest {
       }
       return true;
     });
+  }
+
+  private void assertDeletingShrinksTheFile(SqliteJobStore store) {
+    addAndDelete(store);
     String before = hash(store);
     SpaceReclaimer reclaimer = new SpaceReclaimer(store, directory);
     assertTrue(reclaimer.space().freeBytes() > 10 << 20, reclaimer.space().toString());
@@ -94,6 +102,27 @@ class SpaceReclaimerTest {
     try (SqliteJobStore store = open()) {
       assertTrue(store.usage().shrinkable());
       assertDeletingShrinksTheFile(store);
+    }
+  }
+
+  @Test
+  void theFileShrinksWithoutAnotherWriteAfterAReadHasDelayedThat() throws Exception {
+    try (SqliteJobStore store = open()) {
+      addAndDelete(store);
+      SpaceReclaimer reclaimer = new SpaceReclaimer(store, directory, () -> 1L << 30);
+      try (Connection reader =
+              DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("a.db"));
+          Statement statement = reader.createStatement();
+          ResultSet rows = statement.executeQuery("SELECT name FROM sqlite_schema")) {
+        assertTrue(rows.next());
+        reclaimer.reclaim();
+        assertEquals(0, reclaimer.space().freeBytes());
+        assertTrue(store.reader().size().database() > 10 << 20, store.reader().size().toString());
+      }
+
+      reclaimer.reclaim();
+
+      assertTrue(store.reader().size().database() < 1 << 20, store.reader().size().toString());
     }
   }
 

@@ -52,7 +52,7 @@ class FullDiskIT {
       assertEquals(0, node.run(WAIT_TIMEOUT, "restore", "--check", backup), node::lastOutput);
       assertTrue(node.lastOutput().contains("jobs: " + jobs + ","), node::lastOutput);
       for (int i = 0; i < jobs; i++) {
-        test.api.delete("/jobs/job-" + i);
+        assertEquals(204, test.api.delete("/jobs/job-" + i).status());
       }
       Await.LONG.untilValue(
           "the database is smaller than 6 MB",
