@@ -13,10 +13,16 @@ from scheduled_db.testing import TestNode
 
 
 class Proxy(BaseHTTPRequestHandler):
-    """Answers with `status` if a request contains `refused`. If `applies` is set, the node still receives it."""
+    """Answers with `status` if a request contains `refused`. If `applies` is set, the node still receives it.
+
+    A request can arrive after its sender has exited. It is `delayed` while the proxy isn't `open`.
+    """
 
     def forward(self):
         proxy, body = self.server, self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        if not proxy.open.is_set():
+            proxy.delayed.append(body)
+            proxy.open.wait(PATIENCE)
         is_dry_run = "dry_run" in self.path
         status = proxy.status if proxy.refused in body and not is_dry_run else None
         if not is_dry_run:
@@ -42,6 +48,8 @@ def proxy(scheduled_db_url, monkeypatch):
     with ThreadingHTTPServer(("127.0.0.1", 0), Proxy) as server:
         server.node, server.requests = Connections(scheduled_db_url, None), []
         server.status, server.refused, server.applies = 503, b"note", False
+        server.open, server.delayed = threading.Event(), []
+        server.open.set()
         server.url = f"http://127.0.0.1:{server.server_port}"
         threading.Thread(target=server.serve_forever, args=[0.02]).start()
         yield server
@@ -52,7 +60,9 @@ def proxy(scheduled_db_url, monkeypatch):
 def app(proxy):
     app = App("shop", url=proxy.url, timeout=20)
     yield app
-    recover(proxy, app)
+    # Otherwise the outage continues, so that no late request of an exited process reaches the next test's node.
+    if app._send_buffer._jobs:
+        recover(proxy, app)
 
 
 @pytest.fixture
@@ -225,11 +235,45 @@ atexit.register(print, "exiting", flush=True)
 def test_a_process_sends_or_reports_only_its_own_jobs_at_exit(proxy, app):
     with python("-c", EXITING, url=proxy.url, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
         assert process.stdout.readline() == "exiting\n"
-        proxy.status = None
+        proxy.refused = b'"child"'
         _, log = process.communicate(timeout=PATIENCE)
     assert notes(app) == ["parent"]
     assert "sending its job child (note) failed" in log
     assert "sending its job parent" not in log
+
+
+def test_a_job_that_is_dropped_as_its_retry_begins_is_reported_and_can_arrive(proxy, app, commit, caplog, monkeypatch):
+    handle, report = commit("late"), _send_buffer._report
+
+    def report_once_a_retry_has_begun(*arguments):
+        monkeypatch.setattr(_send_buffer, "_report", report)
+        sent = len(proxy.requests)
+        until(lambda: len(proxy.requests) > sent)
+        proxy.open.clear()
+        until(lambda: proxy.delayed)
+        report(*arguments)
+
+    monkeypatch.setattr(_send_buffer, "_report", report_once_a_retry_has_begun)
+    app._send_buffer._timeout = 0
+    app._send_buffer._flush_at_exit()
+    proxy.status = None
+    proxy.open.set()
+    until(lambda: not app._send_buffer._is_retrying)
+    assert errors(caplog) == [f"The transaction has committed, but sending its job {handle.id} (note) failed"]
+    assert "may have been stored" in caplog.text
+    assert notes(app) == ["late"]
+
+
+def test_a_job_that_is_dropped_during_a_successful_retry_is_reported_once(proxy, app, commit, caplog):
+    commit("late")
+    proxy.open.clear()
+    until(lambda: proxy.delayed)
+    app._send_buffer._timeout = 0
+    app._send_buffer._flush_at_exit()
+    proxy.status = None
+    proxy.open.set()
+    until(lambda: not app._send_buffer._is_retrying)
+    assert (notes(app), len(errors(caplog))) == (["late"], 1)
 
 
 SERVING = """

@@ -88,7 +88,7 @@ class SendBuffer(PerProcess):
             if is_unsent(create) and not _hooks.fixture:
                 unsent.append(create)
             else:
-                _report(create)
+                _report(create, create.error)
         if unsent:
             self._add(unsent, committed_at)
 
@@ -162,7 +162,7 @@ class SendBuffer(PerProcess):
         failed = next(filter(is_unsent, batch), None)
         settled = [create for create in batch if not is_unsent(create)]
         for create in settled:
-            _report(create)
+            _report(create, create.error)
         with self._changed:
             self.outage = failed.error if failed and isinstance(failed.error, UnavailableError) else None
             self._remove(settled)
@@ -171,8 +171,10 @@ class SendBuffer(PerProcess):
     def _drop(self, creates: list[Create], reason: str) -> None:
         for create in creates:
             cause = create.error or self.outage or "earlier jobs are unsent"
-            create.error = UnavailableError(f"the job was dropped, because {reason}: {cause}", True)
-            _report(create)
+            advice = "It may have been stored, so look up its ID before you enqueue it again"
+            # At exit, the retrying thread can reset the job's error at any time.
+            create.error = error = UnavailableError(f"the job was dropped, because {reason}: {cause}. {advice}", True)
+            _report(create, error)
         with self._changed:
             self._remove(creates)
 
@@ -212,9 +214,9 @@ def _next_batch(jobs: Iterable[Create], blocked: set[str]) -> list[Create]:
     return batch
 
 
-def _report(create: Create) -> None:
-    if create.error:
+def _report(create: Create, error: Exception | None) -> None:
+    if error and not create.receipt:
         message = "The transaction has committed, but sending its job %s (%s) failed"
-        logger.error(message, create.id, create.handler, exc_info=create.error)
+        logger.error(message, create.id, create.handler, exc_info=error)
         if _hooks.fixture:
-            _hooks.fixture._record(create.error)
+            _hooks.fixture._record(error)
