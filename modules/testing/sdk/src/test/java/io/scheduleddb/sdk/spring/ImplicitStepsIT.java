@@ -236,6 +236,7 @@ class ImplicitStepsIT {
     for (String warning :
         List.of(
             "Every step runs in a transaction",
+            "changes a JPA entity without saving it",
             "attribute readOnly of",
             "attribute timeout of",
             "will run twice")) {
