@@ -242,7 +242,7 @@ def test_a_process_sends_or_reports_only_its_own_jobs_at_exit(proxy, app):
     assert "sending its job parent" not in log
 
 
-def test_a_job_that_is_dropped_as_its_retry_begins_is_reported_and_can_arrive(proxy, app, commit, caplog, monkeypatch):
+def test_a_job_is_reported_at_exit_although_its_retry_begins_meanwhile(proxy, app, commit, caplog, monkeypatch):
     handle, report = commit("late"), _send_buffer._report
 
     def report_once_a_retry_has_begun(*arguments):
@@ -256,24 +256,75 @@ def test_a_job_that_is_dropped_as_its_retry_begins_is_reported_and_can_arrive(pr
     monkeypatch.setattr(_send_buffer, "_report", report_once_a_retry_has_begun)
     app._send_buffer._timeout = 0
     app._send_buffer._flush_at_exit()
-    proxy.status = None
     proxy.open.set()
-    until(lambda: not app._send_buffer._is_retrying)
-    assert errors(caplog) == [f"The transaction has committed, but sending its job {handle.id} (note) failed"]
-    assert "may have been stored" in caplog.text
-    assert notes(app) == ["late"]
+    [error] = errors(caplog)
+    assert f"sending its job {handle.id} (note) failed: the process is exiting" in error
 
 
-def test_a_job_that_is_dropped_during_a_successful_retry_is_reported_once(proxy, app, commit, caplog):
-    commit("late")
+@pytest.mark.parametrize(("put", "call"), [(None, "enqueue"), ("own", "put")])
+def test_the_advice_at_exit_stores_a_job_once_despite_a_late_request(
+    proxy, app, commit, caplog, scheduled_db_url, put, call
+):
+    handle = commit("late", put=put, delay="1h")
     proxy.open.clear()
     until(lambda: proxy.delayed)
     app._send_buffer._timeout = 0
     app._send_buffer._flush_at_exit()
+    assert f"repeat the {call} with the same ID" in errors(caplog)[0]
+    operator = App("shop", url=scheduled_db_url)
+    job = operator.task(name="note")(lambda text: None).using(id=handle.id, delay="1h").job("late")
+    operator.jobs.put(put, job) if put else operator.jobs.create(job)
     proxy.status = None
     proxy.open.set()
-    until(lambda: not app._send_buffer._is_retrying)
+    recover(proxy, app)
     assert (notes(app), len(errors(caplog))) == (["late"], 1)
+
+
+def test_an_exit_waits_for_an_outage_only_once(proxy, app, commit, caplog, monkeypatch):
+    commit("first")
+    app._send_buffer._timeout = 0
+    app._send_buffer._flush_at_exit()
+    monkeypatch.setattr(app._send_buffer._changed, "wait_for", lambda *_: pytest.fail("the exit waits again"))
+    monkeypatch.setattr(app._creator, "send", lambda _: pytest.fail("the commit waits for a request"))
+    later = commit("later")
+    assert later.id in errors(caplog)[1]
+    recover(proxy, app)
+    assert (notes(app), len(errors(caplog))) == (["first", "later"], 2)
+
+
+def test_an_interrupted_exit_reports_its_jobs(app, commit, caplog, monkeypatch):
+    def interrupt(*_):
+        raise KeyboardInterrupt
+
+    handle = commit("unsent")
+    monkeypatch.setattr(app._send_buffer._changed, "wait_for", interrupt)
+    with pytest.raises(KeyboardInterrupt):
+        app._send_buffer._flush_at_exit()
+    assert handle.id in errors(caplog)[0]
+
+
+EXIT_HANDLER = """
+import atexit
+atexit.register(lambda: commit())
+
+from sqlalchemy.orm import Session
+from scheduled_db import App
+
+app = App("shop")
+app._send_buffer._timeout = 0
+note = app.task(name="note")(lambda text: None)
+
+def commit():
+    with Session() as session, session.begin():
+        for job_id in ("first", "second"):
+            note.using(session=session, id=job_id).enqueue(job_id)
+"""
+
+
+def test_the_jobs_of_an_exit_handler_are_reported(proxy):
+    with python("-c", EXIT_HANDLER, url=proxy.url, stderr=subprocess.PIPE, text=True) as process:
+        _, log = process.communicate(timeout=PATIENCE)
+    assert [log.count(f"sending its job {job_id} (note) failed") for job_id in ("first", "second")] == [1, 1]
 
 
 SERVING = """

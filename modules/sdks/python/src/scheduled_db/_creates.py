@@ -60,6 +60,7 @@ class Create:
         self.traceparent = _hooks.traceparent()
         self.receipt: Json | None = None
         self.error: Exception | None = None
+        self.is_reported = False
 
 
 class Creator(PerProcess):

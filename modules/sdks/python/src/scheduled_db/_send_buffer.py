@@ -2,6 +2,9 @@
 
 A job stays behind the unsent jobs that share one of its `order_keys`, or its queue. One queue's exceeded limit thus
 doesn't delay the others. During an outage, all jobs join the buffer without a request.
+
+An exit reports the unsent jobs, but leaves them in the buffer. Jobs that are committed later in the exit thus join them
+and are reported at once, instead of each waiting for the outage until the process is killed.
 """
 
 import atexit
@@ -54,6 +57,8 @@ class SendBuffer(PerProcess):
         self._is_retrying = False
         self._has_exit_hook = False
         self._has_exited = False
+        # An exit has stopped waiting, and no job has left the buffer since.
+        self._is_stalled = False
         self.outage: UnavailableError | None = None
 
     def __contains__(self, create: object) -> bool:
@@ -98,8 +103,8 @@ class SendBuffer(PerProcess):
     def _add(self, creates: list[Create], committed_at: float) -> None:
         for create in creates:
             # If the process is killed, this is the only record of the job.
-            cause = create.error or self.outage or "earlier jobs are unsent"
-            logger.warning("Sending %s is retried in the background: %s", create.description, cause)
+            message = "Sending %s is retried in the background, and it is lost if this process is killed: %s"
+            logger.warning(message, create.description, self._cause(create))
         own = handler_sends.get()
         for sends in sends_of_all_handlers() if own is None else [own]:
             sends.extend((self, create) for create in creates)
@@ -110,11 +115,16 @@ class SendBuffer(PerProcess):
                 self._bytes += len(create.body)
                 if isinstance(create.error, UnavailableError):
                     self.outage = create.error
-            has_started = not self._has_exited and self._start()
-        if has_started:
-            _uvicorn.run_at_shutdown(self._flush)
+            has_started = self._start()
+        if not has_started:
+            self._drop(creates, "no thread could be started")
+        elif self._has_exited or _is_in_exit_handler():
+            self._flush()
         else:
-            self._drop(creates, "the process is exiting")
+            _uvicorn.run_at_shutdown(self._flush)
+
+    def _cause(self, create: Create) -> object:
+        return create.error or self.outage or "earlier jobs are unsent"
 
     def _start(self) -> bool:
         if not self._has_exit_hook:
@@ -168,19 +178,21 @@ class SendBuffer(PerProcess):
             self._remove(settled)
         return failed
 
+    def _failure(self, create: Create, reason: str) -> UnavailableError:
+        advice = f"A request may still arrive, so repeat the {'put' if create.replaces else 'enqueue'} with the same ID"
+        return UnavailableError(f"{reason} ({self._cause(create)}). {advice}", True)
+
     def _drop(self, creates: list[Create], reason: str) -> None:
         for create in creates:
-            cause = create.error or self.outage or "earlier jobs are unsent"
-            advice = "It may have been stored, so look up its ID before you enqueue it again"
-            # At exit, the retrying thread can reset the job's error at any time.
-            create.error = error = UnavailableError(f"the job was dropped, because {reason}: {cause}. {advice}", True)
-            _report(create, error)
+            create.error = self._failure(create, f"the job was dropped, because {reason}")
+            _report(create, create.error)
         with self._changed:
             self._remove(creates)
 
     def _remove(self, creates: list[Create]) -> None:
         for create in creates:
             if self._jobs.pop(create, None) is not None:
+                self._is_stalled = False
                 self._bytes -= len(create.body)
                 self._key_counts.subtract(_keys(create))
         self._key_counts = +self._key_counts
@@ -194,12 +206,24 @@ class SendBuffer(PerProcess):
         self._flush()
 
     def _flush(self) -> None:
-        """Wait until the buffer is empty, or has made no progress for the time limit of a request."""
-        with self._changed:
-            while (count := len(self._jobs)) and self._changed.wait_for(lambda: len(self._jobs) < count, self._timeout):
-                pass
-            left = list(self._jobs)
-        self._drop(left, "the process is exiting")
+        """Report the jobs that remain once the buffer has made no progress for the time limit of a request."""
+        try:
+            with self._changed:
+                while (count := len(self._jobs)) and not self._is_stalled:
+                    self._is_stalled = not self._changed.wait_for(lambda: len(self._jobs) < count, self._timeout)
+        finally:
+            # Ctrl-C also ends the wait.
+            with self._changed:
+                left = list(self._jobs)
+                self._is_stalled = bool(left)
+            for create in left:
+                _report(create, self._failure(create, "the process is exiting"))
+
+
+def _is_in_exit_handler() -> bool:
+    """An exit hook that is registered at this point would never run."""
+    main = threading.main_thread()
+    return threading.current_thread() is main and not main.is_alive()
 
 
 def _next_batch(jobs: Iterable[Create], blocked: set[str]) -> list[Create]:
@@ -215,8 +239,9 @@ def _next_batch(jobs: Iterable[Create], blocked: set[str]) -> list[Create]:
 
 
 def _report(create: Create, error: Exception | None) -> None:
-    if error and not create.receipt:
-        message = "The transaction has committed, but sending its job %s (%s) failed"
-        logger.error(message, create.id, create.handler, exc_info=error)
+    if error and not create.receipt and not create.is_reported:
+        create.is_reported = True
+        message = "The transaction has committed, but sending its job %s (%s) failed: %s"
+        logger.error(message, create.id, create.handler, error, exc_info=error)
         if _hooks.fixture:
             _hooks.fixture._record(error)
