@@ -2,9 +2,9 @@ import inspect
 
 import pytest
 from postgres import postgres_server, postgres_url  # noqa: F401
-from support import python
+from support import python, until
 
-from scheduled_db import App, current_job
+from scheduled_db import App, _logs, current_job
 
 
 class Effects(list):
@@ -13,6 +13,13 @@ class Effects(list):
         if self.count(name) <= fails:
             raise ConnectionResetError(104, name)
         return name
+
+
+@pytest.fixture(autouse=True)
+def written_log():
+    """Keep the records that another thread has yet to write out of the next test's log."""
+    yield
+    until(_logs.flush)
 
 
 @pytest.fixture

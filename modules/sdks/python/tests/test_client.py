@@ -2,6 +2,7 @@ import asyncio
 import base64
 import os
 import re
+import subprocess
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -10,7 +11,7 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from opentelemetry import trace
 from sqlalchemy.orm import Session
-from support import PATIENCE
+from support import PATIENCE, python
 
 from scheduled_db import ApiError, App, UnavailableError, WebhookVerificationError, WebhookVerifier, current_job
 from scheduled_db._connections import Connections
@@ -166,6 +167,27 @@ def test_forked_processes_share_no_connections_threads_or_ids(app):
     create()
     assert os.waitpid(child, 0)[1] == 0
     assert len(list(app.jobs.list())) == 60
+
+
+WARNED = """
+import logging, multiprocessing, sys, time
+from scheduled_db import App
+
+logging.getLogger("scheduled_db").addFilter(lambda _: time.sleep(0.1) or True)
+
+def create():
+    App().jobs.create({"queue": "shop", "handler": "note", "timestamp": "2001-01-01T00:00:00Z"})
+
+create() if sys.argv[1] == "parent" else multiprocessing.get_context("fork").Process(target=create).start()
+"""
+
+
+@pytest.mark.parametrize("caller", ["parent", "child"])
+def test_a_process_that_exits_at_once_still_logs_its_warning(scheduled_db_url, caller):
+    with python("-c", WARNED, caller, url=scheduled_db_url, stderr=subprocess.PIPE, text=True) as process:
+        _, log = process.communicate(timeout=PATIENCE)
+    assert "Traceback" not in log
+    assert "in the past" in log
 
 
 def test_a_call_from_a_node_is_verified(app, relay, scheduled_db):

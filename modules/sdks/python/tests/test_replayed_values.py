@@ -14,6 +14,7 @@ from typing import Literal
 import httpx
 import pytest
 from simulation import Execution
+from support import until
 
 from scheduled_db import _logs, current_job
 from scheduled_db._values import decode, decode_stored, encode
@@ -105,7 +106,7 @@ def test_a_changed_list_under_one_name_is_reported(app, run, effect, caplog, nam
         return job.execution_id
 
     execution = str(app.executions.get(run(flow)))
-    _logs.flush()
+    until(_logs.flush)
     assert "".join(done) == sent
     assert ("with other arguments" in execution) == (warnings > 0)
     assert ("without reaching the step" in caplog.text) == ("unreached_step" in execution) == (warnings > 1)

@@ -14,8 +14,9 @@ from types import SimpleNamespace
 from uuid import uuid4
 
 import pytest
+from support import until
 
-from scheduled_db import JobFailedError, current_job
+from scheduled_db import JobFailedError, _logs, current_job
 from scheduled_db._steps.stored_errors import recreated, stored
 
 
@@ -175,6 +176,7 @@ def test_branches_advance_independently_despite_work_outside_steps(run, effect, 
 
     run(flow)
     assert effect == ["early", "late", ["early", "late"]]
+    until(_logs.flush)
     assert "outside steps" not in caplog.text
 
 

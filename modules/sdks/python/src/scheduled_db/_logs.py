@@ -1,8 +1,11 @@
 """The package's own log. Workers write it from a separate thread, so that a blocked stream stops no report."""
 
+import atexit
 import contextvars
 import functools
 import logging
+import multiprocessing.util
+import os
 import threading
 from collections.abc import Mapping
 from contextlib import suppress
@@ -42,7 +45,20 @@ def log(
             logger.handle(record)
         _is_blocked = False
 
+    _add_exit_hooks(os.getpid())
     _writer.start(functools.partial(contextvars.copy_context().run, write))
+
+
+@functools.cache
+def _add_exit_hooks(_pid: int) -> None:
+    """Make an exit wait for the writer, which is a daemon thread. The children of multiprocessing skip atexit."""
+
+    def wait() -> None:
+        if _writer.unfinished:
+            keep_pace()
+
+    atexit.register(wait)
+    multiprocessing.util.Finalize(None, wait, exitpriority=0)
 
 
 def info(message: str) -> None:

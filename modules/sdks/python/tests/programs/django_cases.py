@@ -131,10 +131,12 @@ def test_without_autocommit_jobs_in_atomic_follow_the_manual_commit(scheduled_db
 def test_a_job_that_bypasses_a_manual_transaction_warns(scheduled_db, manual_transactions, caplog):
     _logs.warn_once.cache_clear()
     count.enqueue("no transaction")
+    until(_logs.flush)
     assert "autocommit is off" not in caplog.text
     Group.objects.create(name="staff")
     transaction.savepoint()  # SQLite's driver begins no transaction by itself.
     count.enqueue("bypassed")
+    until(_logs.flush)
     assert "autocommit is off" in caplog.text
 
 
