@@ -111,7 +111,9 @@ describe('observing handlers', () => {
       assert.throws(() => large.result, ResultTooLargeError);
       assert.equal((await execution(`b${size}`)).outcome, 'failed');
     }
-    assert.equal(errors.filter((error) => error instanceof ResultTooLargeError).length, 4);
+    const reported = () => errors.filter((error) => error instanceof ResultTooLargeError).length;
+    await until('the worker has learned of the truncations', () => reported() >= 4, Boolean);
+    assert.equal(reported(), 4);
   });
 
   it('middleware runs in order without losing outcomes, and listeners cannot affect them', async () => {

@@ -142,6 +142,7 @@ describe('workers and callbacks', () => {
     await node().work('q', handlers, { onError: (error) => errors.push(error) });
     const outcomes = await Promise.all(Object.keys(handlers).map(async (id) => (await finished(id)).outcome));
     assert.deepEqual(outcomes, ['completed', 'completed', 'failed', 'failed']);
+    await until('the worker has learned of the truncation', () => errors.length >= 3, Boolean);
     assert.equal(errors.length, 3);
     assert.match((await finished('vague')).attempts[0]?.error_message ?? '', /retryAfter "soon" was ignored/);
   });
