@@ -44,6 +44,21 @@ final class BackgroundLog {
     }
   }
 
+  /**
+   * Logs a warning about a call of the application, and waits briefly until it is written. The
+   * program may end right after that call, and wouldn't wait for a daemon thread.
+   */
+  static void warnCaller(String message) {
+    if (LOG.isLoggable(Level.WARNING)) {
+      log(Level.WARNING, message);
+      try {
+        flush();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
   private static void write(Level level, String message, @Nullable Throwable cause) {
     if (isLoggerClosed()) {
       System.err.println(level + " " + LOG.getName() + ": " + message);

@@ -1,6 +1,5 @@
 package io.scheduleddb.client;
 
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -81,8 +80,7 @@ public final class Leases {
                     "result",
                     LeaseReport.shortenedResult(Payloads.encode(result, requests.codec()))));
     if (Results.isTruncated(response)) {
-      BackgroundLog.log(
-          Level.WARNING, "The result of a lease was too large and has been truncated");
+      BackgroundLog.warnCaller("The result of a lease was too large and has been truncated");
     }
   }
 

@@ -2,7 +2,6 @@ package io.scheduleddb.client;
 
 import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;
-import java.lang.System.Logger.Level;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +51,7 @@ final class Payloads {
     if (WARNED.size() < MAX_WARNINGS && !WARNED.contains(types)) {
       String problem = readingProblem(value, json, type, codec);
       if (problem != null && WARNED.add(types)) {
-        BackgroundLog.log(
-            Level.WARNING,
+        BackgroundLog.warnCaller(
             "A task's payload or result of the type %s can't be read back: %s"
                 .formatted(type.getTypeName(), problem));
       }

@@ -1,9 +1,9 @@
 package io.scheduleddb.client;
 
-import java.lang.System.Logger.Level;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,22 +22,22 @@ final class ServerWarnings {
   void log(HttpHeaders headers) {
     for (String header : headers.allValues("Warning")) {
       for (Matcher warning = WARNING.matcher(header); warning.find(); ) {
-        log(warning.group(1));
+        messageIfNew(warning.group(1)).ifPresent(BackgroundLog::warnCaller);
       }
     }
   }
 
-  private synchronized void log(String text) {
+  private synchronized Optional<String> messageIfNew(String text) {
     if (System.nanoTime() - periodStartNanos > PERIOD.toNanos()) {
       periodStartNanos = System.nanoTime();
       logged.clear();
     }
-    if (logged.size() <= MAX_PER_PERIOD && logged.add(text)) {
-      BackgroundLog.log(
-          Level.WARNING,
-          logged.size() > MAX_PER_PERIOD
-              ? "Further warnings from the server are omitted for up to an hour"
-              : "The server accepted a request with a warning: " + text);
+    if (logged.size() > MAX_PER_PERIOD || !logged.add(text)) {
+      return Optional.empty();
     }
+    return Optional.of(
+        logged.size() > MAX_PER_PERIOD
+            ? "Further warnings from the server are omitted for up to an hour"
+            : "The server accepted a request with a warning: " + text);
   }
 }

@@ -1,0 +1,37 @@
+package io.scheduleddb.client;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.http.HttpHeaders;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class ServerWarningsTest {
+  /** Otherwise a program that ends after the call would lose the warning. */
+  @Test
+  void aCallWaitsForItsWarningButOutlastsABlockedLog() {
+    CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
+    Logger logger = Logger.getLogger("io.scheduleddb.client");
+    logger.setLevel(Level.WARNING);
+    logger.setFilter(line -> !line.getMessage().endsWith("blocks the log") || unblocked.join());
+    HttpHeaders headers =
+        HttpHeaders.of(Map.of("Warning", List.of("299 - \"blocks the log\"")), (a, b) -> true);
+    try {
+      long start = System.nanoTime();
+      new ServerWarnings().log(headers);
+      Duration waited = Duration.ofNanos(System.nanoTime() - start);
+      assertTrue(waited.toSeconds() >= 1, waited::toString);
+    } finally {
+      unblocked.complete(false);
+      logger.setFilter(null);
+      logger.setLevel(null);
+    }
+  }
+}
