@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
-class ServerWarningsTest {
+class CallerWarningsTest {
   /** Otherwise a program that ends after the call would lose the warning. */
   @Test
   void aCallWaitsForItsWarningButOutlastsABlockedLog() {
