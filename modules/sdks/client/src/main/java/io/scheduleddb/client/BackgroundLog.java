@@ -32,6 +32,9 @@ final class BackgroundLog {
           },
           (work, executor) -> DROPPED.incrementAndGet());
 
+  /** A caller has waited in vain, and nothing has been written since. */
+  private static volatile boolean isBlocked;
+
   private BackgroundLog() {}
 
   static void log(Level level, String message) {
@@ -52,7 +55,9 @@ final class BackgroundLog {
     if (LOG.isLoggable(Level.WARNING)) {
       log(Level.WARNING, message);
       try {
-        flush();
+        if (!isBlocked && !flush()) {
+          isBlocked = true;
+        }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -68,6 +73,7 @@ final class BackgroundLog {
     } else {
       LOG.log(level, message, cause);
     }
+    isBlocked = false;
     long dropped = DROPPED.getAndSet(0);
     if (dropped > 0) {
       LOG.log(Level.WARNING, dropped + " messages were dropped because logging was too slow");
