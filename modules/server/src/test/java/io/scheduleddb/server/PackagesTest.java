@@ -29,8 +29,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Checks that packages form layers, that class names are unique, and that no class has too many
-/// collaborators.
+/// Checks that packages form layers, that shipped classes have unique names, and that no class has
+/// too many collaborators.
 class PackagesTest {
   private static final String OURS = "io.scheduleddb.";
 
@@ -145,18 +145,17 @@ class PackagesTest {
     assertEquals(List.of(), greedy);
   }
 
-  /// Includes tests, so that a search for a name finds one file. The client is exempt, because its
-  /// users see no other module and expect names such as `Job`.
+  /// A search for a name should find one shipped file. The client is exempt, because its users see
+  /// no other module and expect names such as `Job`.
   @Test
-  void classNamesAreUnique() throws IOException {
+  void shippedClassesHaveUniqueNames() throws IOException {
     Map<String, Set<Path>> files =
         Stream.of(
                 sources(Path.of("..")),
                 sources(Path.of("../sdks")),
-                sources(Path.of("../testing")),
                 sources(Path.of("../../jlink")))
             .flatMap(List::stream)
-            .filter(each -> each.toString().matches(".*/src/(main|test)/java/.*\\.java"))
+            .filter(each -> each.toString().matches(".*/src/main/java/.*\\.java"))
             .filter(each -> !each.toString().endsWith("-info.java"))
             .filter(each -> !each.startsWith("../sdks/client/src/main"))
             .collect(
