@@ -16,6 +16,7 @@ import io.scheduleddb.server.process.CommandFailedException;
 import io.scheduleddb.storage.BackupFormat;
 import io.scheduleddb.storage.SqliteJobStore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -238,6 +239,22 @@ class ArchiveTest {
   }
 
   @Test
+  void pruningKeepsTheLogFilesThatWereWrittenDuringTheTransferOfABase() throws IOException {
+    maxBytes = files().bases().getFirst().bytes() / 2;
+    startArchiver();
+    cluster.duringTransfer =
+        () -> {
+          cluster.write("during the transfer");
+          pollOnly(10);
+        };
+    passDays(1);
+    cluster.duringTransfer = () -> {};
+
+    assertEquals(1, files().bases().size());
+    assertEquals("during the transfer", restore(null));
+  }
+
+  @Test
   void aClusterThatRestartedEmptyNeitherHidesNorExpiresTheLostOne() throws IOException {
     Instant written = write("precious");
     Path lost = files().path();
@@ -281,6 +298,21 @@ class ArchiveTest {
     assertEquals("b", restore(latestUsable(null, "ends before that base")));
   }
 
+  @Test
+  void aFileThatOverlapsTheChainWithAnotherEntryOfTheSameTermEndsIt() throws IOException {
+    write("a");
+    LogChunk.Entry other = lastChunk().entries().getLast();
+    write("b");
+    LogChunk fork = new LogChunk(cluster.id, lastChunk().after(), now, List.of(other, other));
+    Files.write(files().hours().getLast().resolve(ArchiveFile.logName(fork)), fork.encode());
+
+    assertEquals("b", restore(latestUsable(null, "has another entry at index")));
+  }
+
+  private LogChunk lastChunk() throws IOException {
+    return LogChunk.decode(Files.readAllBytes(files().lastLog().orElseThrow().path()));
+  }
+
   private void startCluster(UUID id, long index) throws IOException {
     cluster =
         new ScriptedCluster(Files.createTempDirectory(directory, "node"), id, index, () -> now);
@@ -305,6 +337,18 @@ class ArchiveTest {
       } catch (ProblemException e) {
         // The archiver logs this, and tries again.
       }
+    }
+  }
+
+  /// Runs only the log follower, which continues while a base is downloaded.
+  private void pollOnly(int seconds) {
+    try {
+      for (int i = 0; i < seconds; i++) {
+        now = now.plusSeconds(1);
+        follower.poll();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -46,6 +46,9 @@ final class ScriptedCluster implements ArchiveSource, AutoCloseable {
   boolean restorable;
   Runnable duringCopy = () -> {};
 
+  /// Runs after a node has copied its store, and before the archiver has received the copy.
+  Runnable duringTransfer = () -> {};
+
   private final NavigableMap<Long, LogChunk.Entry> log = new TreeMap<>();
   private final Path folder;
   private final InstantSource clock;
@@ -114,6 +117,7 @@ final class ScriptedCluster implements ArchiveSource, AutoCloseable {
     duringCopy.run();
     try {
       BackupFormat.write(store, file, label);
+      duringTransfer.run();
       Files.copy(file, Channels.newOutputStream(out));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
