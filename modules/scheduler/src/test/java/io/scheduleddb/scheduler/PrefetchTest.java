@@ -2,13 +2,16 @@ package io.scheduleddb.scheduler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.QueueCommand;
+import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import java.nio.file.Path;
@@ -99,6 +102,19 @@ class PrefetchTest {
                 .copy(it -> it.rate = new Queue.Rate(9, Duration.ofSeconds(1), 9)),
             false));
     assertEquals("b", poll(POLL));
+  }
+
+  @Test
+  void aLimitedNamespaceLeasesNothingAhead() {
+    workers.enqueue("a", "b", "c");
+    limitNamespace(new Quota(0, null, null, 9));
+    assertEquals("a", poll(POLL));
+    limitNamespace(new Quota(0, null, new Queue.Rate(9, Duration.ofSeconds(1)), 0));
+    assertEquals("b", poll(POLL));
+  }
+
+  private void limitNamespace(Quota quota) {
+    simulation.apply(new NamespaceCommand.PutNamespace(NamespaceName.DEFAULT, quota));
   }
 
   @Test

@@ -175,6 +175,14 @@ class RetryTest {
   }
 
   @Test
+  void aRequestedDelayIsNotShortenedToFitBeforeTheNextExecution() {
+    simulation.receiver = _ -> new Response(429, Duration.ofMillis(3), HOUR);
+    create(JobSamples.draft("r", MINUTE.multipliedBy(30), in(5), Bounds.NONE));
+    simulation.advance(MINUTE.multipliedBy(30));
+    assertEquals(1, simulation.arrivals("r").size());
+  }
+
+  @Test
   void aSingleAttemptIsNotRetriedEvenWithRetryAfter() {
     simulation.receiver = _ -> new Response(429, Duration.ofMillis(3), MINUTE);
     JobDraft draft = JobSamples.draft("r", in(5));
