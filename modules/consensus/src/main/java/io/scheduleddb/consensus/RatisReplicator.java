@@ -159,7 +159,8 @@ public final class RatisReplicator implements Replicator {
             options.self().id(),
             builder.capacity,
             options.pace().request(),
-            () -> applier.applied().index());
+            () -> applier.applied().index(),
+            System::nanoTime);
     CommandDeadlines deadlines = new CommandDeadlines(options.clock()::wall, System::nanoTime);
     CommitNotifier commits = new CommitNotifier(formats);
     applier.onUrgentEffects(commits::notifyAllFollowers);

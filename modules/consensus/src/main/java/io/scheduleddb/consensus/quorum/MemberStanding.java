@@ -28,35 +28,39 @@ public final class MemberStanding implements Capacity {
   private final Capacity own;
   private final Duration maxLag;
   private final LongSupplier applied;
+  private final LongSupplier nanoTime;
   private final IndexHistory commits;
-  private volatile Heard latest = new Heard(Room.UNKNOWN, System.nanoTime());
+  private volatile Heard latest;
   private volatile long overdueIndex = -1;
 
   private record Heard(Room room, long nanos) {}
 
   /// @param maxLag the timeout of a request, which completes only when this node has applied it
   /// @param applied supplies this node's applied index
-  public MemberStanding(String self, Capacity own, Duration maxLag, LongSupplier applied) {
+  public MemberStanding(
+      String self, Capacity own, Duration maxLag, LongSupplier applied, LongSupplier nanoTime) {
     this.self = self;
     this.own = own;
     this.maxLag = maxLag;
     this.applied = applied;
+    this.nanoTime = nanoTime;
     commits = new IndexHistory(maxLag);
+    latest = new Heard(Room.UNKNOWN, nanoTime.getAsLong());
   }
 
   void observe(Room room) {
-    latest = new Heard(room, System.nanoTime());
+    latest = new Heard(room, nanoTime.getAsLong());
   }
 
   /// Samples the leader's commit index. A leader serves requests however far it lags.
   public void look(long committed, boolean leads) {
-    long old = commits.advance(committed, System.nanoTime());
+    long old = commits.advance(committed, nanoTime.getAsLong());
     overdueIndex = leads ? -1 : old;
   }
 
   Room room() {
     Heard heard = latest;
-    return System.nanoTime() - heard.nanos < MAX_AGE.toNanos() ? heard.room : Room.UNKNOWN;
+    return nanoTime.getAsLong() - heard.nanos < MAX_AGE.toNanos() ? heard.room : Room.UNKNOWN;
   }
 
   /// Returns why this node isn't ready, or null.
