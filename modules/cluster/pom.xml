@@ -15,7 +15,7 @@
   <properties>
     <module.name>io.scheduleddb.cluster</module.name>
     <!-- These tests spend most of their time waiting for unresponsive nodes. -->
-    <test.forks>3</test.forks>
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>

@@ -18,7 +18,7 @@
     <!-- LeadershipTransferTest replaces an executor of Ratis to force a race. -->
     <test.opens>--add-opens=org.apache.ratis/org.apache.ratis.server.impl=${module.name}</test.opens>
     <!-- These tests spend most of their time waiting for elections. -->
-    <test.forks>5</test.forks>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>

@@ -15,7 +15,7 @@
   <properties>
     <module.name>io.scheduleddb.discovery</module.name>
     <!-- These tests spend most of their time waiting for unresponsive members. -->
-    <test.forks>4</test.forks>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>
