@@ -46,8 +46,10 @@ jobs:
           init-shell: none
       - run: .ci/run ${{ matrix.stage }}
       - uses: actions/upload-artifact@v5
-        if: failure()
+        if: failure() || hashFiles('target/reruns/verdicts') != ''
         with:
           name: logs-${{ matrix.stage }}
-          path: target/*.log
+          path: |
+            target/*.log
+            target/reruns
           if-no-files-found: ignore

@@ -17,12 +17,19 @@ require_stage() {
   fi
 }
 
-# Runs the *IT classes with the given Maven options, after a build. Maven must keep the classes and the image as they
-# are, or it would compile the tests again.
-test_integration() {
-  maven verify -Dmaven.main.skip -Dmaven.clean.skip -Dexec.skip -Dmaven.antrun.skip -Dcyclonedx.skip -Dtest=None \
-    -Dsurefire.failIfNoSpecifiedTests=false "$@"
-}
+# The Maven options that keep the image as it is.
+KEEP_IMAGE='-Dmaven.clean.skip -Dexec.skip -Dmaven.antrun.skip -Dcyclonedx.skip'
+
+# Runs tests of the stage $1 with the remaining Maven options, after a build. Maven must keep the classes and the image
+# as they are, or it would compile the tests again. Needs reports.sh.
+test_built() (
+  stage=$1
+  shift
+  case $stage in unit) others=-DskipITs ;; *) others=-Dtest=None ;; esac
+  # shellcheck disable=SC2086 # word splitting is intended
+  maven_tests "$stage" verify -Dmaven.main.skip $KEEP_IMAGE $others -Dsurefire.failIfNoSpecifiedTests=false \
+    -Dfailsafe.failIfNoSpecifiedTests=false "$@"
+)
 
 # Upgrades a cluster of the previous release to the image that has just been built. Needs releases.sh and tools.sh.
 test_upgrade() {
@@ -32,6 +39,5 @@ test_upgrade() {
     return
   fi
   build_release "$(previous_release)" &&
-    test_integration -pl modules/testing/system -am -Dit.test=RollingUpgradeIT -Dfailsafe.failIfNoSpecifiedTests=false \
-      "-Dsoak.released=$RELEASED"
+    test_built upgrade -pl modules/testing/system -am -Dit.test=RollingUpgradeIT "-Dsoak.released=$RELEASED"
 }

@@ -1,20 +1,6 @@
 # Reads JUnit XML reports. Prints the skipped tests by class and reason, the slowest classes, each suite's totals and
 # time, and the failed tests. A time is the sum over the tests' classes, some of which run concurrently.
-function unescape(text) {
-  sub(/(&#10;|\]\]>|<\/skipped>).*/, "", text)
-  gsub(/&apos;/, "'", text)
-  gsub(/&quot;/, "\"", text)
-  gsub(/&lt;/, "<", text)
-  gsub(/&gt;/, ">", text)
-  gsub(/&amp;/, "\\&", text)
-  return text
-}
-
-function attribute(name) {
-  if (!match($0, " " name "=\"[^\"]*\"")) return ""
-  return unescape(substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4))
-}
-
+# Needs junit.awk.
 function count(result) {
   counts[module, result]++
   counts["Total", result]++

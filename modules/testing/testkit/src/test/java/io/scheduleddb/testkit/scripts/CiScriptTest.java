@@ -36,17 +36,7 @@ class CiScriptTest {
 
   @BeforeEach
   void createProject(@TempDir Path directory) throws IOException {
-    project = new ScriptProject(directory);
-    project.jdk("jdks/25", "25", true);
-    project.write(".ci/run", Files.readString(Path.of("../../../.ci/run")));
-    project.write(".ci/install.sh", "install_node() { :; }\ninstall_tools() { :; }\n");
-    project.write("scripts/lib/tools.txt", "sh dash scripts\n");
-    project.write("scripts/lib/releases.txt", "1.0 abc 17\n");
-    project.write("target/released/1.0/built", "");
-    project.write("modules/testing/installation/nestjs/package.json", "");
-    for (String tool : List.of("git", "node", "npm", "python3", "psql")) {
-      project.script("bin/" + tool, "");
-    }
+    project = ScriptProject.withCi(directory);
     project.script("bin/record", "echo $1 >>ran; case $BROKEN in *$1*) exit 1 ;; esac");
     project.script("mvnw", MAVEN);
     project.script("scripts/check", "record check");

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -43,6 +44,22 @@ final class ScriptProject {
     script("bin/id", "exit 1");
     environment.put("PATH", path("bin") + ":" + System.getenv("PATH"));
     environment.put("HOME", path("home").toString());
+  }
+
+  /// Creates a project that also has `.ci/run`, which installs nothing and finds every tool.
+  static ScriptProject withCi(Path directory) throws IOException {
+    ScriptProject project = new ScriptProject(directory);
+    project.jdk("jdks/25", "25", true);
+    project.write(".ci/run", Files.readString(Path.of("../../../.ci/run")));
+    project.write(".ci/install.sh", "install_node() { :; }\ninstall_tools() { :; }\n");
+    project.write("scripts/lib/tools.txt", "sh dash scripts\n");
+    project.write("scripts/lib/releases.txt", "1.0 abc 17\n");
+    project.write("target/released/1.0/built", "");
+    project.write("modules/testing/installation/nestjs/package.json", "");
+    for (String tool : List.of("git", "node", "npm", "python3", "psql")) {
+      project.script("bin/" + tool, "");
+    }
+    return project;
   }
 
   Path path(String name) {
