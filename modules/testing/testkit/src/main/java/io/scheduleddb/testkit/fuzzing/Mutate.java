@@ -4,7 +4,9 @@ import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -17,7 +19,13 @@ public final class Mutate {
   private final SchedulerFactory schedulers;
   private final MutateOptions options;
   private final SortedMap<String, Detection> seeds;
+
+  /// Whether each history passes without a mutation. Many mutations share a history.
+  private final Map<History, Boolean> passes = new HashMap<>();
+
   private int searches;
+
+  private record History(HistoryKind kind, long seed) {}
 
   private Mutate(SchedulerFactory schedulers, MutateOptions options) throws IOException {
     this.schedulers = schedulers;
@@ -74,15 +82,19 @@ public final class Mutate {
       print(mutation, "NOT FOUND");
       return false;
     }
-    if (!SeedRunner.play(schedulers, found.kind(), found.seed(), found.seed(), 1)
-        .failures()
-        .isEmpty()) {
+    if (!passes.computeIfAbsent(new History(found.kind(), found.seed()), this::passesUnchanged)) {
       print(mutation, found.text() + " ALSO FAILS WITHOUT THE MUTATION");
       return false;
     }
     print(mutation, found.text());
     seeds.put(mutation.name(), found);
     return true;
+  }
+
+  private boolean passesUnchanged(History history) {
+    return SeedRunner.play(schedulers, history.kind(), history.seed(), history.seed(), 1)
+        .failures()
+        .isEmpty();
   }
 
   private Optional<Detection> find(Mutation mutation, Mutant mutant) {
