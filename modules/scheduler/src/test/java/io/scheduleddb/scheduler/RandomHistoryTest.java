@@ -12,16 +12,33 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs a thousand random histories. Use `scripts/simulate` to run more, or a single seed.
+/// Runs random histories of every kind. Use `scripts/simulate` to run more, or a single seed.
+///
+/// `scripts/mutate` adds the recorded histories, each of which must pass without its fault.
 @Tag("extended")
 class RandomHistoryTest {
-  private static final int HISTORIES = 1_000;
+  private static final int MAIN_SEEDS = 160;
+  private static final int OTHER_SEEDS = 640;
+  private static final int MAX_FAILURES = 5;
   private static final int MAX_EXEMPT_PERCENT = 10;
   private static final TestSchedulers SCHEDULERS = new TestSchedulers();
 
   @Test
   void everyGuaranteeHoldsInEveryHistoryWithFewExemptions() {
-    SeedRunner.Result result = SeedRunner.play(SCHEDULERS, 1, HISTORIES, 5);
+    SeedRunner.Result result = SeedRunner.play(SCHEDULERS, 1, MAIN_SEEDS, MAX_FAILURES);
+    assertNoFailures(result);
+    assertTrue(
+        result.exemptions().exemptPercent() < MAX_EXEMPT_PERCENT, result.exemptions()::report);
+  }
+
+  /// The other kinds run for only a fraction of the seeds, so they need more of them.
+  @Test
+  void everyGuaranteeHoldsInFurtherHistoriesOfTheOtherKinds() {
+    assertNoFailures(
+        SeedRunner.playWithoutMain(SCHEDULERS, MAIN_SEEDS + 1, OTHER_SEEDS, MAX_FAILURES));
+  }
+
+  private static void assertNoFailures(SeedRunner.Result result) {
     List<FailedHistoryException> failed = result.failures();
     assertTrue(
         failed.isEmpty(),
@@ -29,8 +46,6 @@ class RandomHistoryTest {
             failed.stream()
                 .map(FailedHistoryException::getMessage)
                 .collect(Collectors.joining("\n\n")));
-    assertTrue(
-        result.exemptions().exemptPercent() < MAX_EXEMPT_PERCENT, result.exemptions()::report);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.fuzzing.LeaseUsers.Limits;
 import io.scheduleddb.testkit.simulation.ExemptionCounts;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.store.MemoryJobStore;
@@ -13,46 +14,56 @@ import org.jspecify.annotations.Nullable;
 
 /// The kinds of histories. Every seed runs the main one, and a fraction of the seeds run each of
 /// the others. To add a kind, write a class that starts from a [HistorySetup], and list it here.
+///
+/// Choose a kind's share of the seeds by its CPU time: about one in 10 for 30 ms per history, one
+/// in 20 for 100 ms, one in 40 for 200 ms, and one in 80 beyond that. No divisor may be a multiple
+/// of 7, or the kind would get [Conditions] always or never.
 public enum HistoryKind {
   MAIN(1, 0, null),
   FAILOVERS(20, 11, null),
-  LOST_CALLS(40, 31, null),
-  CLOCK_CHANGES(40, 39, null),
-  CANCELLED_BACKLOG(80, 54, null),
+  LOST_CALLS(20, 11, null),
+  CLOCK_CHANGES(10, 9, null),
+  CANCELLED_BACKLOG(20, 14, null),
   DISK_PRESSURE(20, 0, setup -> new DiskPressureHistory(setup).play()),
   QUOTAS(4, 0, setup -> new QuotaHistory(setup).play()),
   DEPENDENCIES(20, 3, setup -> new DependenciesHistory(setup).play()),
-  HELD_CALLS(20, 1, setup -> new HeldCallsHistory(setup).play()),
-  LEASES(8, 3, setup -> new LeaseHistory(setup, false).play()),
-  ORDERED_LEASES(20, 9, setup -> new LeaseHistory(setup, true).play()),
+  HELD_CALLS(10, 1, setup -> new HeldCallsHistory(setup).play()),
+  LEASES(8, 3, setup -> new LeaseHistory(setup, Limits.QUEUES).play()),
+  ORDERED_LEASES(20, 9, setup -> new LeaseHistory(setup, Limits.ORDERED_QUEUES).play()),
+  NAMESPACE_LEASES(20, 5, setup -> new LeaseHistory(setup, Limits.NAMESPACE).play()),
   STANDBY_POLLS(
-      20, 17, setup -> new LeaseHistory(setup, setup.random.nextBoolean()).playWithStandby()),
+      20,
+      17,
+      setup ->
+          new LeaseHistory(
+                  setup, setup.random.nextBoolean() ? Limits.ORDERED_QUEUES : Limits.QUEUES)
+              .playWithStandby()),
   QUEUE_ORDER(20, 13, setup -> new QueueOrderHistory(setup).play()),
-  REPAIRS(40, 17, setup -> new RepairsHistory(setup).play()),
+  REPAIRS(20, 17, setup -> new RepairsHistory(setup).play()),
   RESUMABLE(20, 14, setup -> new ResumableHistory(setup).play()),
   PARENTS(40, 22, setup -> new ParentsHistory(setup).play()),
-  GROUP_REPAIRS(160, 18, setup -> new GroupRepairsHistory(setup).play()),
-  EARLY_EVENTS(80, 38, setup -> new EarlyEventsHistory(setup).play()),
-  STUCK_GROUPS(400, 58, setup -> new StuckGroupsHistory(setup).play()),
-  UNIQUE_RELEASE(80, 46, setup -> new UniqueReleaseHistory(setup).play()),
-  MOVED_TIMES(160, 78, setup -> new MovedTimesHistory(setup).play()),
+  GROUP_REPAIRS(40, 18, setup -> new GroupRepairsHistory(setup).play()),
+  EARLY_EVENTS(10, 8, setup -> new EarlyEventsHistory(setup).play()),
+  STUCK_GROUPS(80, 58, setup -> new StuckGroupsHistory(setup).play()),
+  UNIQUE_RELEASE(20, 6, setup -> new UniqueReleaseHistory(setup).play()),
+  MOVED_TIMES(10, 8, setup -> new MovedTimesHistory(setup).play()),
   STEADY_STATE(40, 5, setup -> new SteadyStateHistory(setup).play()),
 
   /// The order of early purging, and outbox rows that are resent after it.
   PURGE_ORDER(40, 25, setup -> new PurgeOrderHistory(setup).play()),
-  JOB_LIMIT(160, 90, setup -> new JobLimitHistory(setup).play()),
-  DECLARATIONS(160, 74, setup -> new DeclarationsHistory(setup).play()),
+  JOB_LIMIT(20, 10, setup -> new JobLimitHistory(setup).play()),
+  DECLARATIONS(10, 4, setup -> new DeclarationsHistory(setup).play()),
   STEP_BACKLOG(40, 31, setup -> new StepBacklogHistory(setup).play()),
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play()),
-  LATE_CALLS(160, 42, setup -> new LateCallsHistory(setup).play()),
-  LATE_POLLS(80, 10, setup -> new LatePollsHistory(setup).play()),
-  LATE_WAKES(160, 122, setup -> new LateWakesHistory(setup).play()),
-  FAILING_PIPELINE(160, 138, setup -> new FailingPipelineHistory(setup).play()),
-  MAX_AGE(160, 154, setup -> new MaxAgeHistory(setup).play()),
-  RETRY_DEADLINES(160, 58, setup -> new RetryDeadlinesHistory(setup).play()),
-  BAD_JOBS(80, 66, setup -> new BadJobsHistory(setup).play()),
-  HEALTH(160, 26, setup -> new HealthHistory(setup).play()),
-  UNQUEUED_WORK(160, 106, setup -> new UnqueuedWorkHistory(setup).play());
+  LATE_CALLS(10, 2, setup -> new LateCallsHistory(setup).play()),
+  LATE_POLLS(10, 0, setup -> new LatePollsHistory(setup).play()),
+  LATE_WAKES(20, 2, setup -> new LateWakesHistory(setup).play()),
+  FAILING_PIPELINE(20, 18, setup -> new FailingPipelineHistory(setup).play()),
+  MAX_AGE(10, 4, setup -> new MaxAgeHistory(setup).play()),
+  RETRY_DEADLINES(10, 8, setup -> new RetryDeadlinesHistory(setup).play()),
+  BAD_JOBS(10, 6, setup -> new BadJobsHistory(setup).play()),
+  HEALTH(80, 26, setup -> new HealthHistory(setup).play()),
+  UNQUEUED_WORK(10, 6, setup -> new UnqueuedWorkHistory(setup).play());
 
   private final int everyNthSeed;
   private final int remainder;

@@ -31,17 +31,15 @@ final class LeaseHistory implements SimulationObserver {
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
   private final boolean calm;
-  private final boolean ordered;
+  private final LeaseUsers.Limits limits;
   private final LeaseRecorder recorder;
   private final HoldersGetClearAnswers answers;
   private final LeaseHolders holders;
   private final List<SimulatedWorker> workers = new ArrayList<>();
   private final List<Consumer<String>> listeners = new ArrayList<>();
 
-  /// @param ordered whether the queues can be fair, and have strict priorities, key rates and
-  ///   bursts
-  LeaseHistory(HistorySetup setup, boolean ordered) {
-    this.ordered = ordered;
+  LeaseHistory(HistorySetup setup, LeaseUsers.Limits limits) {
+    this.limits = limits;
     this.setup = setup;
     random = setup.random;
     trace = setup.trace;
@@ -79,7 +77,7 @@ final class LeaseHistory implements SimulationObserver {
     }
     LeaseUsers users =
         new LeaseUsers(cluster, recorder, setup.conditions, cluster.now().plusSeconds(70));
-    users.setLimits(ordered);
+    users.setLimits(limits);
     startWorkers(startWorker);
     NodeFaults faults = new NodeFaults(cluster);
     // The steps are events, so that they also happen while a holder waits for a response.

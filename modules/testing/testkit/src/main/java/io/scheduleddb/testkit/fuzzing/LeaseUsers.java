@@ -69,14 +69,30 @@ final class LeaseUsers {
     this.lastDate = lastDate;
   }
 
+  /// What limits the starts of the jobs.
+  enum Limits {
+    /// The queues have random limits, and so may the namespace.
+    QUEUES,
+    /// The queues can also be fair, and have strict priorities, key rates and bursts.
+    ORDERED_QUEUES,
+    /// Only the namespace has limits, so those of a queue can't hide a fault in them.
+    NAMESPACE
+  }
+
   /// Creates the namespace and the queues with random limits.
-  void setLimits(boolean ordered) {
+  void setLimits(Limits limits) {
+    if (limits == Limits.NAMESPACE) {
+      Queue.Rate rate = rate();
+      Quota quota = new Quota(0, null, rate, rate == null ? 2 + random.nextInt(8) : 0);
+      insist(cluster, new NamespaceCommand.PutNamespace(TEAM, quota));
+      return;
+    }
     boolean limited = random.nextInt(3) == 0;
     Quota quota = limited ? new Quota(0, null, rate(), random.nextInt(5)) : Quota.NONE;
     insist(cluster, new NamespaceCommand.PutNamespace(TEAM, quota));
     for (String name : QUEUES) {
       Queue queue =
-          ordered
+          limits == Limits.ORDERED_QUEUES
               ? QueueOrderHistory.settings(name, random)
               : new Queue(name, rate(), random.nextInt(4), 1 + random.nextInt(2), false, null);
       insist(cluster, new QueueCommand.PutQueue(queue, true));

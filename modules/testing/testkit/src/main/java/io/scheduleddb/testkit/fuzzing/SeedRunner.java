@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
@@ -19,7 +20,7 @@ public final class SeedRunner {
   private static final Logger LOG = Logger.getLogger("scheduled-db");
 
   private final SchedulerFactory schedulers;
-  private final @Nullable HistoryKind only;
+  private final LongFunction<List<HistoryKind>> kindsOfSeed;
   private final long to;
   private final int enough;
   private final AtomicLong next;
@@ -35,8 +36,12 @@ public final class SeedRunner {
   public record Result(List<FailedHistoryException> failures, ExemptionCounts exemptions) {}
 
   private SeedRunner(
-      SchedulerFactory schedulers, @Nullable HistoryKind only, long from, long to, int enough) {
-    this.only = only;
+      SchedulerFactory schedulers,
+      LongFunction<List<HistoryKind>> kindsOfSeed,
+      long from,
+      long to,
+      int enough) {
+    this.kindsOfSeed = kindsOfSeed;
     this.schedulers = schedulers;
     this.next = new AtomicLong(from);
     this.to = to;
@@ -49,9 +54,30 @@ public final class SeedRunner {
     return play(schedulers, null, from, to, enough);
   }
 
+  /// Runs the same histories as [#play(SchedulerFactory, long, long, int)], except the main one.
+  public static Result playWithoutMain(
+      SchedulerFactory schedulers, long from, long to, int enough) {
+    return playKinds(
+        schedulers,
+        seed ->
+            HistoryKind.of(seed, null).stream().filter(kind -> kind != HistoryKind.MAIN).toList(),
+        from,
+        to,
+        enough);
+  }
+
   /// Runs only one kind of history for each of the seeds, unless `only` is null.
   static Result play(
       SchedulerFactory schedulers, @Nullable HistoryKind only, long from, long to, int enough) {
+    return playKinds(schedulers, seed -> HistoryKind.of(seed, only), from, to, enough);
+  }
+
+  private static Result playKinds(
+      SchedulerFactory schedulers,
+      LongFunction<List<HistoryKind>> kindsOfSeed,
+      long from,
+      long to,
+      int enough) {
     Level before = LOG.getLevel();
     boolean usedParentHandlers = LOG.getUseParentHandlers();
     BugEvents bugs = new BugEvents();
@@ -59,7 +85,7 @@ public final class SeedRunner {
     LOG.setUseParentHandlers(false);
     LOG.addHandler(bugs);
     try {
-      return new SeedRunner(schedulers, only, from, to, enough).play();
+      return new SeedRunner(schedulers, kindsOfSeed, from, to, enough).play();
     } finally {
       LOG.removeHandler(bugs);
       LOG.setUseParentHandlers(usedParentHandlers);
@@ -91,7 +117,7 @@ public final class SeedRunner {
         seed <= to && failed.size() < enough;
         seed = next.getAndIncrement()) {
       try {
-        for (HistoryKind kind : HistoryKind.of(seed, only)) {
+        for (HistoryKind kind : kindsOfSeed.apply(seed)) {
           add(kind.run(seed, schedulers, null));
         }
       } catch (FailedHistoryException failure) {
