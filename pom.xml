@@ -748,7 +748,10 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <proc>none</proc>
+              <!-- The javax.tools API ignores -XDprocloader. See scripts/lib/SharedProcessorLoader.java. -->
+              <forceLegacyJavacApi>true</forceLegacyJavacApi>
               <compilerArgs combine.children="append">
+                <arg>-XDprocloader=SharedProcessorLoader</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
               </compilerArgs>
