@@ -58,6 +58,16 @@ record Release(String version, int logFormat) {
     return logFormat >= LogFormat.VERSION_1_3;
   }
 
+  /// Returns whether the release has continuous backups.
+  boolean hasArchives() {
+    return logFormat >= LogFormat.VERSION_1_4;
+  }
+
+  /// Returns whether the release can read the log of a cluster that has been upgraded.
+  boolean readsNewestFormat() {
+    return logFormat == LogFormat.NEWEST;
+  }
+
   /// Returns the folder that contains the release's Python package.
   Path pythonSdk() {
     return libraries().resolve("python/src");

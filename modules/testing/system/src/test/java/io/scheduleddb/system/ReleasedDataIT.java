@@ -30,6 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(180)
 class ReleasedDataIT {
   private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
+  private static final String DATA = "data.tar.gz";
+  private static final String ARCHIVE = "archive.tar.gz";
 
   /// Keeps the aging test data from being purged.
   private static final String RETENTION = "87840h";
@@ -45,11 +47,18 @@ class ReleasedDataIT {
     }
   }
 
+  static List<String> releasesWithArchives() throws Exception {
+    return releases().stream()
+        .filter(release -> Files.exists(RELEASED.resolve(release).resolve(ARCHIVE)))
+        .toList();
+  }
+
   @Test
   void everyReleaseHasTestData() throws Exception {
     for (Release release : Release.all()) {
       assertTrue(
-          releases().contains(release.version()), "run scripts/keep-data " + release.version());
+          (release.hasArchives() ? releasesWithArchives() : releases()).contains(release.version()),
+          "run scripts/keep-data " + release.version());
     }
   }
 
@@ -73,21 +82,21 @@ class ReleasedDataIT {
   @ParameterizedTest
   @MethodSource("releases")
   void opensTheDataOfANodeThatWasKilled(String release) throws Exception {
-    unpack(release);
+    unpack(release, DATA);
     try (ServerProcess node = node()) {
-      assertSaysTheSame(release, node.start());
+      assertSaysTheSame(RELEASED.resolve(release), node.start());
     }
   }
 
-  private void unpack(String release) throws Exception {
-    String archive = RELEASED.resolve(release).resolve("data.tar.gz").toString();
-    Process tar = new ProcessBuilder("tar", "-xzf", archive, "-C", folder.toString()).start();
+  private void unpack(String release, String file) throws Exception {
+    String packed = RELEASED.resolve(release).resolve(file).toString();
+    Process tar = new ProcessBuilder("tar", "-xzf", packed, "-C", folder.toString()).start();
     assertEquals(0, tar.waitFor());
   }
 
   @Test
   void aStoreAtItsLimitsLosesAJobOnlyToACreate() throws Exception {
-    unpack("1.2");
+    unpack("1.2", DATA);
     try (ServerProcess node = node()) {
       ApiClient api = readyApi(node.start());
       long jobs = jobs(api);
@@ -123,7 +132,18 @@ class ReleasedDataIT {
     try (ServerProcess node = node()) {
       assertEquals(
           0, node.run(NodeUnderTest.WAIT_TIMEOUT, "restore", backup.toString()), node::lastOutput);
-      assertSaysTheSame(release, node.start());
+      assertSaysTheSame(RELEASED.resolve(release), node.start());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasesWithArchives")
+  void restoresAnArchive(String release) throws Exception {
+    unpack(release, ARCHIVE);
+    String archive = folder.resolve("archive").toString();
+    try (ServerProcess node = node()) {
+      assertEquals(0, node.run(NodeUnderTest.WAIT_TIMEOUT, "restore", archive), node::lastOutput);
+      assertSaysTheSame(folder, node.start());
     }
   }
 
@@ -133,10 +153,11 @@ class ReleasedDataIT {
     return api;
   }
 
-  private static void assertSaysTheSame(String release, ServerProcess node) throws Exception {
+  /// Compares with the responses that are saved in `fixture`, and finishes its open work.
+  private static void assertSaysTheSame(Path fixture, ServerProcess node) throws Exception {
     ApiClient api = readyApi(node);
     List<String> differences = new ArrayList<>();
-    List<String> responses = Files.readAllLines(RELEASED.resolve(release).resolve("answers.txt"));
+    List<String> responses = Files.readAllLines(fixture.resolve("answers.txt"));
     for (String line : responses) {
       int space = line.indexOf(' ');
       String path = line.substring(0, space);
@@ -145,7 +166,7 @@ class ReleasedDataIT {
     }
     assertTrue(responses.size() > 50, "answers are missing");
     assertEquals(List.of(), differences, node::lastOutput);
-    Path lease = RELEASED.resolve(release).resolve("lease.txt");
+    Path lease = fixture.resolve("lease.txt");
     if (Files.exists(lease)) {
       new SavedWork(api).assertContinues(Files.readAllLines(lease));
     }
