@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CommandCodec;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.PauseCommand;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.EnumValueDescriptor;
 import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.FieldDescriptor;
 import org.apache.ratis.thirdparty.com.google.protobuf.DynamicMessage;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.Test;
 /// Checks that every new field of `log.proto` has a `since` marker that agrees with [LogFormat].
 class LogFormatTest {
   private static final Path SCHEMA = Path.of("src/main/proto/log.proto");
+  private static final Path RELEASES = Path.of("../../scripts/lib/releases.txt");
 
   /// Every field and constant that existed when format 3 was closed. Never changes.
   private static final Path KNOWN = Path.of("src/test/resources/format-3.txt");
@@ -98,6 +101,24 @@ class LogFormatTest {
     assertEquals(List.of(), undecided, "without `// since 4` or later");
     int newest = schema.values().stream().mapToInt(Integer::intValue).max().orElseThrow();
     assertTrue(newest <= LogFormat.NEWEST, "LogFormat.NEWEST is less than " + newest);
+  }
+
+  /// The recorded logs can't show an addition, because no release has written it. Update the
+  /// expected numbers only when you add a release to the list.
+  @Test
+  void theReleasedFormatsGetNoNewFieldsOrFeatures() throws IOException {
+    int released =
+        Files.readAllLines(RELEASES).stream()
+            .filter(line -> !line.isBlank() && !line.startsWith("#"))
+            .mapToInt(line -> Integer.parseInt(line.split("\\s+")[2]))
+            .max()
+            .orElseThrow();
+    long fields = schema().values().stream().filter(since -> since <= released).count();
+    long features = Stream.of(LogFeature.values()).filter(it -> it.isIn(released)).count();
+    assertEquals(
+        "format 21 has 638 fields and 65 features",
+        "format %d has %d fields and %d features".formatted(released, fields, features),
+        "an addition belongs in format " + (released + 1));
   }
 
   @Test

@@ -16,10 +16,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /// Tries each feature that an earlier release lacks, while a cluster is upgraded from that release.
+///
+/// There may be none, as when the release has the newest log format. Otherwise all become available
+/// at once, so the first one shows when a node has learned of an upgrade.
 final class NewFeatures implements AutoCloseable {
   private static final Path REQUESTS = Path.of("src/test/resources/upgrade/new-features.txt");
-  private static final String NEWEST_FEATURE =
-      "POST /jobs {\"delay\":\"1h\",\"on_failure\":{\"overdue_after\":\"1h\"}}";
 
   private final Receiver receiver = new Receiver().on("/broken", Behavior.status(500));
   private final List<String> requests = new ArrayList<>();
@@ -80,17 +81,21 @@ final class NewFeatures implements AutoCloseable {
 
   /// Asserts that an upgraded node refuses each feature, and names the nodes in `outdated`.
   void assertRefused(ServerProcess node, String outdated) throws Exception {
+    if (requests.isEmpty()) {
+      return;
+    }
     // A node that has just become the leader may not have heard from every member.
     Await.LONG.untilValue(
         "a refusal names " + outdated,
         () -> {
-          Response response = ReleasedRequests.send(node.api(), NEWEST_FEATURE);
+          Response response = ReleasedRequests.send(node.api(), requests.getFirst());
           assertEquals(503, response.status(), response::body);
           return String.valueOf(response.json().get("detail"));
         },
         detail -> detail.startsWith(outdated + " run"));
     assertEach(
         node,
+        requests,
         response ->
             response.status() == 503
                 && "/problems/not-upgraded".equals(response.json().get("type"))
@@ -103,20 +108,24 @@ final class NewFeatures implements AutoCloseable {
 
   /// Asserts that a node of the earlier release rejects each feature instead of ignoring a field.
   void assertUnknown(ServerProcess node) throws Exception {
-    assertEach(node, response -> response.status() / 100 == 4);
+    assertEach(node, requests, response -> response.status() / 100 == 4);
   }
 
   /// Asserts that each feature is accepted once the node has learned of the last upgrade.
   void assertAccepted(ServerProcess node) throws Exception {
+    if (requests.isEmpty()) {
+      return;
+    }
     Await.LONG.untilValue(
-        "a feature of the newest log format is accepted",
-        () -> ReleasedRequests.send(node.api(), NEWEST_FEATURE),
+        "the first new feature is accepted",
+        () -> ReleasedRequests.send(node.api(), requests.getFirst()),
         it -> it.isOk());
     assertEquals(404, node.api().get("/jobs/new-first").status(), "a refused batch stores nothing");
-    assertEach(node, Response::isOk);
+    assertEach(node, requests.subList(1, requests.size()), Response::isOk);
   }
 
-  private void assertEach(ServerProcess node, Predicate<Response> expected) throws Exception {
+  private static void assertEach(
+      ServerProcess node, List<String> requests, Predicate<Response> expected) throws Exception {
     List<String> unexpected = new ArrayList<>();
     for (String request : requests) {
       Response response = ReleasedRequests.send(node.api(), request);

@@ -137,8 +137,10 @@ class UpgradeIT {
       graphs.finish(first);
       stop(cluster);
 
-      assertNotEquals(
-          0, first.use(release.image()).start().awaitEnd(WAIT_TIMEOUT), first::lastOutput);
+      if (!release.readsNewestFormat()) {
+        assertNotEquals(
+            0, first.use(release.image()).start().awaitEnd(WAIT_TIMEOUT), first::lastOutput);
+      }
       cluster.nodes().forEach(node -> node.use(release.image()).wipe());
       assertEquals(0, first.run(WAIT_TIMEOUT, "restore", backup), first::lastOutput);
       cluster.awaitMembers(WAIT_TIMEOUT, List.of(first.start()));
