@@ -1,12 +1,15 @@
 # The effects of handlers that were written for a release. ReleasedHandlersIT runs each scenario against the current
 # server, in every language, with the release's library and with the current one. A scenario that replaces its worker
 # also runs with one library before that and the other afterward, except from the current one back to 1.2.
+# The run with only the current library happens once per language, with the first release that has the handler.
 #
-#   handler: NAME          A handler in the folders 1.2 and 1.3. With `since`, earlier releases don't have it
+#   handler: NAME          A handler in the releases' folders. With `since`, earlier releases don't have it
+#   language: [languages]  The languages that have the handler. The default is all
 #   attempts: N            The job's max_attempts. The default is 3
 #   fails: {EFFECT: N}     The first N calls with this effect fail. "*" stands for each effect
 #   holds: N               The Nth of all calls gets no response until an action below
 #   shutdown_seconds: N    The workers' shutdown period. The default is 60
+#   prefetch: N            The workers have one slot, and lease up to N jobs ahead
 #   then: [actions]
 #     await WAIT           Waits until the execution is suspended, and this wait is open
 #     wake                 Ends the open sleeps
@@ -194,7 +197,7 @@
   except:
     # Since 1.3, the server lists children in the order of creation, and the Java library sorts a map without an order.
     # The library of 1.2 leaves the sorting to the server, which can't distinguish it from a worker without an SDK.
-    - {language: [java], first: [1.3, current], effects: [page, page, page, print abp, archive, completed]}
+    - {language: [java], first: [1.3, 1.4, current], effects: [page, page, page, print abp, archive, completed]}
 
 - name: a loop can repeat its names
   handler: lessons
@@ -239,3 +242,34 @@
   since: 1.3
   then: [await night, wake, await answer, deploy, answer ship]
   effects: [invoice, ship, close, completed]
+
+- name: a wait for an event can be repeated after its timeout
+  handler: reminder
+  since: 1.4
+  holds: 2
+  then: [drain, await answer, answer pay]
+  effects: [ask, remind, pay, completed]
+
+- name: an event that misses its wait is refused with a reason
+  handler: lateAnswer
+  since: 1.4
+  effects: [not_yet, completed]
+
+- name: a slow read doesn't change the winner of a race
+  handler: slowDeadline
+  since: 1.4
+  then: [answer ship, await follow-up, deploy, wake]
+  effects: [ship, survey, completed]
+
+- name: a worker that leases ahead runs each job once
+  handler: mailing
+  since: 1.4
+  prefetch: 8
+  effects: [page, page, page, page, page, page, page, page, page, page, page, page, archive, completed]
+
+- name: the values of steps and arguments keep their types
+  handler: values
+  since: 1.4
+  language: [python]
+  then: [await night, deploy, wake]
+  effects: [scan, BASIC, "b'hi'", "Decimal('9.50')", "UUID('00000000-0000-0000-0000-000000000007')", completed]

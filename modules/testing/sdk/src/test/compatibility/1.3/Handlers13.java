@@ -14,12 +14,16 @@ public final class Handlers13 {
   private static final Duration DAY = Duration.ofDays(1);
 
   public static void main(String[] arguments) throws Exception {
+    Host.serve(all());
+  }
+
+  static Map<String, WorkHandler> all() {
     Map<String, WorkHandler> handlers = Handlers12.all();
     handlers.put("lessons", Handlers13::lessons);
     handlers.put("approval", Handlers13::approval);
     handlers.put("deadline", Handlers13::deadline);
     handlers.put("branches", Handlers13::branches);
-    Host.serve(handlers);
+    return handlers;
   }
 
   private static void lessons(JobContext job) throws Exception {

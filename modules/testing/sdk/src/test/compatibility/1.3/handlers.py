@@ -170,4 +170,5 @@ def add_tasks(app: App) -> None:
     app.task(name="refundInFinally")(refund_in_finally)
 
 
-serve(add_tasks)
+if __name__ == "__main__":
+    serve(add_tasks)

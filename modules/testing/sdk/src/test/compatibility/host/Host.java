@@ -13,9 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.ObjIntConsumer;
 
 /** Runs workers on command, as HostProcess describes. It must compile with every release. */
 final class Host {
+  static final ScheduledDbClient CLIENT = ScheduledDbClient.of(System.getenv("SCHEDULED_DB_URL"));
+
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -47,14 +50,26 @@ final class Host {
   }
 
   static void serve(Map<String, WorkHandler> handlers) throws Exception {
-    var client = ScheduledDbClient.of(System.getenv("SCHEDULED_DB_URL"));
+    serve(
+        handlers,
+        (builder, jobs) -> {
+          throw new UnsupportedOperationException("prefetch needs release 1.4");
+        });
+  }
+
+  /** Takes the setter for {@code prefetch}, which releases before 1.4 don't have. */
+  static void serve(Map<String, WorkHandler> handlers, ObjIntConsumer<Worker.Builder> prefetch)
+      throws Exception {
     var commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     Map<String, Worker> workers = new HashMap<>();
     for (String line; (line = commands.readLine()) != null; ) {
       String[] words = line.split(" ");
       if (words[0].equals("start")) {
         Worker.Builder builder =
-            client.worker(words[1]).shutdownTimeout(Duration.ofSeconds(Long.parseLong(words[2])));
+            CLIENT.worker(words[1]).shutdownTimeout(Duration.ofSeconds(Long.parseLong(words[2])));
+        if (!words[3].equals("0")) {
+          prefetch.accept(builder.concurrency(1), Integer.parseInt(words[3]));
+        }
         handlers.forEach(builder::handle);
         workers.put(words[1], builder.start());
       } else {

@@ -1,8 +1,11 @@
 """Runs workers on command, as HostProcess describes. It must work with every release."""
 
+import importlib.util
 import sys
 import threading
 from collections.abc import Callable
+from pathlib import Path
+from types import ModuleType
 from urllib.error import HTTPError
 from urllib.request import ProxyHandler, build_opener
 
@@ -28,14 +31,25 @@ def step(url: str, effect: str) -> None:
     current_job().step(effect, call, url, effect)
 
 
+def handlers_of(release: str) -> ModuleType:
+    """Import the handlers of an earlier release, whose folder isn't a valid package name."""
+    name = "handlers_" + release.replace(".", "_")
+    spec = importlib.util.spec_from_file_location(name, Path(__file__).parents[1] / release / "handlers.py")
+    assert spec and spec.loader
+    module = sys.modules[name] = importlib.util.module_from_spec(spec)
+    spec.loader.exec_module(module)
+    return module
+
+
 def serve(add_tasks: Callable[[App], None]) -> None:
     workers: dict[str, Worker] = {}
     for line in sys.stdin:
         match line.split():
-            case ["start", queue, seconds]:
+            case ["start", queue, seconds, prefetch]:
                 app = App(queue)
                 add_tasks(app)
-                workers[queue] = app.worker(shutdown_timeout=int(seconds)).__enter__()
+                ahead = {} if prefetch == "0" else {"concurrency": 1, "prefetch": int(prefetch)}
+                workers[queue] = app.worker(shutdown_timeout=int(seconds), **ahead).__enter__()
             case ["stop", queue]:
                 stop(queue, workers.pop(queue))
 

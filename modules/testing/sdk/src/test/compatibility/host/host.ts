@@ -20,14 +20,15 @@ export async function call(job: Job, effect: string): Promise<void> {
 /** Calls the service in a step that is named after its effect. */
 export const step = (job: Job, effect: string) => job.step(effect, () => call(job, effect));
 
-const db = new ScheduledDb();
+export const db = new ScheduledDb();
 
 export async function serve(handlers: Handlers): Promise<void> {
   const workers = new Map<string, Worker>();
   for await (const line of createInterface(process.stdin)) {
-    const [command, queue = '', seconds] = line.split(' ');
+    const [command, queue = '', seconds, prefetch] = line.split(' ');
     if (command === 'start') {
-      workers.set(queue, db.work(queue, handlers, { shutdownTimeoutMs: Number(seconds) * 1000 }));
+      const ahead = prefetch === '0' ? {} : { concurrency: 1, prefetch: Number(prefetch) };
+      workers.set(queue, db.work(queue, handlers, { shutdownTimeoutMs: Number(seconds) * 1000, ...ahead }));
     } else {
       const stopped = workers.get(queue)?.stop();
       console.log(`[stopping ${queue}]`);

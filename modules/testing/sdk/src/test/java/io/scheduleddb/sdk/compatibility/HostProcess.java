@@ -8,8 +8,9 @@ import java.nio.file.Path;
 
 /// The process of a [Program]. It runs one worker per queue, so that scenarios can share it.
 ///
-/// It reads the commands `start QUEUE SHUTDOWN_SECONDS` and `stop QUEUE` from its standard input.
-/// It prints `[stopping QUEUE]` once a shutdown has begun, and `[stopped QUEUE]` when it has ended.
+/// It reads the commands `start QUEUE SHUTDOWN_SECONDS PREFETCH` and `stop QUEUE` from its standard
+/// input. It prints `[stopping QUEUE]` once a shutdown has begun, and `[stopped QUEUE]` when it has
+/// ended.
 final class HostProcess implements AutoCloseable {
   private static final int SHOWN_CHARACTERS = 2000;
 
@@ -23,8 +24,8 @@ final class HostProcess implements AutoCloseable {
     process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
   }
 
-  void startWorker(String queue, int shutdownSeconds) throws IOException {
-    send("start " + queue + " " + shutdownSeconds);
+  void startWorker(String queue, int shutdownSeconds, int prefetch) throws IOException {
+    send("start " + queue + " " + shutdownSeconds + " " + prefetch);
   }
 
   void stopWorker(String queue) throws IOException {

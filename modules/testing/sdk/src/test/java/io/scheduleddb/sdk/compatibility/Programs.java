@@ -19,10 +19,11 @@ final class Programs {
   static final Path SOURCES = Path.of("src/test/compatibility").toAbsolutePath();
 
   /// The releases that have a folder of handlers, oldest first.
-  static final List<String> RELEASES = List.of("1.2", "1.3");
+  static final List<String> RELEASES = List.of("1.2", "1.3", "1.4");
+
+  static final String CURRENT = "current";
 
   private static final Path ROOT = Path.of("../../..").toAbsolutePath().normalize();
-  private static final String CURRENT = "current";
 
   private final Path folder;
 
@@ -32,6 +33,11 @@ final class Programs {
 
   static boolean hasHistory() throws Exception {
     return shell("has_release \"$1\"", RELEASES.getFirst()).waitFor() == 0;
+  }
+
+  /// Returns the oldest release that has handlers in `language`.
+  static String firstRelease(String language) {
+    return language.equals("python") ? "1.3" : RELEASES.getFirst();
   }
 
   List<Rollout> build() throws Exception {

@@ -38,12 +38,20 @@ record Scenario(Map<?, ?> fields) {
   }
 
   boolean appliesTo(Rollout rollout) {
-    boolean hasHandler =
-        !fields.containsKey("since")
-            || Programs.RELEASES.indexOf(text("since"))
-                <= Programs.RELEASES.indexOf(rollout.first().release());
-    boolean replacesWorker = Stream.of("deploy", "drain", "kill").anyMatch(actions()::contains);
-    return hasHandler && (replacesWorker || rollout.first().equals(rollout.last()));
+    Program first = rollout.first();
+    int release = Programs.RELEASES.indexOf(first.release());
+    int since =
+        Math.max(
+            Programs.RELEASES.indexOf(Programs.firstRelease(first.language())),
+            fields.containsKey("since") ? Programs.RELEASES.indexOf(text("since")) : 0);
+    if (release < since || !matches(fields.get("language"), first.language())) {
+      return false;
+    }
+    if (!first.equals(rollout.last())) {
+      return Stream.of("deploy", "drain", "kill").anyMatch(actions()::contains);
+    }
+    // The programs of later releases would run the same handler with the same library again.
+    return !first.library().equals(Programs.CURRENT) || release == since;
   }
 
   List<String> expectedEffects(Rollout rollout) {

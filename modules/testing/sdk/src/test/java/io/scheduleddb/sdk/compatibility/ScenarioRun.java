@@ -100,7 +100,7 @@ final class ScenarioRun {
   }
 
   private void startWorker(HostProcess host) throws IOException {
-    host.startWorker(id, scenario.number("shutdown_seconds", 60));
+    host.startWorker(id, scenario.number("shutdown_seconds", 60), scenario.number("prefetch", 0));
   }
 
   private void shutDown(HostProcess host, boolean releasesCall) throws IOException {
