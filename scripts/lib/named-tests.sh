@@ -27,7 +27,8 @@ modules_of_test() (
 is_image_current() {
   [ -d jlink/image/target/modules ] || return
   [ -e "$IMAGE/lib/scheduled-db.aot" ] && [ -z "$(find pom.xml modules jlink -name target -prune -o \
-    -path '*/src/test' -prune -o \( -path '*/src/*' -o -name pom.xml \) -newer "$IMAGE/release" -print)" ]
+    -path '*/src/test' -prune -o \( -path '*/src/main/*' -o -path 'jlink/*/src/*' -o -name pom.xml \) \
+    -newer "$IMAGE/release" -print)" ]
 }
 
 # Fails unless the reports have a result for each of the given tests.

@@ -55,6 +55,11 @@ set_aside_changed() (
   [ "$present" = "$compiled" ]
 )
 
+# Prints a checksum of the class file $1 and its nested classes, which takes much less time than their signatures.
+class_checksum() {
+  cat "$1" "${1%.class}\$"*.class 2>/dev/null | cksum
+}
+
 # Prints what other classes can depend on in the class file $1 and in its named nested classes.
 signatures() (
   class=$1
@@ -89,7 +94,7 @@ outdate_dependents() (
     source=$(echo "${class%.class}.java" | sed 's|/target/classes/|/src/main/java/|; s|/target/test-classes/|/src/test/java/|')
     # After a compile error, the comparison has to wait.
     if [ ! -e "$class" ] && [ -e "$source" ]; then continue; fi
-    if ! cmp -s "$previous" "$class" || [ "$(echo "${previous%.class}\$"*)" != "${previous%.class}\$*" ]; then
+    if [ "$(class_checksum "$previous")" != "$(class_checksum "$class")" ]; then
       signatures "$previous" >$PREVIOUS_CLASSES/.before &
       after=$(signatures "$class")
       wait
