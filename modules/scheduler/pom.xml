@@ -62,7 +62,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The random history tests take as long as all other tests combined. -->
+          <!-- These are the longest unit tests, and most other modules wait for them. -->
           <forkCount>2</forkCount>
         </configuration>
       </plugin>
