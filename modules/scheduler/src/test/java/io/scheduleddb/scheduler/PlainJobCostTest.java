@@ -42,7 +42,7 @@ class PlainJobCostTest {
   private long index;
 
   @ParameterizedTest
-  @CsvSource({"1, 40, 38, 54", "20, 12.45, 2.24, 22"})
+  @CsvSource({"1, 41, 38, 54", "20, 12.5, 2.24, 22"})
   void aPlainJobStaysWithinItsCosts(
       int jobsPerEntry, double statements, double pages, int kilobytes) throws Exception {
     try (Simulation simulation = new Simulation(directory, 1)) {

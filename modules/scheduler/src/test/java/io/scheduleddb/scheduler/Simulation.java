@@ -287,6 +287,11 @@ final class Simulation implements AutoCloseable {
     return scheduler;
   }
 
+  /// Returns whether followers would have applied the last entries at once.
+  boolean wasUrgent() {
+    return stateMachine.hasUrgentEffects();
+  }
+
   SqliteJobStore store() {
     return store;
   }

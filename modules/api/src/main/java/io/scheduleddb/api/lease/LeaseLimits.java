@@ -98,6 +98,16 @@ public record LeaseLimits(
         blocked, room, heldUntil, queueRate, new Share(queue, quota.room, quota.rate, quota.line));
   }
 
+  /// Returns whether neither the queue nor its namespace has a limit, a hold or a pause.
+  public boolean isUnlimited() {
+    return !blocked
+        && room == Integer.MAX_VALUE
+        && heldUntil == null
+        && queueRate == null
+        && namespace.room == Integer.MAX_VALUE
+        && namespace.rate == null;
+  }
+
   /// Returns how many leases may begin at `now`.
   public int allowed(Instant now) {
     return Math.min(allowedByQueue(now), namespace.allowed(now));

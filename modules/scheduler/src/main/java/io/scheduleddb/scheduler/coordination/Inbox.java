@@ -106,7 +106,9 @@ public final class Inbox {
     record Waiting(String queue, Instant at) implements ForTasks {}
 
     /// Workers can lease from a queue, as of the log time `at`. Every node wakes its pollers.
-    record WorkReady(String queue, Instant at) implements ForTasks {}
+    ///
+    /// @param isNew false if no poll can have been waiting for this work before the log entry
+    record WorkReady(String queue, Instant at, boolean isNew) implements ForTasks {}
 
     /// The write budget was replaced. Every node wakes the pollers that it held back.
     record WriteBudgetSet() implements ForTasks {}

@@ -23,7 +23,7 @@ public final class WorkSignal {
   /// Passes on the signals among the effects of a committed transaction.
   public void pass(List<Inbox.Message> effects) {
     for (Inbox.Message effect : effects) {
-      if (effect instanceof Inbox.Message.WorkReady(String queue, Instant at)) {
+      if (effect instanceof Inbox.Message.WorkReady(String queue, Instant at, _)) {
         latest = at;
         listener.accept(queue);
       } else if (effect instanceof Inbox.Message.WriteBudgetSet) {

@@ -131,7 +131,7 @@ final class CrashIsolation {
       held = own;
       return true;
     }
-    context.writer().queues().put(ticket.with(null));
+    context.putTicket(ticket.with(null));
     QueueTickets.suspendForRetry(entry, context);
     context.executions().move(job, entry, new Timed(context.now().plus(delay(job, entry))));
     return false;

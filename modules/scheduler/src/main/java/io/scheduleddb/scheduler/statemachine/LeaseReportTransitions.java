@@ -261,7 +261,7 @@ final class LeaseReportTransitions {
     if (place == null) {
       return new ReportResult.Accepted(true, null, retry.at());
     }
-    context.writer().queues().put(place);
+    context.putTicket(place);
     return new ReportResult.Accepted(
         true, null, context.now().plus(Objects.requireNonNull(fail.retryAfter())));
   }
@@ -294,7 +294,7 @@ final class LeaseReportTransitions {
       ExecutionTransitions.end(job, entry, Outcome.CANCELLED, Leases.stopReason(lease), context);
       return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
     }
-    context.writer().queues().put(Leases.ticket(lease, entry, context).at(Stage.RETRY));
+    context.putTicket(Leases.ticket(lease, entry, context).at(Stage.RETRY));
     if (entry.isFirst() && job.status() == JobStatus.IN_PROGRESS) {
       context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));
     }

@@ -71,16 +71,13 @@ final class Suspensions {
             && ticket.placement().jobKey() != null
             && context.queues().settings(ticket.placement().name()).keyConcurrency() > 0
             && !mayAwaitChildren(steps, context);
-    context
-        .writer()
-        .queues()
-        .put(
-            ticket
-                .at(
-                    QueueTickets.holdsKey(steps.job(), ticket, context)
-                        ? Stage.LENDING
-                        : keepsKey ? Stage.RETRY : Stage.SUSPENDED)
-                .with(new QueueTicket.Work(state.handler, until)));
+    context.putTicket(
+        ticket
+            .at(
+                QueueTickets.holdsKey(steps.job(), ticket, context)
+                    ? Stage.LENDING
+                    : keepsKey ? Stage.RETRY : Stage.SUSPENDED)
+            .with(new QueueTicket.Work(state.handler, until)));
     context.free(ticket.placement());
     boolean hasEnded = Waits.endDue(steps.job(), records, context);
     if (hasEnded || !until.isAfter(context.now()) || listed.stream().anyMatch(StoredStep::isDone)) {
@@ -211,12 +208,8 @@ final class Suspensions {
         Objects.requireNonNull(context.writer().leases().lease(entry.job(), entry.due()));
     QueueTicket ticket = Objects.requireNonNull(context.ticket(entry));
     context.writer().leases().put(lease.released(until).in(StoredLease.Phase.SUSPENDED));
-    context
-        .writer()
-        .queues()
-        .put(
-            ticket.with(
-                new QueueTicket.Work(Objects.requireNonNull(ticket.work()).handler(), until)));
+    context.putTicket(
+        ticket.with(new QueueTicket.Work(Objects.requireNonNull(ticket.work()).handler(), until)));
     context.events().expiresAt(until);
   }
 
@@ -271,7 +264,7 @@ final class Suspensions {
             ? Stage.LENT
             : QueueTickets.holdsKey(job, ticket, context) ? Stage.LENDING : Stage.SUSPENDED;
     String handler = Objects.requireNonNull(lease.holder().handler());
-    context.writer().queues().put(ticket.at(stage).with(new QueueTicket.Work(handler, null)));
+    context.putTicket(ticket.at(stage).with(new QueueTicket.Work(handler, null)));
     context.free(ticket.placement());
   }
 }

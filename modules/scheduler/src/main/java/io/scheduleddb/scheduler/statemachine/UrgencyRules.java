@@ -12,7 +12,7 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 import java.util.List;
 
 /// Decides which entries every node applies immediately. Only the commands in the ordinary life of
-/// a job can wait, and only if they leave no work for a waiting poll.
+/// a job can wait, and only if they bring no new work for a waiting poll.
 final class UrgencyRules {
   private UrgencyRules() {}
 
@@ -24,7 +24,8 @@ final class UrgencyRules {
         return true;
       }
     }
-    return effects.stream().anyMatch(Inbox.Message.WorkReady.class::isInstance);
+    return effects.stream()
+        .anyMatch(effect -> effect instanceof Inbox.Message.WorkReady work && work.isNew());
   }
 
   private static boolean isRoutine(Command command) {

@@ -239,13 +239,24 @@ public final class WorkerTransitions {
             own.within(quotas.getOrDefault(NamespaceName.of(queue), own.namespace()), queue);
         Instant at = limits.opensAt(context.now());
         if (limits.allowed(context.now()) > 0 || limits.joinsLine(context.now())) {
-          context.effects().add(new Inbox.Message.WorkReady(queue, context.now()));
+          context
+              .effects()
+              .add(
+                  new Inbox.Message.WorkReady(queue, context.now(), isNew(queue, limits, context)));
         }
         if (at != null) {
           context.proceedAt(queue, at);
         }
       }
     }
+  }
+
+  /// Returns whether a poll may have been waiting for the work that a queue has now. A poll waits
+  /// if its handlers have no ready ticket, or if a limit is closed, which any entry can open.
+  private static boolean isNew(String queue, LeaseLimits limits, ApplyContext context) {
+    return context.events().queuesWithFirstTicket.contains(queue)
+        || !limits.isUnlimited()
+        || context.writer().writeBudget().isLimited();
   }
 
   /// Called when the quota of a namespace is changed or removed.

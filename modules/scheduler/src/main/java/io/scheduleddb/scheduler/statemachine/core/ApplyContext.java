@@ -8,6 +8,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.LogPosition;
@@ -173,6 +174,23 @@ public record ApplyContext(
 
   public @Nullable QueueTicket ticket(SlotEntry entry) {
     return writer.queues().ticket(entry.job(), entry.due());
+  }
+
+  /// Stores a ticket, and notes whether it is the first that its handler's polls can lease.
+  public void putTicket(QueueTicket ticket) {
+    if (ticket.stage() == QueueTicket.Stage.READY) {
+      beforeReady(ticket);
+    }
+    writer.queues().put(ticket);
+  }
+
+  /// Notes whether the handler of a ticket that is about to become ready has no other.
+  public void beforeReady(QueueTicket ticket) {
+    String queue = ticket.placement().name();
+    if (events.readyHandlers.add(new QueueHandler(queue, ticket.handler()))
+        && writer.leases().ready(queue, List.of(ticket.handler()), 1).isEmpty()) {
+      events.queuesWithFirstTicket.add(queue);
+    }
   }
 
   public <T> @Nullable T note(SlotEntry entry, ExecutionNote<T> note) {

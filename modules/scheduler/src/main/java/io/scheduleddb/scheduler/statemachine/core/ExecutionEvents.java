@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.OverlapRules;
 import java.time.Instant;
@@ -50,6 +51,12 @@ public final class ExecutionEvents {
 
   /// The queues in which the log entry may have made a lease possible.
   public final Set<String> offered = new HashSet<>();
+
+  /// The queues in which the log entry has made a ticket ready for a handler that had none.
+  public final Set<String> queuesWithFirstTicket = new HashSet<>();
+
+  /// The handlers for which the log entry has made a ticket ready. Only the first needs a query.
+  final Set<QueueHandler> readyHandlers = new HashSet<>();
 
   /// The workers that have sent the commands of the log entry.
   public final Set<Inbox.Message.WorkerActive> activeWorkers = new LinkedHashSet<>();

@@ -58,12 +58,12 @@ public final class Leases {
     if (ticket != null && ticket.placement().jobKey() == null) {
       if (lease.isOfWorker() && ticket.since().isBefore(ticket.asked()) && keepPlaces(context)) {
         // The lease knows only how long its own attempt has waited.
-        context.writer().queues().put(withoutKey(lease, ticket.since()));
+        context.putTicket(withoutKey(lease, ticket.since()));
       } else {
         context.writer().queues().remove(ticket);
       }
     } else if (ticket != null) {
-      context.writer().queues().put(ticket.with(null).at(Stage.LEASED));
+      context.putTicket(ticket.with(null).at(Stage.LEASED));
     }
     if (ticket != null && !ticket.placement().name().equals(lease.holder().queue())) {
       context.free(ticket.placement()); // The job was moved to another queue during its call.

@@ -23,10 +23,7 @@ public final class QueueTickets {
         job.spec().placement().waits() || context.has(LogFeature.TRIED_WITHOUT_QUEUE);
     boolean counts = job.spec().placement().key() != null || (tried && keepsMark);
     if (counts && first && context.ticket(entry) == null) {
-      context
-          .writer()
-          .queues()
-          .put(QueueTicket.ahead(entry, job.spec().placement(), entry.at(), tried));
+      context.putTicket(QueueTicket.ahead(entry, job.spec().placement(), entry.at(), tried));
     }
   }
 
@@ -55,7 +52,7 @@ public final class QueueTickets {
           || context.queues().settings(ticket.placement().name()).keyConcurrency() == 0) {
         context.writer().queues().remove(ticket);
       } else {
-        context.writer().queues().put(ticket.at(Stage.RETRY));
+        context.putTicket(ticket.at(Stage.RETRY));
       }
       context.free(ticket.placement());
     }
@@ -79,10 +76,7 @@ public final class QueueTickets {
   public static void inherit(SlotEntry from, SlotEntry to, ApplyContext context) {
     QueueTicket ticket = from.state() == QUEUED ? context.ticket(from) : null;
     if (ticket != null) {
-      context
-          .writer()
-          .queues()
-          .put(QueueTicket.ahead(to, ticket.placement(), ticket.since(), false));
+      context.putTicket(QueueTicket.ahead(to, ticket.placement(), ticket.since(), false));
     }
   }
 }

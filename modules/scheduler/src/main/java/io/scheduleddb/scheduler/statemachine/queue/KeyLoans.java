@@ -105,7 +105,7 @@ record KeyLoans(Queue queue, ApplyContext context) {
   }
 
   void lend(QueueTicket lender, QueueTicket borrower) {
-    context.writer().queues().put(lender.at(Stage.LENT));
+    context.putTicket(lender.at(Stage.LENT));
     context.putNote(
         lender.job(),
         lender.due(),

@@ -104,7 +104,7 @@ public final class KeyPromoter {
         if (isAwake) {
           granted.add(grant(lender));
         } else {
-          queues.put(lender.at(Stage.LENDING));
+          context.putTicket(lender.at(Stage.LENDING));
         }
       }
     }
@@ -143,7 +143,7 @@ public final class KeyPromoter {
 
   private QueueTicket grant(QueueTicket waiting) {
     QueueTicket holder = place(waiting.at(Stage.QUEUE));
-    queues.put(holder);
+    context.putTicket(holder);
     return holder;
   }
 
@@ -261,7 +261,7 @@ public final class KeyPromoter {
   private QueueTicket promote(QueueTicket waiting, long turn) {
     QueueTicket placed = place(waiting.at(Stage.QUEUE));
     QueueTicket promoted = placed.holdingKey().ordered(placed.level(), turn);
-    queues.put(promoted);
+    context.putTicket(promoted);
     return promoted;
   }
 
@@ -313,7 +313,7 @@ public final class KeyPromoter {
   }
 
   private void demote(QueueTicket ticket) {
-    queues.put(place(canReturnKey(ticket) ? ticket.at(Stage.KEY) : ticket));
+    context.putTicket(place(canReturnKey(ticket) ? ticket.at(Stage.KEY) : ticket));
   }
 
   /// An execution that may have started keeps its key until it ends.

@@ -196,7 +196,7 @@ public final class QueuePromoter {
       long micros = Duration.between(Instant.EPOCH, start).plus(gap).toNanos() / MICROS;
       queues.settings().nextStart(queue.name(), micros);
     }
-    queues.put(ticket.at(Stage.ADMITTED));
+    context.putTicket(ticket.at(Stage.ADMITTED));
     Instant at = inMillis(start);
     Instant least = earliest(ticket);
     Timed next = new Timed(at.isBefore(least) ? least : at);

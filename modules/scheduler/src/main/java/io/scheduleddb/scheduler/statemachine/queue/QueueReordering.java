@@ -64,7 +64,7 @@ final class QueueReordering {
       for (QueueTicket ticket : page) {
         QueueTicket placed = promoter.place(ticket);
         if (!placed.equals(ticket) && !isInRound(ticket, placed, context)) {
-          context.writer().queues().put(placed);
+          context.putTicket(placed);
         }
         if (placed.placement().key() != null) {
           keys.add(placed.placement().key());

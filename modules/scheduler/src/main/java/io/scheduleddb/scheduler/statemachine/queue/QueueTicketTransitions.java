@@ -94,6 +94,8 @@ public final class QueueTicketTransitions {
         context.slots().entry(context.now(), job.number(), due, 1, SlotEntry.Cause.SCHEDULE);
     QueueTicket ticket =
         ticketFor(job, planned, null, false).with(WaitingWork.newWork(job, planned, context));
+    // A query after the next line would make the store write the execution's row twice.
+    context.beforeReady(ticket);
     context.executions().open(job, due, planned.cause(), QUEUED);
     QueueTicket placed = place(ticket, context);
     if (placed.isPromoted()) {
@@ -132,7 +134,7 @@ public final class QueueTicketTransitions {
 
   private static QueueTicket place(QueueTicket ticket, ApplyContext context) {
     QueueTicket placed = new KeyPromoter(ticket.placement().name(), context).place(ticket);
-    context.writer().queues().put(placed);
+    context.putTicket(placed);
     return placed;
   }
 
@@ -182,7 +184,7 @@ public final class QueueTicketTransitions {
               || context.queues().settings(changed.placement().name()).reorders())) {
         context.free(place(changed, context).placement());
       } else {
-        context.writer().queues().put(changed);
+        context.putTicket(changed);
       }
       return;
     }
@@ -237,7 +239,7 @@ public final class QueueTicketTransitions {
       SlotEntry left = ticket == null ? null : context.writer().entry(entry.job(), entry.due());
       if (ticket != null && (left == null || left.state() == PARKED || left.state() == HELD)) {
         if (left != null && left.state() == HELD && keepsKeyWhileHeld(left, ticket, context)) {
-          context.writer().queues().put(ticket.with(null).at(Stage.RETRY));
+          context.putTicket(ticket.with(null).at(Stage.RETRY));
         } else {
           context.writer().queues().remove(ticket);
         }

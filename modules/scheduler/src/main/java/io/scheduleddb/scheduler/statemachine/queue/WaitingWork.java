@@ -143,7 +143,7 @@ public final class WaitingWork {
           changed = changed.holdingKey();
         }
         if (!changed.equals(ticket)) {
-          context.writer().queues().put(changed);
+          context.putTicket(changed);
         }
         context.free(ticket.placement());
       }
@@ -191,7 +191,7 @@ public final class WaitingWork {
       ApplyContext context) {
     String handler = Objects.requireNonNull(ticket.work()).handler();
     if (entry.state() != QUEUED || !misfiresWithoutWorker(job, entry, context)) {
-      context.writer().queues().put(ticket.with(new QueueTicket.Work(handler, null)));
+      context.putTicket(ticket.with(new QueueTicket.Work(handler, null)));
       return;
     }
     Instant now = context.now();
@@ -218,16 +218,10 @@ public final class WaitingWork {
                 Math.max(
                     MIN_CHECK_INTERVAL.toMillis(), ticket.waited(now).toMillis() / CHECK_DIVISOR));
     Instant maxAge = maxAgeDeadline(job, entry, context);
-    context
-        .writer()
-        .queues()
-        .put(
-            ticket.with(
-                withDeadline(
-                    handler,
-                    maxAge != null && maxAge.isAfter(now) ? maxAge : null,
-                    next,
-                    context)));
+    context.putTicket(
+        ticket.with(
+            withDeadline(
+                handler, maxAge != null && maxAge.isAfter(now) ? maxAge : null, next, context)));
   }
 
   /// Returns when the misfire policy drops an execution if no worker appears, or null for never.

@@ -7,7 +7,6 @@ import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.testkit.simulation.ReferenceReplica;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Instant;

@@ -22,7 +22,6 @@ import io.scheduleddb.testkit.model.Outages;
 import io.scheduleddb.testkit.model.SeenLease;
 import io.scheduleddb.testkit.model.SeenLease.ExecutionKey;
 import io.scheduleddb.testkit.model.SeenLease.State;
-import io.scheduleddb.testkit.simulation.ReferenceReplica;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;

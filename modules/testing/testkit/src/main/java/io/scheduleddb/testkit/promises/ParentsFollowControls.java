@@ -17,7 +17,6 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.testkit.simulation.ReferenceReplica;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;

@@ -9,7 +9,6 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.testkit.simulation.ReferenceReplica;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.util.LinkedHashMap;

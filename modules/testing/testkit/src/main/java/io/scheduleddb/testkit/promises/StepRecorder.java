@@ -22,7 +22,6 @@ import io.scheduleddb.api.step.StepList;
 import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.testkit.simulation.ReferenceReplica;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulationTrace;

@@ -1,9 +1,11 @@
-package io.scheduleddb.testkit.simulation;
+package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +18,7 @@ public final class ReferenceReplica {
   private final SimulatedCluster cluster;
   private final JobStore store = new MemoryJobStore(new MemoryJobStore.Files());
   private final StateMachine stateMachine;
+  private final NewWorkReachesAllNodes newWork = new NewWorkReachesAllNodes();
   private int applied;
 
   public ReferenceReplica(SimulatedCluster cluster) {
@@ -30,7 +33,9 @@ public final class ReferenceReplica {
   public void catchUp(BiConsumer<LogEntry, List<Reply>> listener) {
     while (applied < cluster.committed().size()) {
       LogEntry entry = cluster.committed().get(applied++);
-      listener.accept(entry, stateMachine.apply(List.of(entry)).getFirst());
+      List<Reply> replies = stateMachine.apply(List.of(entry)).getFirst();
+      newWork.afterEntry(entry, stateMachine.hasUrgentEffects(), reader());
+      listener.accept(entry, replies);
     }
   }
 
