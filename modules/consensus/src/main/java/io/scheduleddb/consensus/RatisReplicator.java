@@ -248,7 +248,6 @@ public final class RatisReplicator implements Replicator {
             new CommandAdmission(formats, capacity, builder.notReadyReason),
             fatalErrors,
             raft::append);
-    proposer.groupCommitsWhile(() -> !raft.isAlone());
     reads = new ConsistentReads(options, readIndex, applier, leadership, routes, link);
     forwarder =
         new CommandForwarder(

@@ -33,19 +33,6 @@ final class ProposalQueue {
   private final Queue<Group> groups = new ArrayDeque<>();
   private int urgentGroups;
 
-  /// Whether the scheduler has queued a command that isn't deferred since the last cutoff.
-  private boolean hasOwnCommand;
-
-  private boolean isGathering;
-
-  /// The `System.nanoTime` at which the last proposal that isn't deferred was queued.
-  private volatile long lastArrival = System.nanoTime();
-
-  /// The `System.nanoTime` at which the last entry was committed.
-  private volatile long lastCommit = System.nanoTime();
-
-  private volatile boolean wasCommitFollowed;
-
   /// The `System.nanoTime` until which no proposal is deferred.
   private long expeditedUntil = System.nanoTime();
 
@@ -84,7 +71,6 @@ final class ProposalQueue {
 
   private void enqueue(List<Proposal> proposals) {
     boolean mayDefer = proposals.stream().allMatch(Proposal::isDeferred);
-    boolean isOwn = !mayDefer && !proposals.getFirst().command().isFromClient();
     lock.lock();
     try {
       long now = System.nanoTime();
@@ -92,14 +78,7 @@ final class ProposalQueue {
           !mayDefer || groups.size() >= MAX_DEFERRED_GROUPS || expeditedUntil - now > 0;
       groups.add(new Group(proposals, isUrgent, now + Replicator.MAX_DEFERRAL.toNanos()));
       urgentGroups += isUrgent ? 1 : 0;
-      hasOwnCommand |= isOwn;
-      if (!mayDefer) {
-        lastArrival = now;
-        if (!isOwn && now - lastCommit <= GroupCommit.TURNAROUND.toNanos()) {
-          wasCommitFollowed = true;
-        }
-      }
-      if (isGathering ? isOwn : (isUrgent || groups.size() == 1)) {
+      if (isUrgent || groups.size() == 1) {
         changed.signal();
       }
     } finally {
@@ -142,47 +121,11 @@ final class ProposalQueue {
     }
   }
 
-  /// Lets more proposals arrive for `nanos`. Returns false as soon as the scheduler has a command
-  /// waiting, because a delay could make an execution late.
-  boolean gather(long nanos) throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      isGathering = true;
-      for (long left = nanos; left > 0 && !hasOwnCommand; ) {
-        left = changed.awaitNanos(left);
-      }
-      return !hasOwnCommand;
-    } finally {
-      isGathering = false;
-      lock.unlock();
-    }
-  }
-
-  /// Records the commit of an entry.
-  void committed() {
-    wasCommitFollowed = false;
-    lastCommit = System.nanoTime();
-  }
-
-  long lastCommit() {
-    return lastCommit;
-  }
-
-  /// Returns whether a request arrived within [GroupCommit#TURNAROUND] after the last commit.
-  boolean wasCommitFollowed() {
-    return wasCommitFollowed;
-  }
-
-  long lastArrival() {
-    return lastArrival;
-  }
-
   /// Limits [#pollBeforeCutoff] to the proposals that are waiting now.
   void setCutoff() {
     lock.lock();
     try {
       groupsBeforeCutoff = groups.size();
-      hasOwnCommand = false;
     } finally {
       lock.unlock();
     }

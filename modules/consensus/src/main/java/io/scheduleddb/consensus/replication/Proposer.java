@@ -16,7 +16,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -47,9 +46,7 @@ public final class Proposer implements AutoCloseable {
   private final Semaphore batchPermits;
   private final Semaphore uncommitted = new Semaphore(1);
   private final Set<ProposalBatch> open = ConcurrentHashMap.newKeySet();
-  private final GroupCommit grouping = new GroupCommit(System.nanoTime());
   private final Thread thread;
-  private volatile BooleanSupplier isReplicated = () -> false;
   private volatile BiConsumer<List<Command>, Consumer<Proposal>> piggyback = (_, _) -> {};
   private volatile boolean closed;
   private boolean isAppending;
@@ -100,11 +97,6 @@ public final class Proposer implements AutoCloseable {
     this.piggyback = piggyback;
   }
 
-  /// Enables [GroupCommit] while the log has other members. A single node's entries are cheap.
-  public void groupCommitsWhile(BooleanSupplier isReplicated) {
-    this.isReplicated = isReplicated;
-  }
-
   /// Defers no command for `span`.
   public void expedite(Duration span) {
     queue.expedite(span);
@@ -129,19 +121,10 @@ public final class Proposer implements AutoCloseable {
     try {
       while (true) {
         Proposal first = queue.take();
-        boolean overlaps = uncommitted.availablePermits() == 0;
         batchPermits.acquire();
         uncommitted.acquire();
-        gather(overlaps);
         queue.setCutoff();
-        long start = System.nanoTime();
-        ProposalBatch batch = collect(first, stamper.begin());
-        grouping.started(
-            start,
-            batch.content().commands().size(),
-            batch.getContent().size(),
-            queue.wasCommitFollowed());
-        propose(batch);
+        propose(collect(first, stamper.begin()));
       }
     } catch (InterruptedException e) {
       for (Proposal left; (left = queue.poll()) != null; ) {
@@ -149,14 +132,6 @@ public final class Proposer implements AutoCloseable {
       }
     } catch (RuntimeException | Error e) {
       failure.fail("cannot propose commands", e);
-    }
-  }
-
-  private void gather(boolean overlaps) throws InterruptedException {
-    long start = System.nanoTime();
-    long nanos = grouping.waitNanos(start, overlaps, queue.lastCommit());
-    if (nanos > 0 && isReplicated.getAsBoolean() && queue.gather(nanos)) {
-      grouping.waited(start, start + nanos, queue.lastArrival());
     }
   }
 
@@ -224,7 +199,7 @@ public final class Proposer implements AutoCloseable {
       batchPermits.release();
       return;
     }
-    var _ = batch.committed().thenRun(queue::committed).thenRun(uncommitted::release);
+    var _ = batch.committed().thenRun(uncommitted::release);
     open.add(batch);
     var _ = batch.settled().thenRun(() -> release(batch));
     beginAppend();
