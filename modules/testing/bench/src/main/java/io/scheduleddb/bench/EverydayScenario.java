@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Measures what a job costs when jobs arrive one at a time or a worker has few slots, so that few
 /// of them share a log entry, and in a burst. All systems start once and take turns with each
 /// [EverydayWorkload]. The nodes of a cluster use the compiler options of a pod with at most one
-/// CPU.
+/// CPU, unless `--both-compilers` is set.
 final class EverydayScenario {
   private static final String SDK = "modules/sdks/typescript/target/package";
   private static final int WARMUP_RATE = 100;
@@ -93,7 +93,7 @@ final class EverydayScenario {
     String compiler = "@" + Path.of(image, "lib/small-cpu-limit.options").toAbsolutePath();
     String jvm = compiler + " " + System.getenv().getOrDefault("SCHEDULED_DB_JVM_OPTIONS", "");
     BenchCluster cluster =
-        nodes == 1
+        nodes == 1 || options.has("both-compilers")
             ? BenchCluster.start(options.with("image", image))
             : BenchCluster.start(
                 options.with("image", image), Map.of("SCHEDULED_DB_JVM_OPTIONS", jvm));

@@ -25,6 +25,7 @@ enum EverydayWorkload {
   EVEN_100("plain", 100, 0),
   RANDOM_20("plain", 20, 0),
   RANDOM_100("plain", 100, 0),
+  RANDOM_300("plain", 300, 0),
   RANDOM_2("plain", 2, 0),
   WEBHOOKS("webhook", 20, 0),
   STEPS("steps", 20, 0),
@@ -92,7 +93,7 @@ enum EverydayWorkload {
   }
 
   boolean isRandom() {
-    return this == RANDOM_20 || this == RANDOM_100 || this == RANDOM_2;
+    return name().startsWith("RANDOM_");
   }
 
   boolean isDrain() {
