@@ -107,7 +107,7 @@ final class ProgramRun {
         .replaceAll(name -> Matcher.quoteReplacement(valueOf(name.group(1))));
   }
 
-  /// Returns a placeholder's value, or `missing`, so that the program goes on after a difference.
+  /// Returns a placeholder's value, or `missing`, so that the program continues after a change.
   private String valueOf(String name) {
     String value =
         switch (name) {
