@@ -46,8 +46,11 @@ public final class LogFormat {
   /// The format of release 1.4.
   public static final int VERSION_1_4 = 21;
 
+  /// The format of release 1.5.
+  public static final int VERSION_1_5 = 22;
+
   /// The newest format that this version can read.
-  public static final int NEWEST = VERSION_1_4;
+  public static final int NEWEST = VERSION_1_5;
 
   private LogFormat() {}
 
