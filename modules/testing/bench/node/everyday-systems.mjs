@@ -15,12 +15,13 @@ import { Queue, QueueEvents, Worker } from 'bullmq';
  * @property {(concurrency: number) => Stop | Promise<Stop>} work starts a worker for each node, which handles all kinds
  *   except `backlog`
  * @property {(concurrency: number, prefetch: number) => Stop | Promise<Stop>} [drain] starts one worker for `backlog`
+ * @property {(hasAllUrls: boolean) => void} [connect] selects the clients for later calls
  * @property {() => Promise<unknown>} [vacuum] removes the rows of deleted jobs
  * @property {() => Promise<unknown>} [analyze] refreshes the query planner's statistics
  */
 
 /**
- * Spreads the requests over the nodes, as a Kubernetes Service does.
+ * Spreads the requests over the nodes, as a Kubernetes Service does, unless `connect` selects the client with all URLs.
  *
  * @param {string[]} urls
  * @param {Handler} handle
@@ -31,7 +32,10 @@ import { Queue, QueueEvents, Worker } from 'bullmq';
 export async function scheduledDb(urls, handle, sdk, apiKey) {
   /** @type {typeof import('../../../sdks/typescript/src/index.js')} */
   const { ScheduledDb, defineTask } = await import(pathToFileURL(`${sdk}/index.mjs`).href);
-  const clients = urls.map((url) => new ScheduledDb({ url, apiKey, namespace: 'default', timeoutMs: 60_000 }));
+  const settings = { apiKey, namespace: 'default', timeoutMs: 60_000 };
+  const withOneUrl = urls.map((url) => new ScheduledDb({ ...settings, url }));
+  const withAllUrls = new ScheduledDb({ ...settings, url: urls });
+  let clients = withOneUrl;
   const client = (/** @type {number} */ index) => clients[index % clients.length];
   /** @type {import('../../../sdks/typescript/src/index.js').Task<Payload>} */
   const plain = defineTask({ name: 'plain', queue: 'bench' });
@@ -56,6 +60,9 @@ export async function scheduledDb(urls, handle, sdk, apiKey) {
       backlog: (index, payload) => client(index).enqueue(backlog, payload),
       webhook: (index, payload) => client(index).jobs.enqueue({ webhook_url: webhook, payload }),
       result: async (index, payload) => (await client(index).enqueue(plain, payload)).result(),
+    },
+    connect(hasAllUrls) {
+      clients = hasAllUrls ? urls.map(() => withAllUrls) : withOneUrl;
     },
     work(concurrency) {
       const workers = clients.map((db) => db.work(handlers, { concurrency }));

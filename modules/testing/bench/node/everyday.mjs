@@ -144,6 +144,9 @@ const commands = {
   plain: arrivals('plain'),
   steps: arrivals('steps'),
   webhook: arrivals('webhook'),
+  async connect(all) {
+    system.connect?.(all !== 0);
+  },
   async start(concurrency) {
     stopWorkers = await system.work(concurrency);
   },
@@ -159,6 +162,11 @@ const commands = {
     const stopBackground = rate > 0 ? startBackground(rate, seed) : undefined;
     const waits = await oneAtATime('backlog', jobs);
     await stopBackground?.();
+    return waits;
+  },
+  async handled(jobs) {
+    const waits = await oneAtATime('plain', jobs);
+    await allHandled(jobs);
     return waits;
   },
   fill,

@@ -159,7 +159,7 @@ final class EverydayScenario {
         system.nodes() != null && system.workloads().size() == EverydayWorkload.values().length;
     List<String> commands = new ArrayList<>();
     for (EverydayWorkload workload : workloads) {
-      String command = workload.command + " " + workload.prefetch();
+      String command = workload.command + " " + workload.prefetch() + " " + workload.hasAllUrls();
       if (system.workloads().contains(workload) && !commands.contains(command)) {
         system.warmUp(workload, cold && commands.isEmpty() ? jobs : jobs / 10, WARMUP_RATE);
         commands.add(command);

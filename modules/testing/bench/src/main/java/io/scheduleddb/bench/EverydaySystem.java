@@ -138,6 +138,7 @@ record EverydaySystem(
   }
 
   private void prepare(EverydayWorkload workload, int jobs) throws IOException {
+    client.ask("connect", workload.hasAllUrls() ? 1 : 0);
     if (workload.isDrain()) {
       client.ask("fill", jobs);
     }
@@ -160,7 +161,7 @@ record EverydaySystem(
   }
 
   private void cleanUp(EverydayWorkload workload, int jobs) throws IOException {
-    if (workload.isSequential()) {
+    if (workload.leavesBacklog()) {
       client.ask("drain", jobs, CLEANUP_CONCURRENCY, 0);
     }
     if (workload.slots == 0) {

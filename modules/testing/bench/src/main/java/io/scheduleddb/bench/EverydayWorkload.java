@@ -7,10 +7,13 @@ import java.util.stream.Stream;
 
 /// The workloads of [EverydayScenario]. Its clients run these commands:
 ///
+/// - `connect ALL` selects one client for each node if `ALL` is 0, or else one with all URLs.
 /// - `start CONCURRENCY` and `stop` control one worker for each node.
 /// - `plain JOBS RATE SEED`, `steps …` and `webhook …` enqueue jobs at a rate, evenly spaced if the
 ///   seed is 0. They respond with each job's microseconds from enqueue to the end of its handler.
 /// - `result JOBS` enqueues one job at a time, and responds with the microseconds until its result.
+/// - `handled JOBS` enqueues plain jobs with one caller, and waits for their handlers. It responds
+///   with the microseconds of each of the caller's requests.
 /// - `analyze` refreshes the statistics of a system that has a query planner.
 ///
 /// The other commands use a second queue, which the workers of `start` don't poll:
@@ -33,9 +36,14 @@ enum EverydayWorkload {
   RESULT("result", 60, 0),
   FOUR_SLOTS("drain", 400, 4),
   ONE_SLOT("drain", 100, 1),
+  FOUR_SLOTS_ALL_URLS("drain", 400, 4),
+  ONE_SLOT_ALL_URLS("drain", 100, 1),
   FOUR_SLOTS_PREFETCH("drain", 400, 4),
   ONE_SLOT_PREFETCH("drain", 250, 1),
   SEQUENTIAL("sequential", 50, 0),
+  SEQUENTIAL_ALL_URLS("sequential", 50, 0),
+  SEQUENTIAL_HANDLED("handled", 50, 0),
+  SEQUENTIAL_HANDLED_ALL_URLS("handled", 50, 0),
   SEQUENTIAL_BESIDE_100("sequential", 50, 0),
   BURST("burst", 1000, 100);
 
@@ -45,10 +53,15 @@ enum EverydayWorkload {
           RANDOM_20,
           RANDOM_100,
           SEQUENTIAL,
+          SEQUENTIAL_ALL_URLS,
+          SEQUENTIAL_HANDLED,
+          SEQUENTIAL_HANDLED_ALL_URLS,
           SEQUENTIAL_BESIDE_100,
           FOUR_SLOTS,
+          FOUR_SLOTS_ALL_URLS,
           FOUR_SLOTS_PREFETCH,
           ONE_SLOT,
+          ONE_SLOT_ALL_URLS,
           ONE_SLOT_PREFETCH,
           BURST);
 
@@ -101,7 +114,17 @@ enum EverydayWorkload {
   }
 
   boolean isSequential() {
+    return name().startsWith("SEQUENTIAL");
+  }
+
+  /// Returns whether the jobs are still in their queue afterward.
+  boolean leavesBacklog() {
     return command.equals("sequential");
+  }
+
+  /// Returns whether the client has the URLs of all nodes. Peers ignore it.
+  boolean hasAllUrls() {
+    return name().endsWith("_ALL_URLS");
   }
 
   /// Returns the worker's option `prefetch`, or 0 for its default. Peers ignore it.
