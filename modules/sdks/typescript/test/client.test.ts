@@ -51,6 +51,7 @@ describe('ScheduledDb', () => {
     assert.equal((await db.jobs.next('a', { count: 2 })).next.length, 2);
     assert.equal((await db.jobs.pause('a', { until: '2h' })).paused, true);
     assert.equal((await db.jobs.resume('a')).paused, false);
+    assert.equal((await db.jobs.acknowledge('a')).health?.status, 'healthy');
     const run = await db.jobs.trigger('a');
     await node().advance('1s');
     const outcome = db.executions.wait(run);

@@ -118,6 +118,10 @@ class Jobs(_Resource):
         """End a pause."""
         return self._send("POST", self._route(job_id, "resume"), {})
 
+    def acknowledge(self, job_id: str) -> Json:
+        """End the failure of a recurring or manual job that someone has handled by hand, and resolve its alert."""
+        return self._send("POST", self._route(job_id, "acknowledge"), {})
+
     def trigger(self, job_id: str) -> str:
         """Run a job now, and return the execution's ID."""
         return str(self._send("POST", self._route(job_id, "trigger"), {}, once=True)["webhook_id"])

@@ -152,6 +152,11 @@ export class Jobs extends Resource {
     return this.act(path`/jobs/${id}/resume`, body, options);
   }
 
+  /** Ends the failure of a recurring or manual job that someone has handled by hand, and resolves its alert. */
+  async acknowledge(id: string, options?: RevisionOptions): Promise<Api.Job> {
+    return this.act(path`/jobs/${id}/acknowledge`, undefined, options);
+  }
+
   /** Starts an extra execution now. */
   async trigger(id: string, body?: Api.TriggerRequest, options?: IdempotentOptions): Promise<Api.Placed> {
     return this.act(path`/jobs/${id}/trigger`, body, once(options, this.transport.timeoutMs));

@@ -7,7 +7,7 @@ export const SDK_OPERATIONS = `
   retryJob backfillJob listNext explainJob listExecutions listAllExecutions redeliverExecution listSigningKeys
   listQueues getQueue putQueue deleteQueue pauseQueue resumeQueue listCalendars getCalendar putCalendar deleteCalendar
   listSecrets getSecret putSecret deleteSecret getExecution cancelExecution getJobGraph listLeases
-  listErrorGroups redeliverAllExecutions retryAllExecutions emptyQueue listSteps sendEvent sendJobEvent`
+  listErrorGroups redeliverAllExecutions retryAllExecutions emptyQueue listSteps sendEvent sendJobEvent acknowledgeJob`
   .trim()
   .split(/\s+/);
 

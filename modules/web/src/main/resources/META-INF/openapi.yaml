@@ -658,6 +658,33 @@ paths:
         '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
+  /jobs/{id}/acknowledge:
+    parameters:
+      - {$ref: '#/components/parameters/id'}
+    post:
+      tags: [jobs]
+      operationId: acknowledgeJob
+      summary: Acknowledge a job's failure
+      description: |
+        Ends the failure of a recurring or manual job that someone has handled by hand. The job becomes healthy, its
+        alert is resolved with the event `acknowledged`, and its next failure is reported again. No execution changes,
+        and a paused job stays paused. Responds with 409 for a one-time or cancelled job, and while a stalled execution
+        is still open.
+      parameters:
+        - {$ref: '#/components/parameters/ifMatch'}
+      responses:
+        '200': {$ref: '#/components/responses/Job'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '412': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /jobs/{id}/trigger:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -4761,7 +4788,7 @@ components:
       required: [text, event]
       properties:
         text: {type: string, description: A human-readable summary. The job's name in it isn't escaped}
-        event: {type: string, x-extensible-enum: [failed, missed, recovered, paused, completed, digest, test, overdue], description: '`failed`, `missed`, `overdue`, `recovered`, `paused`, `completed`, `digest` or `test`. An overdue execution has no `outcome`'}
+        event: {type: string, x-extensible-enum: [failed, missed, recovered, paused, completed, digest, test, overdue, acknowledged], description: '`failed`, `missed`, `overdue`, `recovered`, `acknowledged`, `paused`, `completed`, `digest` or `test`. An overdue execution has no `outcome`'}
         job_id: {type: string}
         namespace: {type: string, description: Omitted in the default namespace and in a `digest` of notifications}
         name: {type: string}

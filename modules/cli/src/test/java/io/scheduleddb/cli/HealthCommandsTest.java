@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.cli.terminal.CliException;
 import org.junit.jupiter.api.Test;
 
 /// The health of jobs in lists and descriptions.
@@ -20,6 +21,18 @@ class HealthCommandsTest extends CommandLineTest {
     assertEquals(0, run("jobs", "list", "--limit=5", "--health", "unhealthy"), this::err);
     assertTrue(requests.getFirst().contains("health=unhealthy"), requests::toString);
     assertTrue(out().matches("(?s).*UNHEALTHY +LAST-SUCCESS.*no worker +2026-03-04.*"), this::out);
+  }
+
+  @Test
+  void acknowledgingContinuesAfterARefusalAndMentionsAPause() {
+    responses.put("POST /jobs/a/acknowledge", "409 {\"detail\":\"is a one-time job\"}");
+    responses.put("POST /jobs/b/acknowledge", "{\"status\":\"paused\"}");
+
+    assertEquals(CliException.REFUSED, run("jobs", "acknowledge", "a", "b"), this::err);
+
+    assertEquals("job/b acknowledged\n", out());
+    assertTrue(err().contains("job/a: is a one-time job"), this::err);
+    assertTrue(err().contains("jobs resume b"), this::err);
   }
 
   @Test

@@ -542,6 +542,7 @@ public final class LogSamples {
     all.put(
         "reconcile-incidents",
         new IncidentCommand.ReconcileIncidents(List.of(ID, new JobId("team/a"))));
+    all.put("acknowledge-failure", new IncidentCommand.AcknowledgeFailure(ID));
     all.put("set-default-notices", new NotificationCommand.SetDefaultNotifications(notifications));
     all.put(
         "set-default-notices-least",

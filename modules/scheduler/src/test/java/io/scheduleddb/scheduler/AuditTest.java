@@ -78,4 +78,12 @@ class AuditTest {
     assertTrue(first.follows(""));
     assertTrue(log().get(1).follows(first.hash()));
   }
+
+  @Test
+  void recordsAnAcknowledgment() {
+    simulation.apply(JobSamples.every("report", Duration.ofHours(1), in(3_600)));
+    JobId id = new JobId("report");
+    ask("acknowledge", services -> services.notifications().acknowledge(id, Precondition.none()));
+    assertEquals(List.of("acknowledge report 1"), auditLines());
+  }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
+import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
@@ -16,6 +17,7 @@ import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
@@ -154,6 +156,22 @@ class HealthWatchTest {
         .filter(job -> !job.status().isFinal())
         .map(job -> String.valueOf(job.spec().target().url()))
         .toList();
+  }
+
+  @Test
+  void anOlderRunRecoversAJobDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_4;
+    create(Duration.ofMinutes(10), 400);
+    simulation.advance(Duration.ofMinutes(11));
+    simulation.receiver = _ -> new Response(200, Duration.ofMillis(3));
+
+    Job job = simulation.job("a");
+    simulation.apply(
+        new ManualRunCommand.RedeliverExecution(
+            job.id(), in(5), RedeliveryOptions.because(null), null));
+    simulation.advance(Duration.ofMinutes(1));
+
+    assertEquals(List.of("failed", "recovered"), events());
   }
 
   /// An older node would reject a job that a client has copied with that field.

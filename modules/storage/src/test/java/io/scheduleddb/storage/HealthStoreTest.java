@@ -39,7 +39,7 @@ class HealthStoreTest extends StoreContract {
         .as(status)
         .withHealth(
             new HealthRecord(
-                at(1), at(2), at(3), at(4), stall, at(6), 7, 8, at(9), at(10), at(11)));
+                at(1), at(2), at(3), at(4), stall, at(6), 7, 8, at(9), at(10), at(11), 12));
   }
 
   private static SlotEntry entry(Instant start, long job, int due, int attempt) {

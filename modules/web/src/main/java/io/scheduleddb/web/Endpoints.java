@@ -85,6 +85,7 @@ final class Endpoints {
         Endpoint.post("/jobs/{id}/cancel", Set.of(), JobWriteEndpoints::cancel),
         Endpoint.post("/jobs/{id}/pause", Set.of(), JobControlEndpoints::pause),
         Endpoint.post("/jobs/{id}/resume", Set.of(), JobControlEndpoints::resume),
+        Endpoint.post("/jobs/{id}/acknowledge", Set.of(), JobControlEndpoints::acknowledge),
         Endpoint.post("/jobs/{id}/trigger", Set.of(), JobControlEndpoints::trigger)
             .needing(Permission.TRIGGER),
         Endpoint.post("/jobs/{id}/retry", Set.of("dry_run"), RetryEndpoints::retryNow)

@@ -45,8 +45,7 @@ public record Incident(
 
   /// Returns whether only its end remains to be reported.
   public boolean isOver() {
-    return latest.kind() == Notification.Kind.RECOVERED
-        || latest.kind() == Notification.Kind.CLOSED;
+    return latest.kind().endsTrouble();
   }
 
   /// Returns whether `sent` is pending in a range of one recipient's notifications.

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// A pending notification about an execution.
 ///
 /// @param place its position among the pending notifications
-/// @param failures the job's consecutive failures; for [Kind#RECOVERED], the number before the
-///   recovery; for [Kind#MERGED] and [Kind#BACKLOG], a count
+/// @param failures the job's consecutive failures; for [Kind#RECOVERED] and [Kind#ACKNOWLEDGED],
+///   the number before that event; for [Kind#MERGED] and [Kind#BACKLOG], a count
 /// @param outcome null if the execution is still open
 /// @param at when the event happened
 public record Notification(
@@ -108,7 +108,14 @@ public record Notification(
     /// Several executions of a queue are overdue. The place names the oldest.
     BACKLOG,
     /// The job of an open alert was deleted or cancelled. Only alerting services get it.
-    CLOSED;
+    CLOSED,
+    /// A user has ended the trouble of a recurring job without a success.
+    ACKNOWLEDGED;
+
+    /// Returns whether it reports that earlier trouble is over, and so resolves an alert.
+    public boolean endsTrouble() {
+      return this == RECOVERED || this == CLOSED || this == ACKNOWLEDGED;
+    }
 
     /// Returns the name used in the API.
     public String text() {

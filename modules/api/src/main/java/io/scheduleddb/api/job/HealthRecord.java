@@ -9,13 +9,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param recoveredAt when a success last made the job healthy again
 /// @param resumedAt when its last pause ended
-/// @param failedDue the scheduled time of the last execution that failed
-/// @param supersededFailures how many of the streak's failures were retries that the next scheduled
-///   time ended. They don't count toward `pause_after_failures`
+/// @param failedDue the scheduled time of the latest execution that failed
+/// @param supersededFailures how many failures don't count toward `pause_after_failures`: retries
+///   that the next scheduled time ended, and failures before the success of an older run
 /// @param lostTimes the number of executions that were skipped or replaced because of another
 /// @param replacedSince the start of the first of the executions that have replaced each other
 /// @param failingSince since when the attempts of those executions have failed without progress
 /// @param expiredAt when the lease of the last of them expired, or null if it ended otherwise
+/// @param acknowledgedFailures the failures that acknowledgments have removed from the streak. They
+///   still count toward `after` and `pause_after_failures`
 public record HealthRecord(
     @Nullable Instant lastSuccess,
     @Nullable Instant recoveredAt,
@@ -27,9 +29,10 @@ public record HealthRecord(
     int lostTimes,
     @Nullable Instant replacedSince,
     @Nullable Instant failingSince,
-    @Nullable Instant expiredAt) {
+    @Nullable Instant expiredAt,
+    int acknowledgedFailures) {
   public static final HealthRecord NONE =
-      new HealthRecord(null, null, null, null, null, null, 0, 0, null, null, null);
+      new HealthRecord(null, null, null, null, null, null, 0, 0, null, null, null, 0);
 
   /// Returns the record after a success.
   public HealthRecord succeeded(Instant now) {
@@ -40,14 +43,35 @@ public record HealthRecord(
     });
   }
 
+  /// Returns the record after a user has acknowledged a streak.
+  public HealthRecord acknowledged(Streak streak) {
+    return copy(
+            it -> {
+              it.failedDue = null;
+              it.acknowledgedFailures = failuresSinceSuccess(streak);
+            })
+        .restarted();
+  }
+
+  /// Returns the failures of a streak together with those that were acknowledged before it.
+  public int failuresSinceSuccess(Streak streak) {
+    return streak.failures() + acknowledgedFailures;
+  }
+
+  /// Returns whether an execution that is scheduled after `due` has failed or is stalled.
+  public boolean hasTroubleAfter(Instant due) {
+    return (failedDue != null && failedDue.isAfter(due))
+        || (stall != null && stall.due().isAfter(due));
+  }
+
   /// Returns the record after an execution has failed.
-  public HealthRecord failed(Instant due, boolean isSuperseded, Instant now) {
+  public HealthRecord failed(Instant due, boolean countsTowardPause, Instant now) {
     return copy(
             it -> {
               it.unhealthySince = unhealthySince == null ? now : unhealthySince;
               it.stall = stall != null && stall.reason() == JobHealth.Reason.PAUSED ? stall : null;
               it.failedDue = due;
-              it.supersededFailures += isSuperseded ? 1 : 0;
+              it.supersededFailures += countsTowardPause ? 0 : 1;
             })
         .withoutReplaced();
   }
@@ -99,6 +123,7 @@ public record HealthRecord(
     public @Nullable Instant replacedSince = HealthRecord.this.replacedSince;
     public @Nullable Instant failingSince = HealthRecord.this.failingSince;
     public @Nullable Instant expiredAt = HealthRecord.this.expiredAt;
+    public int acknowledgedFailures = HealthRecord.this.acknowledgedFailures;
 
     private Changes() {}
   }
@@ -118,6 +143,7 @@ public record HealthRecord(
         it.lostTimes,
         it.replacedSince,
         it.failingSince,
-        it.expiredAt);
+        it.expiredAt,
+        it.acknowledgedFailures);
   }
 }

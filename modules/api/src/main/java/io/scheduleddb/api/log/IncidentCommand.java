@@ -11,7 +11,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The commands with which the leader reports work that isn't happening. None changes an execution.
+/// The commands that report work that isn't happening, or end such a report. None changes an
+/// execution.
 public sealed interface IncidentCommand extends Command {
 
   /// Records the stalls of recurring jobs, and reports the overdue executions of one-time jobs. A
@@ -49,6 +50,9 @@ public sealed interface IncidentCommand extends Command {
     }
   }
 
+  /// Ends the failure of a recurring job without a success, and resolves its alerts.
+  record AcknowledgeFailure(JobId id) implements IncidentCommand, ClientCommand<Reply.Changed> {}
+
   /// The wire format and the properties of each command.
   final class Types {
     static final List<CommandType.Builder<?>> ALL =
@@ -76,6 +80,14 @@ public sealed interface IncidentCommand extends Command {
                 .write((out, it) -> it.jobs().forEach(id -> out.text(1, id.value())))
                 .read(in -> new ReconcileIncidents(in.all(1, id -> new JobId(id.text()))))
                 .since(LogFormat.VERSION_1_4)
+                .takesNoLock()
+                .exemptFromStorageLimits()
+                .advancesNoJob(),
+            CommandType.define(183, AcknowledgeFailure.class)
+                .write((out, it) -> out.text(1, it.id().value()))
+                .read(in -> new AcknowledgeFailure(new JobId(in.text(1))))
+                .since(LogFormat.VERSION_1_5)
+                .auditSubject(it -> it.id().value())
                 .takesNoLock()
                 .exemptFromStorageLimits()
                 .advancesNoJob());

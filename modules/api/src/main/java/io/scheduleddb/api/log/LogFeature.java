@@ -6,6 +6,7 @@ import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_2;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_3;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_4;
+import static io.scheduleddb.api.log.LogFormat.VERSION_1_5;
 
 /// A change to the effect of existing commands. It applies only to entries whose [LogFormat] has
 /// it, so that old and new nodes compute the same state during a rolling upgrade.
@@ -175,7 +176,10 @@ public enum LogFeature {
   LATE_SIGNALS(VERSION_1_4),
 
   /// An execution can't complete without a call once its job has a target.
-  CHECKED_COMPLETIONS(VERSION_1_4);
+  CHECKED_COMPLETIONS(VERSION_1_4),
+
+  /// The redelivery or backfill of an older run doesn't end the trouble of a later one.
+  ORDERED_RECOVERY(VERSION_1_5);
 
   private final int since;
 

@@ -29,6 +29,7 @@ public final class HealthCodec {
     out.maybeTime(9, record.replacedSince());
     out.maybeTime(10, record.failingSince());
     out.maybeTime(11, record.expiredAt());
+    out.number(12, record.acknowledgedFailures());
     return out.toBytes();
   }
 
@@ -48,7 +49,8 @@ public final class HealthCodec {
         in.small(8),
         in.maybeTime(9),
         in.maybeTime(10),
-        in.maybeTime(11));
+        in.maybeTime(11),
+        in.small(12));
   }
 
   public static void writeStall(ProtoWriter out, Stall stall) {

@@ -2,14 +2,16 @@ package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.NotificationFormat;
+import io.scheduleddb.api.log.Precondition;
 import org.jspecify.annotations.Nullable;
 
-/// Checks and tests notification rules. Methods block, and throw `ProblemException` for a request
-/// that they refuse.
+/// Checks and tests notification rules, and acknowledges failures. Methods block, and throw
+/// `ProblemException` for a request that they refuse.
 public interface NotificationService {
   /// Throws if these notification rules contain a URL that the egress rules don't allow.
   void check(JobNotifications rules);
@@ -22,6 +24,9 @@ public interface NotificationService {
 
   /// Sends one test notification from this node and waits for the response. Nothing is stored.
   TestResult test(NamespaceName namespace, Subject subject, TestEvent event);
+
+  /// Ends the failure of a recurring job without a success, and resolves its alerts.
+  Job acknowledge(JobId id, Precondition expected);
 
   /// Selects the destination of a test.
   sealed interface Subject {

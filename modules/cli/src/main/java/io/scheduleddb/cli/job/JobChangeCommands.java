@@ -76,6 +76,7 @@ public final class JobChangeCommands {
             .examples("scheduled-db jobs retry invoice-42", "scheduled-db jobs retry --retrying")
             .runsAgainstServer(invocation -> run(Change.RETRY, invocation)),
         BackfillCommand.command(),
+        AcknowledgeCommand.command(),
         command(
                 Change.PAUSE,
                 "Pause jobs. They start no executions or retries until they are resumed.")

@@ -150,7 +150,7 @@ public record IncidentRules(
 
   private static int severity(Notification notification) {
     return switch (notification.kind()) {
-      case RECOVERED, CLOSED, COMPLETED, MERGED -> 0;
+      case RECOVERED, ACKNOWLEDGED, CLOSED, COMPLETED, MERGED -> 0;
       case OVERDUE, BACKLOG -> 1;
       case FAILED, MISSED -> 2;
       case PAUSED -> 3;
@@ -168,7 +168,8 @@ public record IncidentRules(
     if (stall != null && stall.reason() == JobHealth.Reason.PAUSED) {
       return event(Kind.PAUSED, stall.due(), job.streak().failures() == 0 ? null : last);
     }
-    if (failedDue != null && job.streak().failures() >= rules.after()) {
+    if (failedDue != null
+        && job.healthRecord().failuresSinceSuccess(job.streak()) >= rules.after()) {
       return event(last == Outcome.MISSED ? Kind.MISSED : Kind.FAILED, failedDue, last);
     }
     return stall != null
@@ -223,8 +224,9 @@ public record IncidentRules(
   /// Passes an undelivered notification to the corrected destination, if [#trouble] doesn't.
   private Incident redirected(Incident incident, List<Incident> stored) {
     boolean isFinal =
-        incident.latest().kind() == Kind.RECOVERED
-            || (job != null && JobHealth.of(job) == null && !incident.isOver());
+        incident.isOver()
+            ? incident.latest().kind() != Kind.CLOSED
+            : job != null && JobHealth.of(job) == null;
     Notification.Place place =
         isFinal
                 && incident.phase() == Phase.UNDELIVERED

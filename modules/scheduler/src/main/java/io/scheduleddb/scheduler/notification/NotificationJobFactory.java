@@ -28,6 +28,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NotificationStore.Waiting;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.policy.ProgressRules;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -89,7 +90,9 @@ public record NotificationJobFactory(
         entry == null
             ? null
             : OpenState.of(job, entry, new ProgressRules(now, false, true, jobLocks, reader));
-    NotificationText text = NotificationText.of(notification, job, execution, open);
+    NotificationText text =
+        NotificationText.of(
+            notification, job, StepRecords.parentOf(reader.notes(), job), execution, open);
     NotificationMessage message =
         new NotificationMessageFactory(origin)
             .of(
@@ -135,6 +138,7 @@ public record NotificationJobFactory(
     if (execution == null
         || execution.attempts().isEmpty()
         || notification.outcome() == Outcome.COMPLETED
+        || notification.kind().endsTrouble()
         || !place.destination().includeOutput()) {
       return List.of();
     }

@@ -78,8 +78,7 @@ record NotificationMessageFactory(NotificationOrigin origin) {
         .with("labels", job.spec().labels().isEmpty() ? null : JsonText.of(job.spec().labels()))
         .with("from", isBacklog ? notification.place().due() : null)
         .with("link", link);
-    Instant expiresAt =
-        notification.kind() == Notification.Kind.RECOVERED ? null : expiry(job, now);
+    Instant expiresAt = notification.kind().endsTrouble() ? null : expiry(job, now);
     Alert alert = new Alert(Alert.Kind.JOB, job.id().value(), expiresAt);
     return new NotificationMessage(
         notification.jobName(),

@@ -10,10 +10,12 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.step.ParentLink;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The human-readable text of a notification.
@@ -31,9 +33,13 @@ record NotificationText(String title, String text) {
   }
 
   static NotificationText of(
-      Notification notification, Job job, @Nullable Execution execution, @Nullable OpenState open) {
+      Notification notification,
+      Job job,
+      @Nullable ParentLink parent,
+      @Nullable Execution execution,
+      @Nullable OpenState open) {
     String name = Objects.requireNonNullElse(job.spec().name(), job.id().name());
-    String subject = name + handler(job);
+    String subject = name + inParentheses(child(parent), handler(job));
     int failures = notification.failures();
     return switch (notification.kind()) {
       case FAILED ->
@@ -74,8 +80,13 @@ record NotificationText(String title, String text) {
                   + (failures == 0
                       ? "a delay"
                       : failures == 1 ? "a failure" : failures + " failures"));
+      case ACKNOWLEDGED ->
+          new NotificationText(
+              name + " was acknowledged",
+              "The " + (failures == 0 ? "delay" : "failure") + " of " + name + " was acknowledged");
       case MERGED -> digest(notification.count(), notification.at(), List.of(name));
-      case COMPLETED -> new NotificationText(name + " is done", name + " is done");
+      case COMPLETED ->
+          new NotificationText(name + " is done", name + inParentheses(child(parent)) + " is done");
     };
   }
 
@@ -99,10 +110,19 @@ record NotificationText(String title, String text) {
             .formatted(count, JsonText.MILLIS.format(from), String.join(", ", ids)));
   }
 
+  private static String inParentheses(String... parts) {
+    List<String> present = Stream.of(parts).filter(part -> !part.isEmpty()).toList();
+    return present.isEmpty() ? "" : " (" + String.join(", ", present) + ")";
+  }
+
+  private static String child(@Nullable ParentLink parent) {
+    return parent == null ? "" : "child \"%s\" of %s".formatted(parent.key(), parent.id().name());
+  }
+
   /// Names the handler and the queue of a worker job, whose ID is often a generated one.
   private static String handler(Job job) {
     return job.spec().target() instanceof Target.Worker worker
-        ? " (handler %s, queue %s)"
+        ? "handler %s, queue %s"
             .formatted(worker.handler(), NamespaceName.local(job.spec().placement().name()))
         : "";
   }

@@ -7,10 +7,14 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.NotificationMask;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.IncidentCommand;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.NotificationService;
 import io.scheduleddb.api.store.JobStore;
@@ -48,6 +52,12 @@ public record ReplicatedNotificationService(
             ? commandClient.reader().notifications().defaults().onFailure()
             : rules(namespace, JobNotifications.NONE, queue).rule(true);
     return rule != null && rule.isCalled();
+  }
+
+  @Override
+  public Job acknowledge(JobId id, Precondition expected) {
+    return commandClient.job(
+        commandClient.submit(id, expected, new IncidentCommand.AcknowledgeFailure(id)));
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
-import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.scheduler.policy.DueTimes;
@@ -40,16 +39,9 @@ public record ReplicatedPauseService(
         until == null && misfire == null
             ? null
             : new Pause(until == null ? Pause.OPEN : until, misfire);
-    return changed(
+    return commandClient.job(
         commandClient.submit(
             id, expected, new PauseCommand.PauseJob(id, reason, List.of(), pause, holdsRetries)));
-  }
-
-  /// Returns the changed job. The reply omits the job's spec, so this reads it from the store.
-  private Job changed(Reply.Changed reply) {
-    Job changed = reply.job();
-    Job stored = commandClient.reader().job(changed.number());
-    return stored == null ? changed : changed.withSpec(stored.spec());
   }
 
   @Override
@@ -69,13 +61,13 @@ public record ReplicatedPauseService(
             : UnknownZones.asked(job.spec(), () -> dueTimes.next(job.spec(), clock.instant()));
     try {
       PauseCommand.EndPause end = new PauseCommand.EndPause(id, null, misfire, reason);
-      return changed(commandClient.submit(id, expected.pinnedTo(job), end));
+      return commandClient.job(commandClient.submit(id, expected.pinnedTo(job), end));
     } catch (ProblemException refusal) {
       boolean upgrading = refusal.problem().kind() == Problem.Kind.NOT_UPGRADED;
       if (upgrading && misfire == null && next != null) {
         PauseCommand.ResumeJob resume = new PauseCommand.ResumeJob(id, next);
         Command sent = CommandClient.given(id, expected, resume);
-        return changed(
+        return commandClient.job(
             commandClient.submitAs(resume, dueTimes.withCalendarCheck(index, job.spec(), sent)));
       }
       throw refusal;

@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.job.Streak;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.policy.FailedAttempts;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
@@ -22,49 +23,95 @@ import org.jspecify.annotations.Nullable;
 final class HealthTransitions {
   private HealthTransitions() {}
 
-  /// Returns the part of a job's streak that counts toward `pause_after_failures`.
+  /// Returns the failures of a job that count toward `pause_after_failures`, as a streak.
   static Streak towardPause(Job job) {
     Streak all = job.streak();
+    HealthRecord record = job.healthRecord();
     return new Streak(
-        all.last(), all.failures() - job.healthRecord().supersededFailures(), all.notified());
+        all.last(), record.failuresSinceSuccess(all) - record.supersededFailures(), all.notified());
   }
 
   /// Records and reports the outcome of a recurring job's execution.
   static void concluded(Job job, ExecutionEvents.Ended event, ApplyContext context) {
-    Streak before = job.streak();
-    Streak streak = before.then(event.outcome(), event.cause().origin().isRedeliveryOrBackfill());
-    HealthRecord record = job.healthRecord();
-    if (event.outcome() == Outcome.COMPLETED) {
-      Job after = update(job, streak, record.succeeded(context.now()), context);
-      if (before.notified()) {
-        IncidentTransitions.recovered(after, event.due(), before.failures(), context);
+    boolean isOrdered = context.has(LogFeature.ORDERED_RECOVERY);
+    switch (event.outcome()) {
+      case COMPLETED -> completed(job, event, isOrdered, context);
+      case FAILED, TIMEOUT, MISSED, UNKNOWN -> failed(job, event, isOrdered, context);
+      case SKIPPED -> {
+        HealthRecord record = job.healthRecord();
+        boolean isLost = !context.open(job.number()).regular().before(event.due()).isEmpty();
+        update(
+            job, job.streak(), isLost ? record.withLostTime() : record.withoutReplaced(), context);
       }
-      new PendingNotifications(after, context)
-          .add(Notification.Kind.COMPLETED, event.due(), Outcome.COMPLETED, 0);
-    } else if (streak.failures() > before.failures()) {
-      failed(
-          update(
-              job,
-              streak,
-              record.failed(event.due(), event.isSuperseded(), context.now()),
-              context),
-          event,
-          context);
-    } else if (towardPause(job).then(event.outcome(), true).failures()
-        > towardPause(job).failures()) {
-      // A failed redelivery doesn't lengthen the streak, but can be its first failure that counts.
-      update(job, streak, record.copy(it -> it.supersededFailures--), context);
-    } else {
-      boolean isLost =
-          event.outcome() == Outcome.SKIPPED
-              && !context.open(job.number()).regular().before(event.due()).isEmpty();
-      HealthRecord other = event.outcome() == Outcome.SKIPPED ? record.withoutReplaced() : record;
-      update(job, streak, isLost ? record.withLostTime() : other, context);
+      case CANCELLED -> {}
     }
   }
 
-  private static void failed(Job job, ExecutionEvents.Ended event, ApplyContext context) {
-    if (job.streak().failures() >= new PendingNotifications(job, context).rules().after()
+  private static void completed(
+      Job job, ExecutionEvents.Ended event, boolean isOrdered, ApplyContext context) {
+    Streak before = job.streak();
+    HealthRecord record = job.healthRecord();
+    boolean recovers =
+        !(isOrdered
+            && event.cause().origin().isRedeliveryOrBackfill()
+            && record.hasTroubleAfter(event.due()));
+    // Every success restarts the count toward a pause.
+    Job after =
+        recovers
+            ? update(
+                job,
+                before.then(Outcome.COMPLETED, false),
+                record.succeeded(context.now()),
+                context)
+            : update(
+                job,
+                before,
+                record.copy(it -> {
+                  it.lastSuccess = context.now();
+                  it.supersededFailures = record.failuresSinceSuccess(before);
+                }),
+                context);
+    if (recovers && before.notified()) {
+      IncidentTransitions.resolve(
+          after,
+          Notification.Kind.RECOVERED,
+          event.due(),
+          Outcome.COMPLETED,
+          before.failures(),
+          context);
+    }
+    new PendingNotifications(after, context)
+        .add(Notification.Kind.COMPLETED, event.due(), Outcome.COMPLETED, 0);
+  }
+
+  private static void failed(
+      Job job, ExecutionEvents.Ended event, boolean isOrdered, ApplyContext context) {
+    boolean isRepeated = event.cause().origin().isRedeliveryOrBackfill();
+    Streak streak = job.streak().then(event.outcome(), isRepeated);
+    Streak counted = towardPause(job);
+    boolean counts = counted.then(event.outcome(), isRepeated).failures() > counted.failures();
+    HealthRecord record = job.healthRecord();
+    Instant known = record.failedDue();
+    Instant latest = isOrdered && known != null && known.isAfter(event.due()) ? known : event.due();
+    if (streak.failures() > job.streak().failures()) {
+      HealthRecord failed = record.failed(latest, counts && !event.isSuperseded(), context.now());
+      report(update(job, streak, failed, context), event, context);
+    } else {
+      // A failed redelivery doesn't lengthen the streak, but can be its first failure that counts.
+      update(
+          job,
+          streak,
+          record.copy(it -> {
+            it.supersededFailures -= counts ? 1 : 0;
+            it.failedDue = isOrdered ? latest : known;
+          }),
+          context);
+    }
+  }
+
+  private static void report(Job job, ExecutionEvents.Ended event, ApplyContext context) {
+    if (job.healthRecord().failuresSinceSuccess(job.streak())
+            >= new PendingNotifications(job, context).rules().after()
         && !(event.isSuperseded() && job.status() == JobStatus.PAUSED)) {
       Notification.Kind kind =
           event.outcome() == Outcome.MISSED ? Notification.Kind.MISSED : Notification.Kind.FAILED;

@@ -64,20 +64,26 @@ final class IncidentTransitions {
     }
   }
 
-  /// Reports a success to every destination that may know of the trouble before it.
-  static void recovered(Job job, Instant due, int failures, ApplyContext context) {
+  /// Reports the end of a job's trouble to every destination that may know of it.
+  static void resolve(
+      Job job,
+      Notification.Kind kind,
+      Instant due,
+      @Nullable Outcome outcome,
+      int failures,
+      ApplyContext context) {
     IncidentRules rules = rules(job.id(), job, context);
-    Notification recovery =
+    Notification end =
         new Notification(
             new Notification.Place("", false, rules.index(), job.number(), due),
-            Notification.Kind.RECOVERED,
-            Outcome.COMPLETED,
+            kind,
+            outcome,
             failures,
             context.now());
     store(
         rules,
         withUntracked(rules, context).stream()
-            .map(each -> each.isOver() ? each : each.with(recovery.to(each.latest().place())))
+            .map(each -> each.isOver() ? each : each.with(end.to(each.latest().place())))
             .toList(),
         context);
   }

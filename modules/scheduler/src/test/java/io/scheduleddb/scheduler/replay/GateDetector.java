@@ -57,6 +57,7 @@ public final class GateDetector implements Predicate<String> {
           "BacklogTurnsTest#aResumeEndsAllHoldsAtOnceDuringARollingUpgrade",
           "DiagnosticsUpgradeTest#requestsSucceedWithoutDiagnosticsDuringARollingUpgrade",
           "HealthWatchTest#aNamespaceHasOneOverflowJobDuringARollingUpgrade",
+          "HealthWatchTest#anOlderRunRecoversAJobDuringARollingUpgrade",
           "HealthWatchTest#healthIsShownOnlyAfterARollingUpgrade",
           "Format21UpgradeTest#anyStepResetsTheBudgetAndNoMarksAreOfferedDuringARollingUpgrade",
           "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.replay;
 
+import io.scheduleddb.api.log.IncidentCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -79,7 +80,7 @@ class ReleasedLogsTest {
   @Test
   void theLogsContainEveryReleasedCommand() {
     // List a new command here until the logs of its release are recorded.
-    Set<Class<?>> unreleased = Set.of();
+    Set<Class<?>> unreleased = Set.of(IncidentCommand.AcknowledgeFailure.class);
 
     Set<Class<?>> missing =
         implementations(Command.class).collect(Collectors.toCollection(HashSet::new));

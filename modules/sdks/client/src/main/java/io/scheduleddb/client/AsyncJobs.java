@@ -183,6 +183,11 @@ public final class AsyncJobs {
     return act(id, "resume", options);
   }
 
+  /** Runs {@link Jobs#acknowledge} asynchronously. */
+  public CompletableFuture<Job> acknowledge(String id, RequestOption... options) {
+    return act(id, "acknowledge", options);
+  }
+
   private CompletableFuture<Job> act(String id, String action, RequestOption... options) {
     return requests.send(
         ApiRequest.post(JOBS, id, action).with(options).repeatable(), AsyncJobs::job);

@@ -154,6 +154,16 @@ public final class Jobs {
   }
 
   /**
+   * Ends the failure of a recurring or manual job that someone has handled by hand, and resolves
+   * its alert. The next failure is reported again.
+   *
+   * @return the job, which is now healthy
+   */
+  public Job acknowledge(String id, RequestOption... options) {
+    return Requests.await(async.acknowledge(id, options));
+  }
+
+  /**
    * Starts an extra execution now, with a new {@code webhook-id}. The schedule is unchanged.
    *
    * @return the new execution

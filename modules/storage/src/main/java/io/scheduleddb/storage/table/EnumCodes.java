@@ -83,6 +83,7 @@ public final class EnumCodes<E extends Enum<E>> {
                 case OVERDUE -> 6;
                 case BACKLOG -> 7;
                 case CLOSED -> 8;
+                case ACKNOWLEDGED -> 9;
               });
 
   static final EnumCodes<WriteBudget.Stage> BUDGET_STAGE =

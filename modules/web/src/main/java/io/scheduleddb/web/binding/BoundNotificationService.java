@@ -2,7 +2,10 @@ package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.NotificationMask;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.service.NotificationService;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,11 @@ record BoundNotificationService(BoundJobs jobs, NotificationService all, SortedS
     return masks && !(subject instanceof Subject.Given)
         ? new TestResult(test.format(), test.url(), NotificationMask.of(test.result()))
         : test;
+  }
+
+  @Override
+  public Job acknowledge(JobId id, Precondition expected) {
+    return jobs.shown(all.acknowledge(id, jobs.require(id, expected)));
   }
 
   private void require(Subject subject) {

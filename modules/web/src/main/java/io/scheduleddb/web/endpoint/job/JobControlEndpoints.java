@@ -24,7 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The endpoints that trigger, pause and resume a job.
+/// The endpoints that trigger, pause and resume a job, and acknowledge its failure.
 public final class JobControlEndpoints {
   private JobControlEndpoints() {}
 
@@ -110,6 +110,13 @@ public final class JobControlEndpoints {
     NodeServices parts = exchange.parts();
     Job job = parts.pauses().resume(exchange.id(), form.misfire, form.reason, exchange.ifMatch());
     return JobWriteEndpoints.job(parts.scheduling(), job).warning(PauseWarnings.of(exchange, job));
+  }
+
+  public static ApiResponse acknowledge(ApiRequest exchange) {
+    var _ = ControlForm.read(exchange.content().text());
+    NodeServices parts = exchange.parts();
+    Job job = parts.services().notifications().acknowledge(exchange.id(), exchange.ifMatch());
+    return JobWriteEndpoints.job(parts.scheduling(), job);
   }
 
   public static ApiResponse placed(Reply.Placed placed, JobService scheduling) {
