@@ -23,6 +23,12 @@ public final class FailureStreak {
   private boolean inexact;
   private int maxSuperseded;
 
+  /// The failures before the success of an older run, which may not have ended them.
+  private int maxCarried;
+
+  /// The latest scheduled time that has certainly failed since the job last recovered.
+  private Instant latestFailed = Instant.MIN;
+
   /// The scheduled times of the executions whose last attempt was to be retried.
   private final NavigableSet<Instant> retried = new TreeSet<>();
 
@@ -45,18 +51,57 @@ public final class FailureStreak {
         && (outcome == Outcome.FAILED || outcome == Outcome.TIMEOUT || outcome == Outcome.UNKNOWN);
   }
 
+  /// Returns whether `logged` ends a redelivery or backfill.
+  public static boolean isRepetition(LoggedCommand logged) {
+    return entry(logged).cause().origin().isRedeliveryOrBackfill();
+  }
+
+  /// Returns whether the success in `logged` repeats a run from before one that has failed.
+  public boolean isOlderThanFailure(LoggedCommand logged) {
+    return isRepetition(logged) && entry(logged).due().isBefore(latestFailed);
+  }
+
+  /// Returns whether the streak may contain failures whose scheduled times the model doesn't know.
+  public boolean hasUncertainFailures() {
+    return inexact || maxSuperseded > 0;
+  }
+
+  private static SlotEntry entry(LoggedCommand logged) {
+    return switch (logged.command()) {
+      case ExecutionCommand.RecordAttempt record -> record.entry();
+      case ExecutionCommand.SkipExecutions skip -> skip.entry();
+      default -> throw new IllegalArgumentException("no outcome: " + logged);
+    };
+  }
+
+  private void succeeded(LoggedCommand logged) {
+    boolean isOlder = isOlderThanFailure(logged);
+    if (isOlder || (isRepetition(logged) && hasUncertainFailures())) {
+      maxCarried += failures;
+    } else {
+      maxCarried = 0;
+      maxSuperseded = 0;
+      inexact = false;
+    }
+    latestFailed = isOlder ? latestFailed : Instant.MIN;
+    failures = 0;
+  }
+
+  private void failedAt(Instant due) {
+    latestFailed = due.isAfter(latestFailed) ? due : latestFailed;
+  }
+
   void log(LoggedCommand logged) {
     Outcome outcome = outcome(logged);
     followRetries(logged);
     if (outcome == Outcome.COMPLETED) {
-      maxSuperseded = 0;
-      failures = 0;
-      inexact = false;
+      succeeded(logged);
     } else if (outcome == Outcome.MISSED || outcome == Outcome.UNKNOWN) {
       inexact = true;
     }
     if (logged.command() instanceof ExecutionCommand.RecordAttempt record
         && isFailedAttempt(logged)) {
+      failedAt(record.entry().due());
       // A redelivery that fails again doesn't lengthen the streak.
       failures =
           record.entry().cause().origin().isRedeliveryOrBackfill()
@@ -73,8 +118,12 @@ public final class FailureStreak {
       case ExecutionCommand.RecordAttempt(var entry, _, Verdict.Retry _, _) ->
           retried.add(entry.due());
       case ExecutionCommand.RecordAttempt record -> retried.remove(record.entry().due());
-      case ExecutionCommand.SkipExecutions skip when isExpiredRetry(skip) ->
-          failures += retried.remove(skip.entry().due()) ? 1 : 0;
+      case ExecutionCommand.SkipExecutions skip when isExpiredRetry(skip) -> {
+        if (retried.remove(skip.entry().due())) {
+          failures++;
+          failedAt(skip.entry().due());
+        }
+      }
       case ExecutionCommand.SkipExecutions skip when skip.outcome() == Outcome.FAILED ->
           maxSuperseded += retried.remove(skip.entry().due()) ? 1 : 0;
       case ExecutionCommand.ReplaceExecutions replace -> {
@@ -92,10 +141,11 @@ public final class FailureStreak {
         && String.valueOf(skip.reason()).contains("retry.max_age passed");
   }
 
-  /// Returns an upper bound on further failures: retries that the next scheduled time has ended.
-  /// They count toward notifications, but not toward `pause_after_failures`.
+  /// Returns an upper bound on further failures: retries that the next scheduled time has ended,
+  /// and failures before the success of an older run. They count toward notifications, but not
+  /// toward `pause_after_failures`.
   public int maxSuperseded() {
-    return maxSuperseded;
+    return maxSuperseded + maxCarried;
   }
 
   public int atLeast() {

@@ -271,8 +271,12 @@ public final class JobHistory {
 
   /// Returns whether the job's last `count` executions may all have failed.
   public boolean mayHaveFailed(int count) {
-    boolean expires = waits && spec().policies().misfireMaxAge() != null;
-    return streak.atLeast() >= count || !streak.isExact() || expires;
+    return streak.atLeast() >= count || !streak.isExact() || mayExpire();
+  }
+
+  /// Returns whether an execution can be missed in its queue, which no command shows.
+  public boolean mayExpire() {
+    return waits && spec().policies().misfireMaxAge() != null;
   }
 
   /// Returns whether a request or an attempt may have paused the job since it was last resumed.

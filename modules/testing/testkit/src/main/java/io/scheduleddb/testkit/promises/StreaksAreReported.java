@@ -22,7 +22,8 @@ import java.util.function.Predicate;
 
 /// Each failure streak of a recurring job is reported once, unless it passes while an earlier
 /// notification is in flight. In the end, the destination has accepted the job's current state, and
-/// the alert of a cancelled or deleted job is resolved.
+/// the alert of a cancelled or deleted job is resolved. The redelivery or backfill of an older run
+/// ends no streak.
 final class StreaksAreReported extends Promise {
 
   private static final long NEVER = Long.MAX_VALUE;
@@ -44,6 +45,13 @@ final class StreaksAreReported extends Promise {
     private boolean mayAlarm;
     private boolean mayPause;
     private boolean endsWithSuccess;
+
+    /// Whether its success repeats a run that may be older than a failure which the model can't
+    /// see.
+    private boolean mayContinue;
+
+    /// Whether the span before it may continue, so that its failures need no new notification.
+    private boolean isContinuation;
 
     Span(long from) {
       this.from = from;
@@ -71,7 +79,7 @@ final class StreaksAreReported extends Promise {
     List<Span> all = spans.computeIfAbsent(history, _ -> new ArrayList<>(List.of(new Span(index))));
     Span span = all.getLast();
     span.mayPause |= history.mayPause(logged);
-    if (reachesAfter(logged, history) && !cancelled.contains(history)) {
+    if (reachesAfter(logged, history) && !cancelled.contains(history) && !span.isContinuation) {
       span.alarmAt = Math.min(span.alarmAt, index);
     }
     boolean isRemoved =
@@ -79,11 +87,20 @@ final class StreaksAreReported extends Promise {
     if (isRemoved) {
       cancelled.add(history);
     }
-    if (isRemoved || FailureStreak.outcome(logged) == Outcome.COMPLETED) {
+    if (isRemoved
+        || (FailureStreak.outcome(logged) == Outcome.COMPLETED
+            && !history.streak().isOlderThanFailure(logged))) {
       span.to = index;
       span.mayAlarm = mayAlarm(history);
       span.endsWithSuccess = !isRemoved;
-      all.add(new Span(index));
+      span.mayContinue =
+          !isRemoved
+              && FailureStreak.isRepetition(logged)
+              && (history.streak().hasUncertainFailures() || history.mayExpire());
+      Span next = new Span(index);
+      next.isContinuation = span.mayContinue;
+      next.mayPause = span.mayContinue && span.mayPause;
+      all.add(next);
     }
   }
 
@@ -179,7 +196,7 @@ final class StreaksAreReported extends Promise {
                     || sent.stream().anyMatch(each -> each.is(ALARMS) && span.surrounds(each)))
             .findFirst()
             .orElse(null);
-    if (last == null) {
+    if (last == null || last.mayContinue) {
       return;
     }
     if (last.endsWithSuccess) {
