@@ -35,6 +35,21 @@ class RetryAndPauseCommandsTest extends CommandLineTest {
   }
 
   @Test
+  void aTimedPauseByFilterTakesNotificationsOnlyOnRequest() {
+    String jobs = "{\"jobs\":[{\"id\":\"a\"},{\"id\":\"notice-overflow\"}]}";
+    responses.put("GET /jobs?status=pending&limit=500", jobs);
+    responses.put("GET /jobs?label=notice%3Atrue&limit=500", jobs);
+    responses.put("POST /jobs/a/pause", "{}");
+    responses.put("POST /jobs/notice-overflow/pause", "{}");
+
+    assertEquals(0, run("jobs", "pause", "--status=pending", "--until=1h"), this::err);
+    assertEquals("job/a paused\n", out());
+
+    assertEquals(0, run("jobs", "pause", "-l", "notice=true", "--until=1h"), this::err);
+    assertTrue(out().contains("job/notice-overflow paused"), this::out);
+  }
+
+  @Test
   void triggeringARetryingOneTimeJobPointsToRetry() {
     responses.put("POST /jobs/a/trigger", "{}");
     assertEquals(0, run("jobs", "trigger", "a"), this::err);

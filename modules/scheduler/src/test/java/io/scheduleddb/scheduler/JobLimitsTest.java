@@ -9,6 +9,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.NamespaceCommand;
 import io.scheduleddb.api.log.Precondition;
@@ -98,6 +99,23 @@ class JobLimitsTest {
                 ProblemException.class, () -> simulation.ask(jobs -> jobs.create(draft("old0"))))
             .problem()
             .code());
+  }
+
+  @Test
+  void deliveredNotificationsMakeRoomAtMaxJobs() {
+    limitNamespace(10);
+    simulation.receiver =
+        call -> new Response(call.job().isNotification() ? 200 : 400, Duration.ofMillis(3));
+    for (int i = 0; i < 10; i++) {
+      JobDraft failing =
+          draft("a" + i).with(JobSchema.ON_FAILURE, new NotificationRule("http://alarms.test/"));
+      simulation.ask(jobs -> jobs.create(failing));
+      simulation.advance(Duration.ofSeconds(80));
+    }
+
+    assertTrue(IntStream.range(0, 10).allMatch(i -> exists("a" + i)));
+    assertEquals(
+        10, simulation.deliveries().stream().filter(call -> call.job().isNotification()).count());
   }
 
   @Test

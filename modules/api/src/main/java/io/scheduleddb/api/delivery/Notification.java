@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A pending notification about an execution.
@@ -29,6 +31,21 @@ public record Notification(
   /// key be masked and refer to a stored secret. The key is moved into the body before the call.
   /// Users can't set this header.
   public static final String ROUTING_KEY_HEADER = "Scheduled-Routing-Key";
+
+  /// The label of all notification jobs, including digests.
+  public static final String LABEL = "notice";
+
+  /// The label that links a notification job to the job that it reports on.
+  public static final String JOB_LABEL = "notice_of";
+
+  /// The label that holds the namespace of the job that the notification is about.
+  public static final String NAMESPACE_LABEL = "notice_namespace";
+
+  /// Returns whether a filter with these labels asks for notification jobs. They aren't the user's
+  /// work, so bulk actions otherwise leave them out.
+  public static boolean areSelectedBy(Map<String, String> labels) {
+    return Stream.of(LABEL, JOB_LABEL, NAMESPACE_LABEL).anyMatch(labels::containsKey);
+  }
 
   /// Returns a job name that [JobId#isNotification] recognizes. The time is padded to 13 digits, so
   /// that the name can't be confused with a user's job name such as `notice-2030-01-31`.

@@ -179,7 +179,10 @@ public enum LogFeature {
   CHECKED_COMPLETIONS(VERSION_1_4),
 
   /// The redelivery or backfill of an older run doesn't end the trouble of a later one.
-  ORDERED_RECOVERY(VERSION_1_5);
+  ORDERED_RECOVERY(VERSION_1_5),
+
+  /// The statistics leave out the outcomes of notification jobs.
+  UNCOUNTED_NOTIFICATIONS(VERSION_1_5);
 
   private final int since;
 

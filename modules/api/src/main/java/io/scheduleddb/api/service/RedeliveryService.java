@@ -54,9 +54,9 @@ public interface RedeliveryService {
       RedeliveryOptions options,
       Consumer<ExecutionService.Snapshot> taken);
 
-  /// Returns a test for whether one bulk redelivery would take a finished execution. The test has
-  /// state, because only the first execution of a one-time job is taken.
-  Predicate<ExecutionService.Snapshot> newSelection();
+  /// Returns a test for whether one bulk redelivery would take a finished execution that matches
+  /// its filter. The test has state, because only the first execution of a one-time job is taken.
+  Predicate<ExecutionService.Snapshot> newSelection(HistoryEntry.Filter filter);
 
   /// Delivers a job's scheduled times in a past range, oldest first.
   Backfilled backfill(JobId id, Backfill backfill, Precondition expected);

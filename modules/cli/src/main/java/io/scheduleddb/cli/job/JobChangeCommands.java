@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.invocation.CommandBuilder;
@@ -165,7 +166,12 @@ public final class JobChangeCommands {
     return filtered ? bulk(change, ids, invocation) : each(change, ids, invocation);
   }
 
+  /// Lists the jobs that a bulk action would select, which leaves out notifications unless a label
+  /// asks for them.
   private static List<String> matching(Invocation invocation) {
+    boolean includesNotifications =
+        JobFilters.labels(invocation.options("--selector")).stream()
+            .anyMatch(label -> label.matches("notice(_of|_namespace)?:.*"));
     List<String> ids = new ArrayList<>();
     RequestUrl url = JobFilters.add(invocation, RequestUrl.of("jobs"));
     invocation
@@ -175,7 +181,10 @@ public final class JobChangeCommands {
             "jobs",
             Long.MAX_VALUE,
             job -> {
-              ids.add(JsonFields.text(job, "id"));
+              String id = JsonFields.text(job, "id");
+              if (includesNotifications || !new JobId(id).isNotification()) {
+                ids.add(id);
+              }
               invocation.terminal().progress("Jobs found", ids.size());
             });
     return ids;

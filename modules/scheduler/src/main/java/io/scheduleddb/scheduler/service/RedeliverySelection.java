@@ -1,7 +1,10 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.store.JobStore;
@@ -26,6 +29,14 @@ final class RedeliverySelection {
   RedeliverySelection(JobStore.Reader reader, Instant now) {
     this.reader = reader;
     this.now = now;
+  }
+
+  /// Returns whether a bulk redelivery considers a job that matches its filter. An old notification
+  /// could reopen an alert that nothing resolves, so the filter must ask for it.
+  static boolean covers(HistoryEntry.Filter filter, JobId job) {
+    return !job.isNotification()
+        || filter.jobs().contains(job)
+        || Notification.areSelectedBy(filter.labels());
   }
 
   /// Returns whether an execution is taken. Executions must be offered newest first.

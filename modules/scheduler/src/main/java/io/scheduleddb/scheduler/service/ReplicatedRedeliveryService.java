@@ -137,8 +137,11 @@ public record ReplicatedRedeliveryService(
     HistoryEntry.Page found = settled(filter, after, limit, 0, Consistency.LINEARIZABLE);
     List<HistoryEntry> chosen = new ArrayList<>();
     var selection = new RedeliverySelection(commandClient.reader(), clock.instant());
-    for (HistoryEntry entry :
-        Stream.concat(found.page().items().stream(), found.page().left().stream()).toList()) {
+    List<HistoryEntry> matches =
+        Stream.concat(found.page().items().stream(), found.page().left().stream())
+            .filter(entry -> RedeliverySelection.covers(filter, entry.id()))
+            .toList();
+    for (HistoryEntry entry : matches) {
       if (selection.offer(entry.job(), entry.execution())) {
         chosen.add(entry);
       }
@@ -146,16 +149,18 @@ public record ReplicatedRedeliveryService(
     int taken = chosen.isEmpty() ? 0 : action.applyAsInt(chosen);
     return new Redelivered(
         taken,
-        found.page().size() - taken,
+        matches.size() - taken,
         selection.superseded(),
         Math.min(taken, selection.paused()),
         found.next());
   }
 
   @Override
-  public Predicate<ExecutionService.Snapshot> newSelection() {
+  public Predicate<ExecutionService.Snapshot> newSelection(HistoryEntry.Filter filter) {
     var selection = new RedeliverySelection(commandClient.reader(), clock.instant());
-    return each -> selection.offer(each.job(), each.execution());
+    return each ->
+        RedeliverySelection.covers(filter, each.id())
+            && selection.offer(each.job(), each.execution());
   }
 
   /// Splits the backfill into as many commands as needed. If one fails, the earlier ones remain

@@ -85,8 +85,8 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
   }
 
   @Override
-  public Predicate<ExecutionService.Snapshot> newSelection() {
-    return all.newSelection();
+  public Predicate<ExecutionService.Snapshot> newSelection(HistoryEntry.Filter filter) {
+    return all.newSelection(filter);
   }
 
   private void require(Backfill backfill) {

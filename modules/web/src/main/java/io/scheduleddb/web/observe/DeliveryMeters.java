@@ -73,7 +73,7 @@ final class DeliveryMeters implements Telemetry.Deliveries {
     outcomes =
         meterFactory.counters(
             "scheduled_db_occurrences",
-            "Finished executions, by outcome",
+            "Finished executions without notifications, by outcome",
             "outcome",
             Outcome.class,
             Outcome::text);

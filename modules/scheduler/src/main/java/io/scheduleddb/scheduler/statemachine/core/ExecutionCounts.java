@@ -55,12 +55,19 @@ public record ExecutionCounts(
     }
   }
 
+  /// Counts an outcome, unless it is that of a notification, whose delivery would otherwise offset
+  /// the failure that it reports.
   void outcomeRecorded(long number, Outcome outcome) {
+    Job job = countsHandlers() ? writer.job(number) : null;
+    if (job != null
+        && job.id().isNotification()
+        && LogFeature.UNCOUNTED_NOTIFICATIONS.isIn(entry.format())) {
+      return;
+    }
     telemetry.recorded(outcome, 1);
     if (LogFeature.STATISTICS.isIn(entry.format())) {
       writer.statistics().count(number, entry.time(), outcome);
     }
-    Job job = countsHandlers() ? writer.job(number) : null;
     HandlerKey handler = job == null ? null : HandlerKey.of(job.spec());
     if (handler != null) {
       writer.statistics().countForHandler(number, handler, entry.time(), outcome);

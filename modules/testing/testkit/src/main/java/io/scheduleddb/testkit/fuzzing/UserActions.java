@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -186,8 +187,9 @@ final class UserActions {
         users.random().nextBoolean()
             ? Set.of(Outcome.FAILED, Outcome.TIMEOUT)
             : Set.of(Outcome.values());
-    HistoryEntry.Filter filter = new HistoryEntry.Filter(outcomes, null, Map.of(), null, null);
     int limit = 1 + users.random().nextInt(20);
+    Map<String, String> labels = limit % 4 == 0 ? Map.of(Notification.LABEL, "true") : Map.of();
+    HistoryEntry.Filter filter = new HistoryEntry.Filter(outcomes, null, labels, null, null);
     users.request(services ->
         services.redeliveries().redeliver(filter, null, limit, RedeliveryOptions.because("all")));
   }

@@ -63,7 +63,7 @@ public final class ErrorGroupEndpoints {
                           new Tally(
                               group,
                               example,
-                              request.parts().redeliveries().newSelection(),
+                              request.parts().redeliveries().newSelection(query.filter()),
                               new FanOutCounts(request.parts().services().steps())))
                   .add(each, example, subject);
             }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.audit.AuditedRequest;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -198,9 +199,14 @@ public final class BulkEndpoints {
             .scheduling()
             .jobs(filter, Cursor.number(query), limit, request.awaitConsistency());
     Map<JobId, SelectedJob> matched = new LinkedHashMap<>();
+    boolean includesNotifications = Notification.areSelectedBy(filter.labels());
     ChildFilter.jobs(request, page)
         .items()
-        .forEachRemaining(job -> matched.put(job.id(), SelectedJob.of(job, filter)));
+        .forEachRemaining(job -> {
+          if (includesNotifications || !job.id().isNotification()) {
+            matched.put(job.id(), SelectedJob.of(job, filter));
+          }
+        });
     return new Selection(List.copyOf(matched.keySet()), matched, page.next());
   }
 
