@@ -48,10 +48,10 @@ export interface Notification {
   /** A human-readable summary. The job's name in it isn't escaped */
   text: string;
   /**
-   * `failed`, `missed`, `overdue`, `recovered`, `paused`, `completed`, `digest` or `test`. An overdue execution has no
-   * `outcome`
+   * `failed`, `missed`, `overdue`, `recovered`, `acknowledged`, `paused`, `completed`, `digest` or `test`. An overdue
+   * execution has no `outcome`
    */
-  event: 'failed' | 'missed' | 'recovered' | 'paused' | 'completed' | 'digest' | 'test' | 'overdue' | (string & {});
+  event: 'failed' | 'missed' | 'recovered' | 'paused' | 'completed' | 'digest' | 'test' | 'overdue' | 'acknowledged' | (string & {});
   job_id?: string;
   /** Omitted in the default namespace and in a `digest` of notifications */
   namespace?: string;
@@ -1411,7 +1411,7 @@ export interface NoticeRule {
   url?: string;
   /**
    * Only in `on_failure`: the number of consecutive failed executions of a recurring job that triggers a notification,
-   * from 1 to 1000. Default: 1, or the inherited value if the rule has only `overdue_after`
+   * from 1 to 1000. Default: 1, or the inherited value if the rule has only `overdue_after` or `repeat_interval`
    */
   after?: number;
   /**
@@ -1419,6 +1419,11 @@ export interface NoticeRule {
    * minute to 30 days. The execution continues. `none` turns that event off. If omitted, it is inherited
    */
   overdue_after?: string;
+  /**
+   * Only in `on_failure`: how often a recurring or manual job is reported again until it is healthy or a user pauses
+   * it, from 1 hour to 30 days. `none` turns these reminders off. If omitted, it is inherited. Default: `none`
+   */
+  repeat_interval?: string;
   /**
    * The service that the URL belongs to: `cloudevents`, `slack`, `teams`, `discord`, `google_chat`, and in `on_failure`
    * also `pagerduty` or `alertmanager`. Default: `cloudevents`

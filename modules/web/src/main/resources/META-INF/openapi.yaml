@@ -380,7 +380,8 @@ paths:
       description: |
         Select the jobs with at least one filter parameter, or list them as `ids` in the body. Each job is changed independently: a job
         that can't be changed is reported in `refusals` and doesn't affect the others. The node logs a `bulk-action` event.
-        With `reassign`, a filter without `status` leaves out completed and cancelled jobs.
+        With `reassign`, a filter without `status` leaves out completed and cancelled jobs. A filter selects notification
+        jobs only if it has one of their labels, such as `notice:true`.
       parameters:
         - name: dry_run
           in: query
@@ -1236,8 +1237,8 @@ paths:
       operationId: getStatistics
       summary: Count the calls and outcomes of a namespace over time
       description: |
-        The counts are replicated and kept for 31 days, regardless of the history's retention. A key that is restricted
-        to queues must set `queue` or `handler`, and one that is restricted by labels gets 403.
+        The counts are replicated and kept for 31 days, regardless of the history's retention. `outcomes` leaves out
+        notification jobs. A key that is restricted to queues must set `queue` or `handler`, and one that is restricted by labels gets 403.
       parameters:
         - {$ref: '#/components/parameters/range'}
         - {$ref: '#/components/parameters/consistency'}
@@ -1511,7 +1512,7 @@ paths:
         Takes the filters of `GET /executions` for finished executions, and redelivers each independently. Continuing with
         `next_cursor` skips executions that have failed again in the meantime. Repeating a request is safe, because open
         executions aren't redelivered twice. One-time jobs that have completed since, or are pending or running, are left out.
-        The node logs a `bulk-action` event.
+        So are notification jobs, unless `job` or one of their labels selects them. The node logs a `bulk-action` event.
       parameters:
         - name: dry_run
           in: query
@@ -4721,8 +4722,9 @@ components:
       description: Where to send notifications. A request can also give just the URL, as a string. Unless the caller has the scopes `read` and `write`, the path of the URL, the header values and the routing key are masked
       properties:
         url: {type: string, description: 'The URL to notify. `none` turns notifications off, overriding the queue, the namespace and the server. If omitted, it is inherited from them'}
-        after: {type: integer, format: int32, description: 'Only in `on_failure`: the number of consecutive failed executions of a recurring job that triggers a notification, from 1 to 1000. Default: 1, or the inherited value if the rule has only `overdue_after`'}
+        after: {type: integer, format: int32, description: 'Only in `on_failure`: the number of consecutive failed executions of a recurring job that triggers a notification, from 1 to 1000. Default: 1, or the inherited value if the rule has only `overdue_after` or `repeat_interval`'}
         overdue_after: {type: string, example: 4h, description: 'Only in `on_failure`: how long an execution may go without an outcome before the event `overdue` is sent, from 1 minute to 30 days. The execution continues. `none` turns that event off. If omitted, it is inherited'}
+        repeat_interval: {type: string, example: 1d, description: 'Only in `on_failure`: how often a recurring or manual job is reported again until it is healthy or a user pauses it, from 1 hour to 30 days. `none` turns these reminders off. If omitted, it is inherited. Default: `none`'}
         format: {type: string, description: 'The service that the URL belongs to: `cloudevents`, `slack`, `teams`, `discord`, `google_chat`, and in `on_failure` also `pagerduty` or `alertmanager`. Default: `cloudevents`'}
         headers: {type: object, additionalProperties: {type: string}, description: 'Additional request headers, at most 16 with 4096 characters in total. Values can contain `{secret:NAME}`'}
         routing_key: {type: string, description: 'The integration key of a PagerDuty service, or `{secret:NAME}`. Required for `pagerduty`, and not allowed otherwise'}

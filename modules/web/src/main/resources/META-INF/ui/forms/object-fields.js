@@ -26,6 +26,12 @@ export const noticeMembers = isFailure => [
       placeholder: 'such as 4h',
       description: 'Notifies if an execution has no outcome after this long. `none` turns overdue notifications off',
     },
+    {
+      name: 'repeat_interval',
+      type: 'duration',
+      placeholder: 'such as 1d',
+      description: 'Repeats the notification while a recurring job is unhealthy. `none` turns reminders off',
+    },
     { name: 'routing_key', type: 'text', label: 'PagerDuty routing key', placeholder: '{secret:NAME}', mono: true },
     { name: 'include_output', type: 'boolean', label: 'Include the end of the log' },
   ] : [],

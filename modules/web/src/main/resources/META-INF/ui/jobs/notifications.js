@@ -21,12 +21,13 @@ const SERVICES = {
 
 /** @param {Api.NoticeRule} rule */
 export const describeRule = ({
-  url, after = 1, format, headers, include_output: hasOutput, overdue_after: limit,
+  url, after = 1, format, headers, include_output: hasOutput, overdue_after: limit, repeat_interval: repeat,
 }) => html`
   ${format && `${SERVICES[format] || format}: `}${url ? html`<code>${url}</code>` : 'The inherited URL'}${
   headers && `, with ${Object.keys(headers).join(', ')}`}${after > 1 && `, after ${after} consecutive failures`}${
   hasOutput && ', including output'}${
-  limit && (limit === 'none' ? ', never overdue' : `, overdue after ${duration(limit)}`)}`;
+  limit && (limit === 'none' ? ', never overdue' : `, overdue after ${duration(limit)}`)}${
+  repeat && (repeat === 'none' ? ', no reminders' : `, repeated every ${duration(repeat)}`)}`;
 
 /**
  * Returns the newest notification jobs that failed.

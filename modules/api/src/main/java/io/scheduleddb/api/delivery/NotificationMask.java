@@ -97,7 +97,8 @@ public final class NotificationMask {
         rule.after(),
         new NotificationDestination(
             url(to.url()), to.format(), headers(to.headers()), routingKey, to.includeOutput()),
-        rule.overdueAfter());
+        rule.overdueAfter(),
+        rule.repeatInterval());
   }
 
   private static Target of(Target.Http target) {

@@ -41,7 +41,8 @@ public record JobNotifications(
     return new NotificationRule(
         own.after() == NotificationRule.INHERITED ? outer.after() : own.after(),
         own.destination() == null ? outer.destination() : own.destination(),
-        own.overdueAfter() == null ? outer.overdueAfter() : own.overdueAfter());
+        own.overdueAfter() == null ? outer.overdueAfter() : own.overdueAfter(),
+        own.repeatInterval() == null ? outer.repeatInterval() : own.repeatInterval());
   }
 
   /// Returns the `overdue_after` of these rules, or null if they don't set it.
@@ -49,7 +50,12 @@ public record JobNotifications(
     return onFailure == null ? null : onFailure.overdueAfter();
   }
 
-  /// Returns these rules without `overdue_after`.
+  /// Returns the `repeat_interval` of these rules, or null if they don't set it.
+  public @Nullable Duration repeatInterval() {
+    return onFailure == null ? null : onFailure.repeatInterval();
+  }
+
+  /// Returns the rules of the server's settings without `overdue_after`.
   public JobNotifications withoutOverdueAfter() {
     return of(
         onFailure == null || onFailure.after() == NotificationRule.INHERITED

@@ -9,13 +9,18 @@ import org.jspecify.annotations.Nullable;
 /// Defines where and when notifications are sent.
 ///
 /// @param after the number of consecutive failures of a recurring job before a notification is
-///   sent, or [#INHERITED] in a rule that sets only `overdueAfter`
+///   sent, or [#INHERITED] in a rule that sets only durations
 /// @param destination the recipient, or null to inherit the recipient. A URL of [#NOBODY] disables
 ///   notifications
 /// @param overdueAfter how long an execution may go without an outcome, [#NEVER_OVERDUE], or null
 ///   to inherit that
+/// @param repeatInterval how often the trouble of a recurring job is reported again,
+///   [#NEVER_REPEATED], or null to inherit that
 public record NotificationRule(
-    int after, @Nullable NotificationDestination destination, @Nullable Duration overdueAfter) {
+    int after,
+    @Nullable NotificationDestination destination,
+    @Nullable Duration overdueAfter,
+    @Nullable Duration repeatInterval) {
   public static final int INHERITED = 0;
 
   /// The value `none` of `overdue_after`, which turns off the event `overdue`.
@@ -27,6 +32,16 @@ public record NotificationRule(
   /// Describes what [#parseOverdueAfter] accepts.
   public static final String OVERDUE_AFTER_SHAPE = "a duration from 1m to 30d, such as 4h, or none";
 
+  /// The value `none` of `repeat_interval`, which turns off inherited reminders.
+  public static final Duration NEVER_REPEATED = Duration.ZERO;
+
+  public static final Duration MIN_REPEAT_INTERVAL = Duration.ofHours(1);
+  public static final Duration MAX_REPEAT_INTERVAL = Duration.ofDays(30);
+
+  /// Describes what [#parseRepeatInterval] accepts.
+  public static final String REPEAT_INTERVAL_SHAPE =
+      "a duration from 1h to 30d, such as 1d, or none";
+
   /// The URL value that disables notifications.
   public static final String NOBODY = "none";
 
@@ -34,11 +49,18 @@ public record NotificationRule(
   public static final int MOST_FAILURES = 1_000;
 
   public NotificationRule {
-    int least = destination == null && overdueAfter != null ? INHERITED : 1;
+    int least =
+        destination == null && (overdueAfter != null || repeatInterval != null) ? INHERITED : 1;
     Invariant.check(after >= least && after <= MOST_FAILURES, "failures before a notice", after);
   }
 
-  /// Creates a rule that inherits `overdueAfter`.
+  /// Creates a rule that inherits `repeatInterval`.
+  public NotificationRule(
+      int after, @Nullable NotificationDestination destination, @Nullable Duration overdueAfter) {
+    this(after, destination, overdueAfter, null);
+  }
+
+  /// Creates a rule that inherits both durations.
   public NotificationRule(int after, @Nullable NotificationDestination destination) {
     this(after, destination, null);
   }
@@ -65,17 +87,31 @@ public record NotificationRule(
 
   /// Returns the single-line form that [#parse] reads.
   public String text() {
-    String limits = after + (overdueAfter == null ? "" : ";" + overdueAfter.toMillis());
+    String limits =
+        after
+            + (overdueAfter == null && repeatInterval == null ? "" : ";" + millis(overdueAfter))
+            + (repeatInterval == null ? "" : ";" + millis(repeatInterval));
     return destination == null ? limits : limits + " " + destination.text();
+  }
+
+  private static String millis(@Nullable Duration duration) {
+    return duration == null ? "" : Long.toString(duration.toMillis());
   }
 
   public static NotificationRule parse(String text) {
     String[] parts = text.split(" ", 2);
-    String[] limits = parts[0].split(";", 2);
+    String[] limits = parts[0].split(";", 3);
     return new NotificationRule(
         Integer.parseInt(limits[0]),
         parts.length == 1 ? null : NotificationDestination.parse(parts[1]),
-        limits.length == 1 ? null : Duration.ofMillis(Long.parseLong(limits[1])));
+        durationAt(limits, 1),
+        durationAt(limits, 2));
+  }
+
+  private static @Nullable Duration durationAt(String[] limits, int index) {
+    return index >= limits.length || limits[index].isEmpty()
+        ? null
+        : Duration.ofMillis(Long.parseLong(limits[index]));
   }
 
   /// Like [#parse], but returns null if `text` is null.
@@ -85,13 +121,22 @@ public record NotificationRule(
 
   /// Parses an `overdue_after` as users write it. Returns null if it is invalid.
   public static @Nullable Duration parseOverdueAfter(String text) {
+    return parseDuration(text, MIN_OVERDUE_AFTER, MAX_OVERDUE_AFTER);
+  }
+
+  /// Parses a `repeat_interval` as users write it. Returns null if it is invalid.
+  public static @Nullable Duration parseRepeatInterval(String text) {
+    return parseDuration(text, MIN_REPEAT_INTERVAL, MAX_REPEAT_INTERVAL);
+  }
+
+  private static @Nullable Duration parseDuration(String text, Duration min, Duration max) {
     if (text.strip().equals("none")) {
-      return NEVER_OVERDUE;
+      return Duration.ZERO;
     }
     Duration limit = DurationParser.parse(text);
     return limit != null
-            && limit.compareTo(MIN_OVERDUE_AFTER) >= 0
-            && limit.compareTo(MAX_OVERDUE_AFTER) <= 0
+            && limit.compareTo(min) >= 0
+            && limit.compareTo(max) <= 0
             && limit.equals(limit.truncatedTo(ChronoUnit.MILLIS))
         ? limit
         : null;

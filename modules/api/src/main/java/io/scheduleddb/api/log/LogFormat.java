@@ -92,6 +92,9 @@ public final class LogFormat {
   }
 
   static int of(JobNotifications notifications) {
+    if (notifications.repeatInterval() != null) {
+      return VERSION_1_5;
+    }
     return notifications.destinations().stream()
         .mapToInt(LogFormat::of)
         .reduce(notifications.overdueAfter() == null ? VERSION_1_0 : VERSION_1_4, Math::max);
@@ -119,6 +122,7 @@ public final class LogFormat {
     int target =
         !spec.notifications().isPlain()
                 || spec.notifications().overdueAfter() != null
+                || spec.notifications().repeatInterval() != null
                 || spec.retry().on().namesLeaseError()
             ? Math.max(VERSION_1_1, of(spec.notifications()))
             : plain ? FIRST : VERSION_1_0;

@@ -106,6 +106,7 @@ final class ChangePlanner {
     if (!url.isEmpty() && !url.equals("none")) {
       // The dry runs of its jobs don't see this URL yet.
       server.ignoreWarnings("on_failure.overdue_after in queue " + queue.name() + " ");
+      server.ignoreWarnings("on_failure.repeat_interval in queue " + queue.name() + " ");
     }
     List<String> state =
         List.of(

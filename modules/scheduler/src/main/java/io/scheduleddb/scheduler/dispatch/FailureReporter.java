@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.NotificationMask;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
@@ -12,7 +13,6 @@ import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.scheduler.notification.NotificationJobFactory;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +74,7 @@ public final class FailureReporter {
           && job.spec().target() instanceof Target.Http http
           && notifications.tryAcquire(now)) {
         about("notification-failed", job, entry, attempt, outcome)
-            .with("notice_of", job.spec().labels().get(NotificationJobFactory.LABEL))
+            .with("notice_of", job.spec().labels().get(Notification.JOB_LABEL))
             .with("url", NotificationMask.url(http.url()))
             .warn("a notification could not be delivered");
       }

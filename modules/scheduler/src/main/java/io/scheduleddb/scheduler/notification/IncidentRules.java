@@ -102,6 +102,8 @@ public record IncidentRules(
     if (trouble != null
         && (known == null || known.isOver() || severity(trouble) > severity(known.latest()))) {
       all = raised(all, trouble);
+    } else if (trouble != null && known != null && isOutdatedReminder(known, trouble)) {
+      all = all.stream().map(each -> each.equals(known) ? known.with(trouble) : each).toList();
     }
     Set<String> addresses = new HashSet<>();
     return all.stream()
@@ -132,12 +134,33 @@ public record IncidentRules(
       Duration backoff = FIRST_BACKOFF.multipliedBy(1L << Math.clamp(incident.rounds() - 1, 0, 10));
       return incident.changedAt().plus(Collections.min(List.of(backoff, MAX_BACKOFF)));
     }
+    return Collections.min(List.of(refreshAt(incident), remindAt(incident)));
+  }
+
+  /// Returns when an alerting service gets its open alert again, or [Instant#MAX].
+  private Instant refreshAt(Incident incident) {
     Notification.Place place = incident.latest().place();
     if (job == null || !JobHealth.needsAttention(job) || !place.isRecurringAlert()) {
       return Instant.MAX;
     }
     boolean isPagerDuty = place.destination().format() == NotificationFormat.PAGERDUTY;
     return incident.changedAt().plus(isPagerDuty ? PAGERDUTY_REFRESH : ALERTMANAGER_REFRESH);
+  }
+
+  /// Returns when `repeat_interval` repeats a delivered notification, or [Instant#MAX].
+  private Instant remindAt(Incident incident) {
+    Duration interval = rules == null ? null : rules.repeatInterval();
+    return interval == null || incident.phase() != Phase.DELIVERED || trouble() == null
+        ? Instant.MAX
+        : incident.changedAt().plus(interval);
+  }
+
+  /// Returns whether a reminder is due that would repeat worse trouble than the job still has, such
+  /// as a pause that has ended.
+  private boolean isOutdatedReminder(Incident incident, Notification trouble) {
+    return severity(trouble) < severity(incident.latest())
+        && !hasNews(incident)
+        && !remindAt(incident).isAfter(now);
   }
 
   /// Returns whether no notification with the latest state has been queued.

@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NotificationDestination;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -46,15 +47,6 @@ public record NotificationJobFactory(
     JobLocks jobLocks,
     NotificationOrigin origin,
     @Nullable JobId overflow) {
-  /// The label that links a notification job to the job that it reports on.
-  public static final String LABEL = "notice_of";
-
-  /// The label that holds the namespace of the job that the notification is about.
-  private static final String NAMESPACE_LABEL = "notice_namespace";
-
-  /// The label that selects all notification jobs, including digests.
-  private static final String MARKER_LABEL = "notice";
-
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /// Retries end after two hours. An `Incident` then continues with the current state.
@@ -90,9 +82,10 @@ public record NotificationJobFactory(
         entry == null
             ? null
             : OpenState.of(job, entry, new ProgressRules(now, false, true, jobLocks, reader));
-    NotificationText text =
+    NotificationText news =
         NotificationText.of(
             notification, job, StepRecords.parentOf(reader.notes(), job), execution, open);
+    NotificationText text = isReminder(notification, job) ? news.asReminder() : news;
     NotificationMessage message =
         new NotificationMessageFactory(origin)
             .of(
@@ -106,6 +99,20 @@ public record NotificationJobFactory(
     boolean isOwn = owner(notification).equals(job.id().namespace());
     String signingSecret = isOwn ? job.spec().target().proof().secret() : null;
     return job(notification, message, text.title(), signingSecret, now);
+  }
+
+  /// Returns whether a notification repeats one that has arrived. Alerts keep their text, because a
+  /// repetition updates them.
+  private boolean isReminder(Notification notification, Job job) {
+    Instant latestOriginal = notification.at().minus(NotificationRule.MIN_REPEAT_INTERVAL);
+    return job.spec().schedule().recurring()
+        && notification.place().alarm()
+        && !notification.kind().endsTrouble()
+        && reader.health().incidents(job.id()).stream()
+            .anyMatch(each ->
+                notification.equals(each.sent())
+                    && each.rounds() == 0
+                    && !each.latest().at().isAfter(latestOriginal));
   }
 
   private JobCommand.@Nullable CreateJob closed(Notification notification, Instant now) {
@@ -182,10 +189,10 @@ public record NotificationJobFactory(
     NamespaceName owner = owner(notification);
     NotificationDestination destination = notification.place().destination();
     SortedMap<String, String> labels = new TreeMap<>();
-    labels.put(MARKER_LABEL, "true");
-    labels.put(NAMESPACE_LABEL, message.namespace().value());
+    labels.put(Notification.LABEL, "true");
+    labels.put(Notification.NAMESPACE_LABEL, message.namespace().value());
     if (message.job() != null) {
-      labels.put(LABEL, message.job().name());
+      labels.put(Notification.JOB_LABEL, message.job().name());
     }
     // With a key, a former destination that is down would delay the current one.
     boolean ordered =

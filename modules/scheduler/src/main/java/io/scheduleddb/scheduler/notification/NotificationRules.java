@@ -54,6 +54,13 @@ public record NotificationRules(
     return rule == null ? null : rule.overdueAfter();
   }
 
+  /// Returns the effective `repeat_interval`, or null if there are no reminders.
+  public @Nullable Duration repeatInterval() {
+    NotificationRule rule = rule(true);
+    Duration interval = rule == null ? null : rule.repeatInterval();
+    return NotificationRule.NEVER_REPEATED.equals(interval) ? null : interval;
+  }
+
   /// Returns the effective `after`.
   public int after() {
     NotificationRule rule = rule(true);

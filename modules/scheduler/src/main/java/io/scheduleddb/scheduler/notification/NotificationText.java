@@ -90,6 +90,10 @@ record NotificationText(String title, String text) {
     };
   }
 
+  NotificationText asReminder() {
+    return new NotificationText(title, "Reminder: " + text);
+  }
+
   static NotificationText closed(JobId job) {
     return new NotificationText(job.name() + " has ended", job.name() + " is no longer scheduled");
   }

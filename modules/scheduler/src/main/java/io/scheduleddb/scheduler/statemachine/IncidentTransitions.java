@@ -12,7 +12,6 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.api.store.NotificationStore;
 import io.scheduleddb.scheduler.notification.IncidentRules;
-import io.scheduleddb.scheduler.notification.NotificationJobFactory;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -232,7 +231,7 @@ final class IncidentTransitions {
   }
 
   private static boolean isDigest(Job carrier) {
-    return !carrier.spec().labels().containsKey(NotificationJobFactory.LABEL);
+    return !carrier.spec().labels().containsKey(Notification.JOB_LABEL);
   }
 
   private static List<Incident> stored(JobId id, ApplyContext context) {

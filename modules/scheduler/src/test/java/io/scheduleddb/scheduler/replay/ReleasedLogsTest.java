@@ -1,11 +1,11 @@
 package io.scheduleddb.scheduler.replay;
 
-import io.scheduleddb.api.log.IncidentCommand;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;

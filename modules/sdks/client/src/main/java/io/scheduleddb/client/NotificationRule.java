@@ -21,6 +21,7 @@ public final class NotificationRule {
   private @Nullable Integer after;
   private @Nullable Boolean includeOutput;
   private @Nullable String overdueAfter;
+  private @Nullable String repeatInterval;
 
   private NotificationRule(@Nullable String url) {
     this.url = url;
@@ -33,7 +34,7 @@ public final class NotificationRule {
 
   /**
    * Creates a failure rule that uses the destination of the queue, the namespace or the server. Set
-   * {@link #after}, {@link #overdueAfter} or {@link #neverOverdue} on it.
+   * {@link #after}, {@link #overdueAfter} or {@link #repeatInterval} on it.
    */
   public static NotificationRule toInheritedUrl() {
     return new NotificationRule(null);
@@ -81,6 +82,23 @@ public final class NotificationRule {
   }
 
   /**
+   * Reports a recurring or manual job again at this interval, until it is healthy or a user pauses
+   * it. A {@link JobChange} keeps the previous value unless you set it.
+   *
+   * @param interval from one hour to 30 days
+   */
+  public NotificationRule repeatInterval(Duration interval) {
+    repeatInterval = interval.toString();
+    return this;
+  }
+
+  /** Turns off the reminders of an inherited {@link #repeatInterval}. */
+  public NotificationRule neverRepeat() {
+    repeatInterval = "none";
+    return this;
+  }
+
+  /**
    * Sets whether a failure notification quotes the end of the attempt's log, which may be
    * confidential. A {@link JobChange} keeps the previous value unless you set it.
    */
@@ -113,6 +131,9 @@ public final class NotificationRule {
     }
     if (overdueAfter != null) {
       fields.put("overdue_after", overdueAfter);
+    }
+    if (repeatInterval != null) {
+      fields.put("repeat_interval", repeatInterval);
     }
     if (includeOutput != null) {
       fields.put("include_output", includeOutput);

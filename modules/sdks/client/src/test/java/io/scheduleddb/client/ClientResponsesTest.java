@@ -146,6 +146,10 @@ class ClientResponsesTest {
     assertFalse(rule.fields(true).containsKey("overdue_after"));
     assertEquals("PT4H", rule.overdueAfter(Duration.ofHours(4)).fields(true).get("overdue_after"));
     assertEquals("none", rule.neverOverdue().fields(true).get("overdue_after"));
+    assertFalse(rule.fields(true).containsKey("repeat_interval"));
+    assertEquals(
+        "PT24H", rule.repeatInterval(Duration.ofDays(1)).fields(true).get("repeat_interval"));
+    assertEquals("none", rule.neverRepeat().fields(true).get("repeat_interval"));
   }
 
   @Test

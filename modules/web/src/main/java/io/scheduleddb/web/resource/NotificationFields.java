@@ -15,6 +15,7 @@ import jakarta.json.stream.JsonParser.Event;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Parses and writes `on_failure` and `on_success`, each of which is a URL or an object.
@@ -27,6 +28,7 @@ public final class NotificationFields {
   private int after;
   private boolean includeOutput;
   private @Nullable Duration overdueAfter;
+  private @Nullable Duration repeatInterval;
 
   private NotificationFields() {}
 
@@ -42,19 +44,31 @@ public final class NotificationFields {
       table.put("include_output", field(Scalars::bool, (f, v) -> f.includeOutput = v));
       table.put(
           "overdue_after", field(NotificationFields::overdueAfter, (f, v) -> f.overdueAfter = v));
+      table.put(
+          "repeat_interval",
+          field(NotificationFields::repeatInterval, (f, v) -> f.repeatInterval = v));
     }
     return new ObjectReader<>(Map.copyOf(table), Set.of());
   }
 
   private static Duration overdueAfter(JsonInput in) {
-    Scalars.expect(in, Event.VALUE_STRING, "a string: " + NotificationRule.OVERDUE_AFTER_SHAPE);
+    return duration(in, NotificationRule::parseOverdueAfter, NotificationRule.OVERDUE_AFTER_SHAPE);
+  }
+
+  private static Duration repeatInterval(JsonInput in) {
+    return duration(
+        in, NotificationRule::parseRepeatInterval, NotificationRule.REPEAT_INTERVAL_SHAPE);
+  }
+
+  private static Duration duration(
+      JsonInput in, Function<String, @Nullable Duration> parser, String shape) {
+    Scalars.expect(in, Event.VALUE_STRING, "a string: " + shape);
     String text = Scalars.text(in, 64);
-    Duration limit = NotificationRule.parseOverdueAfter(text);
-    if (limit == null) {
-      throw new InvalidFieldException(
-          "is \"%s\", but must be %s".formatted(text, NotificationRule.OVERDUE_AFTER_SHAPE));
+    Duration duration = parser.apply(text);
+    if (duration == null) {
+      throw new InvalidFieldException("is \"%s\", but must be %s".formatted(text, shape));
     }
-    return limit;
+    return duration;
   }
 
   /// @param forFailures whether it is a rule for failures, which may have `after`
@@ -75,13 +89,15 @@ public final class NotificationFields {
       destination = destination.withOutput();
     }
     if (destination == null && fields.after == 0) {
-      if (fields.overdueAfter == null) {
+      if (fields.overdueAfter == null && fields.repeatInterval == null) {
         throw new InvalidFieldException(
-            "must have a url" + (forFailures ? ", after or overdue_after" : ""));
+            "must have a url" + (forFailures ? ", after, overdue_after or repeat_interval" : ""));
       }
-      return new NotificationRule(NotificationRule.INHERITED, null, fields.overdueAfter);
+      return new NotificationRule(
+          NotificationRule.INHERITED, null, fields.overdueAfter, fields.repeatInterval);
     }
-    return new NotificationRule(Math.max(fields.after, 1), destination, fields.overdueAfter);
+    return new NotificationRule(
+        Math.max(fields.after, 1), destination, fields.overdueAfter, fields.repeatInterval);
   }
 
   public static void write(
@@ -96,12 +112,15 @@ public final class NotificationFields {
     if (forFailures && rule.after() != NotificationRule.INHERITED) {
       out.name("after").number(rule.after());
     }
-    Duration limit = rule.overdueAfter();
-    if (limit != null) {
-      out.name("overdue_after")
-          .text(limit.equals(NotificationRule.NEVER_OVERDUE) ? NEVER : limit.toString());
-    }
+    writeDuration("overdue_after", rule.overdueAfter(), out);
+    writeDuration("repeat_interval", rule.repeatInterval(), out);
     out.close('}');
+  }
+
+  private static void writeDuration(String name, @Nullable Duration duration, JsonBuffer out) {
+    if (duration != null) {
+      out.name(name).text(duration.isZero() ? NEVER : duration.toString());
+    }
   }
 
   /// Writes the notification settings that a queue or namespace has.
