@@ -4,6 +4,8 @@ import io.scheduleddb.testkit.cluster.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /// Compares the client libraries with BullMQ and db-scheduler. Each client is a [PeerProcess] that
 /// runs these commands:
@@ -16,6 +18,8 @@ import java.util.Arrays;
 ///   handler.
 /// - `create-later JOBS CALLERS` and `enqueue-later JOBS CALLERS` create webhook jobs for tomorrow.
 final class VersusScenario {
+  private static final int LATENESS_WARM_UP_SECONDS = 15;
+
   private final BenchOptions options;
   private final int jobs;
   private final int callers;
@@ -77,19 +81,30 @@ final class VersusScenario {
               rounds.time("drain", "drain", singleJobs + jobs, concurrency);
               rounds.time("enqueue and work at once", "both", jobs, callers, concurrency);
             });
-    return table + lateness("Scheduled-DB", ours) + lateness(peer, theirs);
+    return table + lateness(ours, theirs, peer);
   }
 
-  /// Measures for `--seconds`, after as many that don't count.
+  /// Measures both clients at the same time for `--seconds`, so that they see the same machine.
+  private String lateness(PeerProcess ours, PeerProcess theirs, String peer) throws IOException {
+    if (options.number("seconds", 15) == 0) {
+      return "";
+    }
+    FutureTask<String> ofPeer = new FutureTask<>(() -> lateness(peer, theirs));
+    Thread.ofVirtual().start(ofPeer);
+    try {
+      return lateness("Scheduled-DB", ours) + ofPeer.get();
+    } catch (InterruptedException | ExecutionException e) {
+      throw new IOException("measuring the lateness of " + peer + " failed", e);
+    }
+  }
+
   private String lateness(String name, PeerProcess client) throws IOException {
     int rate = options.number("rate", 200);
     int counted = rate * options.number("seconds", 15);
-    if (counted == 0) {
-      return "";
-    }
+    int skipped = rate * LATENESS_WARM_UP_SECONDS;
     long[] micros =
-        Arrays.stream(client.ask("lateness", 2 * counted, rate, concurrency).split(" "))
-            .skip(counted)
+        Arrays.stream(client.ask("lateness", skipped + counted, rate, concurrency).split(" "))
+            .skip(skipped)
             .mapToLong(Long::parseLong)
             .toArray();
     return "lateness of %s at %d jobs/s: %s%n"
