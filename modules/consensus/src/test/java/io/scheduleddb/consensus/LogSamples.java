@@ -419,6 +419,9 @@ public final class LogSamples {
         new AuditedRequest("billing", full.id(), "10.0.0.7", "DELETE /jobs/{id}");
     AuditedRequest keyless = new AuditedRequest("anyone", null, "::1", "GET /jobs");
     all.put("audited", Envelope.audited(request, new JobCommand.DeleteJob(ID)));
+    all.put(
+        "settings-checked",
+        Envelope.settingsChecked(7, Envelope.audited(request, new JobCommand.DeleteJob(ID))));
     all.put("audited-least", Envelope.audited(keyless, new JobCommand.DeleteJob(ID)));
     all.put(
         "note-audit",

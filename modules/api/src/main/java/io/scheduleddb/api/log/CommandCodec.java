@@ -19,7 +19,10 @@ public final class CommandCodec {
   /// The field that holds the `AuditedRequest`. Versions without an audit log skip it.
   private static final int REQUEST = 90;
 
-  static final List<Integer> ENVELOPE_FIELDS = List.of(CONDITIONAL, RECKONED, REQUEST);
+  private static final int SETTINGS_INDEX = 95;
+
+  static final List<Integer> ENVELOPE_FIELDS =
+      List.of(CONDITIONAL, RECKONED, REQUEST, SETTINGS_INDEX);
 
   private CommandCodec() {}
 
@@ -42,6 +45,10 @@ public final class CommandCodec {
           });
     }
     out.maybeMessage(REQUEST, envelope.request(), HistoryCommand.Types::writeRequest);
+    Long settingsIndex = envelope.settingsIndex();
+    if (settingsIndex != null) {
+      out.maybeNumber(SETTINGS_INDEX, settingsIndex);
+    }
   }
 
   private static void writeConditional(ProtoWriter out, Envelope envelope) {
@@ -74,10 +81,12 @@ public final class CommandCodec {
   public static Command read(ProtoReader in) {
     @Nullable Command command = null;
     @Nullable AuditedRequest request = null;
+    @Nullable Long settingsIndex = null;
     int unknown = 0;
     while (in.next()) {
       switch (in.field()) {
         case REQUEST -> request = in.message(HistoryCommand.Types::readRequest);
+        case SETTINGS_INDEX -> settingsIndex = in.number();
         case RECKONED -> command = readReckoned(in.message(ProtoReader::fields));
         case CONDITIONAL -> command = readConditional(in.message(ProtoReader::fields));
         default -> {
@@ -94,7 +103,8 @@ public final class CommandCodec {
     if (command == null) {
       throw new UnreadableMessageException("no command this version knows, but field " + unknown);
     }
-    return request == null ? command : Envelope.audited(request, command);
+    Command audited = request == null ? command : Envelope.audited(request, command);
+    return settingsIndex == null ? audited : Envelope.settingsChecked(settingsIndex, audited);
   }
 
   private static Command readReckoned(ProtoFields in) {

@@ -44,6 +44,12 @@ public interface Replicator extends AutoCloseable {
   /// acknowledged before this call. With `LOCAL`, it completes immediately.
   CompletableFuture<Long> readable(Consistency consistency);
 
+  /// Begins a check that can replace a linearizable read before a write. Returns null if the leader
+  /// can't make it. Cheap and thread-safe.
+  default @Nullable SettingsCheck beginSettingsCheck() {
+    return null;
+  }
+
   /// Completes with the applied index once this node has applied the log up to `index`. Fails with
   /// a `ProblemException` of kind `UNAVAILABLE` after `timeout`.
   CompletableFuture<Long> reached(long index, Duration timeout);

@@ -56,6 +56,7 @@ class ProposerTest {
         machine,
         new EntryStamper(clock, new ClockGate(() -> true), leadership, formats, () -> 0),
         new CommandAdmission(formats, () -> null, () -> null),
+        new SettingsFence(() -> 0),
         new FatalErrors(TestNodes.NO_FAILURE),
         this::append);
   }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.HistoryCommand.MakeRoom;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.SettingsCheck;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.scheduler.config.EarlyPurge;
@@ -76,7 +77,7 @@ final class JobCreator {
     if (Duration.between(failedAt, clock.instant()).abs().compareTo(REST) < 0) {
       throw refusal;
     }
-    return makeRoom(request)
+    return hasMadeRoom(SettingsCheck.current().submit(request, replicator::submit))
         .whenComplete((hasRoom, failure) -> {
           if (failure == null && !hasRoom) {
             capacity.requestRoom(jobs);
@@ -91,7 +92,7 @@ final class JobCreator {
     AtomicReference<CompletableFuture<R>> reply = new AtomicReference<>();
     repeating.incrementAndGet();
     replicator.together(() -> {
-      CompletableFuture<Boolean> room = makeRoom(request);
+      CompletableFuture<Boolean> room = hasMadeRoom(replicator.submit(request));
       reply.set(
           proposal
               .get()
@@ -105,9 +106,8 @@ final class JobCreator {
   }
 
   /// Completes with whether there is room now. There is none during a rolling upgrade.
-  private CompletableFuture<Boolean> makeRoom(MakeRoom request) {
-    return replicator
-        .submit(request)
+  private static CompletableFuture<Boolean> hasMadeRoom(CompletableFuture<Reply> reply) {
+    return reply
         .thenApply(Reply.Done.class::isInstance)
         .exceptionallyCompose(failure ->
             matches(failure, problem -> problem.kind() == Problem.Kind.NOT_UPGRADED)

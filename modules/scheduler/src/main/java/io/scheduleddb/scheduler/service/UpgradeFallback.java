@@ -59,9 +59,9 @@ final class UpgradeFallback {
   /// Returns the command without that field, or null if it has none.
   private static @Nullable Command older(Command command) {
     return switch (command) {
-      case Envelope(var inner, var condition, var index, var request) -> {
-        Command older = older(inner);
-        yield older == null ? null : new Envelope(older, condition, index, request);
+      case Envelope envelope -> {
+        Command older = older(envelope.command());
+        yield older == null ? null : envelope.around(older);
       }
       case JobCommand.CreateJob create when skips(create) -> create.with(olderSpec(create));
       case JobCommand.ReplaceJob replace when skips(replace.job()) ->

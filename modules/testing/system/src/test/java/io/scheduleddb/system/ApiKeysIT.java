@@ -13,7 +13,13 @@ import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +69,79 @@ class ApiKeysIT {
       assertEquals(204, send(last, ADMIN, "DELETE", path, "").status());
       Await.LONG.untilValue("the key is rejected", () -> read(first, key), it -> it == 401);
       assertFalse(first.output().contains(key) || last.output().contains(key));
+    }
+  }
+
+  @Test
+  void aLaggingNodeCreatesJobsWithTheCurrentKeysAndSettings() throws Exception {
+    Path file = Files.writeString(folder.resolve("admin.key"), ADMIN + "\n");
+    Map<String, String> settings = Map.of("ADMIN_KEY_FILE", file.toString());
+    try (ServerCluster cluster =
+        new ServerCluster(Clusters.options(folder, settings), Network.loopback(), 3)) {
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
+      ServerProcess node = cluster.others(leader).getFirst();
+      String keyed = "{\"queue\":\"crm\",\"concurrency_key\":\"acme\"," + Clusters.LATER + "}";
+      Map<String, ?> deleted = issue(leader, node, keyed);
+      Map<String, ?> rotated = issue(leader, node, keyed);
+      Map<String, ?> valid = issue(leader, node, keyed);
+      String job = "{\"id\":\"refused\"," + Clusters.LATER + "}";
+
+      List<Response> refusals = new ArrayList<>();
+      lagBehind(leader, node, "DELETE", "/keys/" + deleted.get("id"), "");
+      refusals.addAll(resumeWith(node, deleted, job));
+      lagBehind(
+          leader, node, "POST", "/keys/" + rotated.get("id") + "/rotate", "{\"overlap\":\"0s\"}");
+      refusals.addAll(resumeWith(node, rotated, job));
+      refusals.forEach(response -> assertEquals(401, response.status(), response.body()));
+      assertEquals(404, send(leader, ADMIN, "GET", "/jobs/refused", "").status());
+
+      // A job whose key has no limit gets the long retries.
+      lagBehind(leader, node, "PUT", "/queues/crm", "{\"order\":\"fair\",\"key_concurrency\":0}");
+      Response created = resumeWith(node, valid, keyed).getFirst();
+      assertEquals(201, created.status(), created.body());
+      assertEquals(
+          send(leader, ADMIN, "POST", "/jobs", keyed).json().get("retry"),
+          created.json().get("retry"));
+    }
+  }
+
+  /// Creates a key, and uses it on `node` to create `job`.
+  private static Map<String, ?> issue(ServerProcess leader, ServerProcess node, String job)
+      throws Exception {
+    String body = "{\"name\":\"shop\",\"scopes\":[\"read\",\"write\"]}";
+    Map<String, ?> key = send(leader, ADMIN, "POST", "/keys", body).json();
+    assertEquals(201, send(node, String.valueOf(key.get("key")), "POST", "/jobs", job).status());
+    return key;
+  }
+
+  /// Freezes `node`, and makes a change that it can apply only after many other writes.
+  private static void lagBehind(
+      ServerProcess leader, ServerProcess node, String method, String path, String body)
+      throws Exception {
+    node.pause();
+    String jobs = String.join(",", Collections.nCopies(3_000, "{" + Clusters.LATER + "}"));
+    assertEquals(200, send(leader, ADMIN, "POST", "/jobs/batch", "[" + jobs + "]").status());
+    Response changed = send(leader, ADMIN, method, path, body);
+    assertEquals(2, changed.status() / 100, changed.body());
+  }
+
+  /// Resumes `node` with three waiting requests: a create, its dry run, and an invalid create.
+  private static List<Response> resumeWith(ServerProcess node, Map<String, ?> key, String job)
+      throws Exception {
+    String token = String.valueOf(key.get("key"));
+    String invalid = "{\"max_occurrences\":2," + Clusters.LATER + "}";
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      List<Future<Response>> sent =
+          List.of(
+              threads.submit(() -> send(node, token, "POST", "/jobs", job)),
+              threads.submit(() -> send(node, token, "POST", "/jobs?dry_run=true", job)),
+              threads.submit(() -> send(node, token, "POST", "/jobs", invalid)));
+      node.resume();
+      List<Response> responses = new ArrayList<>();
+      for (Future<Response> response : sent) {
+        responses.add(response.get());
+      }
+      return responses;
     }
   }
 

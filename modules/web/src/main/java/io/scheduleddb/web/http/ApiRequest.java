@@ -19,6 +19,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.SettingsCheck;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.NodeServices;
@@ -38,6 +39,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -237,7 +239,15 @@ public record ApiRequest(
   /// Throws if the request's namespace doesn't exist.
   void requireNamespace() {
     if (in != null && !in.isDefault()) {
-      parts().services().namespaces().require(in);
+      try {
+        parts().services().namespaces().require(in);
+      } catch (ProblemException refusal) {
+        // A revoked key must not learn which namespaces exist.
+        if (rights.key() != null && refusal.problem().kind() == Problem.Kind.NOT_FOUND) {
+          catchUp(Consistency.LINEARIZABLE);
+        }
+        throw refusal;
+      }
     }
   }
 
@@ -345,6 +355,36 @@ public record ApiRequest(
       throw e.getCause() instanceof ProblemException refusal ? refusal : e;
     }
     confirmKey();
+  }
+
+  /// Catches up and checks the caller's key again, if it is a stored API key.
+  public void catchUpForKey() {
+    if (rights.key() != null) {
+      catchUp(Consistency.LINEARIZABLE);
+      requireNamespace();
+    }
+  }
+
+  /// Runs `write` as if after [#catchUpForKey], but usually leaves that to a [SettingsCheck]. If
+  /// `write` is refused before it reaches the log, it is repeated after catching up. It must
+  /// therefore have no other effect than one command, and must always submit that.
+  public <T> T withConfirmedKey(Supplier<T> write) {
+    SettingsCheck check = rights.key() == null ? null : parts().replicator().beginSettingsCheck();
+    if (check != null) {
+      // The first checks preceded the check's index.
+      confirmKey();
+      requireNamespace();
+      try {
+        return check.during(write::get);
+      } catch (ProblemException refusal) {
+        // After `UNAVAILABLE`, the command may still take effect.
+        if (check.hasPassed() || refusal.problem().kind() == Problem.Kind.UNAVAILABLE) {
+          throw refusal;
+        }
+      }
+    }
+    catchUpForKey();
+    return write.get();
   }
 
   /// Authorizes a stored API key again. At the first check, this node may not yet have applied a

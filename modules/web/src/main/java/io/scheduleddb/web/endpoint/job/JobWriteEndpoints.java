@@ -48,18 +48,31 @@ public final class JobWriteEndpoints {
     JobDraft draft =
         exchange.qualified(
             JobForm.read(exchange.content().requiredText(), exchange.qualifiedKey()));
+    // A `SettingsCheck` needs a command, and doesn't cover the status of predecessors.
+    if (dryRun || draft.get(JobSchema.AFTER) != null) {
+      exchange.catchUpForKey();
+      return dryRun ? previewCreation(exchange, draft) : store(exchange, draft);
+    }
+    return exchange.withConfirmedKey(() -> store(exchange, draft));
+  }
+
+  private static ApiResponse previewCreation(ApiRequest exchange, JobDraft draft) {
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
     review.check(draft);
-    if (dryRun) {
-      if (isStandIn(draft, scheduling) || !review.exists(draft)) {
-        review.previewed(draft, scheduling);
-      }
-      Preview preview = scheduling.preview(draft, PREVIEWED);
-      review.previewedCreation(preview);
-      return review.warned(
-          preview(scheduling, preview, out -> writeStandInHealth(draft, scheduling, out)));
+    if (isStandIn(draft, scheduling) || !review.exists(draft)) {
+      review.previewed(draft, scheduling);
     }
+    Preview preview = scheduling.preview(draft, PREVIEWED);
+    review.previewedCreation(preview);
+    return review.warned(
+        preview(scheduling, preview, out -> writeStandInHealth(draft, scheduling, out)));
+  }
+
+  private static ApiResponse store(ApiRequest exchange, JobDraft draft) {
+    JobService scheduling = exchange.parts().scheduling();
+    DraftReview review = new DraftReview(exchange);
+    review.check(draft);
     Reply.Stored stored =
         review.created(scheduling.create(GeneratedIds.of(exchange, 1).mark(0, draft)));
     return review.warned(
