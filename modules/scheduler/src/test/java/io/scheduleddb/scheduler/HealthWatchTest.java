@@ -3,9 +3,12 @@ package io.scheduleddb.scheduler;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
@@ -172,6 +175,21 @@ class HealthWatchTest {
     simulation.advance(Duration.ofMinutes(1));
 
     assertEquals(List.of("failed", "recovered"), events());
+  }
+
+  @Test
+  void remindersAreRefusedDuringARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_4;
+    JobDraft reminding =
+        JobSamples.draft("b", Duration.ofDays(1), in(5), Bounds.NONE)
+            .with(
+                JobSchema.ON_FAILURE,
+                new NotificationRule(NotificationRule.INHERITED, null, null, Duration.ofDays(1)));
+
+    ProblemException refusal =
+        assertThrows(ProblemException.class, () -> simulation.ask(jobs -> jobs.create(reminding)));
+
+    assertEquals(Problem.Kind.NOT_UPGRADED, refusal.problem().kind());
   }
 
   /// An older node would reject a job that a client has copied with that field.
