@@ -1,4 +1,5 @@
 import os
+import signal
 import subprocess
 from contextlib import suppress
 
@@ -37,6 +38,24 @@ def state_of(url):
         app = App(url=url)
         app.request("GET", "/health/ready")
         return app.request("GET", "/debug/cluster")["raft_state"].lower()
+
+
+def test_a_client_moves_from_a_frozen_leader_to_its_successor_and_creates_each_job_once(cluster):
+    until(lambda: all(map(state_of, cluster)))
+    app = App(url=list(cluster), timeout=15)
+    task = app.task(name="nothing")(lambda: None)
+    ids = []
+
+    def responding_leader():
+        ids.append(task.enqueue().id)
+        health = app.request("GET", "/health")
+        return health["role"] == "leader" and health["node_id"]
+
+    old = until(responding_leader)
+    cluster[f"http://127.0.0.1:{old.removeprefix('n')}"].send_signal(signal.SIGSTOP)
+
+    assert until(responding_leader) != old
+    assert sorted(job["id"] for job in app.request("GET", "/jobs", query={"limit": 1000})["jobs"]) == sorted(ids)
 
 
 def test_a_pipeline_loses_and_repeats_no_stored_step_while_workers_and_the_leader_are_killed(

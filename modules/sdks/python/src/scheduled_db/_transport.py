@@ -14,6 +14,7 @@ from urllib.parse import urlencode
 from ._clock import monotonic
 from ._connections import Connections, Response
 from ._errors import ApiError, ScheduledDbError, UnavailableError
+from ._leader import LeaderFinder
 from ._logs import warn_once
 from ._wire import Json, dumps, route, time_text
 
@@ -32,7 +33,11 @@ class Settings:
 
 
 class Transport:
-    """Tries the nodes in turn, and backs off after each full round."""
+    """Tries the nodes in turn, and backs off after each full round.
+
+    A request starts at the leader, if that is known, unless a silent node would cost it more than one short attempt. So
+    long polls and requests that can't be repeated stay on the client's own node, and a frozen leader doesn't hold all.
+    """
 
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
@@ -43,6 +48,11 @@ class Transport:
         self._headers = {"User-Agent": "scheduled-db-python"}
         if settings.api_key:
             self._headers["Authorization"] = f"Bearer {settings.api_key}"
+        self._finder = LeaderFinder(self._nodes, self._headers)
+
+    @property
+    def knows_leader(self) -> bool:
+        return self._finder.leader is not None
 
     def retry_key(self, extra_seconds: int = 0) -> str:
         """Return an idempotency key that the server keeps only for the retries of one call."""
@@ -61,6 +71,7 @@ class Transport:
         namespaced: bool = True,
         timeout: float | None = None,
         wait: float = 0,
+        prefers_leader: bool | None = None,
     ) -> Any:
         """Return the JSON of a successful response. The time that a long poll may `wait` doesn't count."""
         target = (self._prefix if namespaced else "") + path + _query_string(query)
@@ -69,7 +80,10 @@ class Transport:
         timeout = timeout or self.settings.timeout
         deadline = monotonic() + timeout
         failures: dict[str, str] = {}
-        is_uncertain, attempt, index = False, 0, self._preferred
+        if prefers_leader is None:
+            prefers_leader = repeatable and not wait and "wait" not in (query or {})
+        leader = self._finder.leader if prefers_leader else None
+        is_uncertain, attempt, index = False, 0, self._preferred if leader is None else leader
         while True:
             node, start, response = self._nodes[index], monotonic(), None
             attempt += 1
@@ -84,7 +98,9 @@ class Transport:
                 is_uncertain |= error.may_have_been_applied
             else:
                 if response.status not in (429, 502, 503, 504):
-                    self._preferred = index
+                    if leader is None:
+                        self._preferred = index
+                    self._finder.on_response(index, response)
                     return _read(response, node.url)
                 failures[node.url] = _problem_of(response)["detail"]
                 is_uncertain |= response.status != 429
@@ -93,7 +109,7 @@ class Transport:
             # A quota applies on all nodes, so the next one wouldn't help.
             quota = response if response and response.status == 429 else None
             if not quota:
-                self._preferred = index = (index + 1) % len(self._nodes)
+                index = self._fail_over(index)
             pause = _backoff(attempt, response) if quota or attempt % len(self._nodes) == 0 else 0
             if (is_uncertain and not repeatable) or monotonic() + pause + timeout / 20 >= deadline:
                 if quota:
@@ -101,6 +117,14 @@ class Transport:
                 reasons = "; ".join(f"{url}: {reason}" for url, reason in failures.items())
                 raise UnavailableError(f"no node has answered ({reasons})", is_uncertain and method != "GET")
             time.sleep(pause)
+
+    def _fail_over(self, index: int) -> int:
+        """Record a node's failure, and return the next node."""
+        self._finder.on_failure(index)
+        following = (index + 1) % len(self._nodes)
+        if self._preferred == index:
+            self._preferred = following
+        return following
 
 
 def _query_string(query: Mapping[str, object] | None) -> str:

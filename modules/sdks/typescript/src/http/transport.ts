@@ -8,6 +8,7 @@ import { currentSpan } from '../runtime/trace-context.js';
 import { boundedWarnings } from '../runtime/warnings.js';
 import type { ClientOptions } from './client-options.js';
 import { Connection, type HttpRequest, type HttpResult } from './connection.js';
+import { LeaderFinder } from './leader-finder.js';
 
 export const MAX_TIMEOUT_MS = 86_400_000;
 /** The length of a long poll. It stays below 15 seconds, a common response timeout of proxies. */
@@ -30,6 +31,8 @@ export interface TransportRequest extends ApiRequest {
   prefetch?: number;
   /** How long the server may hold the request before it responds. That time doesn't count toward the limit. */
   waitMs?: number;
+  /** Goes to the leader although it has `waitMs`, which must be short. */
+  prefersLeader?: boolean;
   /** Doesn't wait for one of the connections that the application's requests share. Implied by `waitMs`. */
   urgent?: boolean;
   /** Omits the namespace from the path. */
@@ -44,7 +47,12 @@ export interface Answer<T> {
 
 type Response = Extract<HttpResult, { kind: 'response' }>;
 
-/** Sends requests to a cluster. It tries the nodes in turn, and backs off after each full round. */
+/**
+ * Sends requests to a cluster. It tries the nodes in turn, and backs off after each full round.
+ *
+ * A request starts at the leader, if that is known, unless a silent node would cost it more than one short attempt. So
+ * long polls and requests that can't be repeated stay on the client's own node, and a frozen leader doesn't hold all.
+ */
 export class Transport {
   readonly timeoutMs: number;
   /** Is the same for all clients that have the same nodes. */
@@ -53,7 +61,8 @@ export class Transport {
   readonly #prefix: string;
   readonly #headers: Record<string, string> = { accept: 'application/json', 'user-agent': 'scheduled-db-typescript' };
   readonly onWarning: (message: string) => void;
-  /** The node that responded last. The random start spreads clients over the nodes. */
+  readonly #finder: LeaderFinder;
+  /** The client's own node, which changes when it fails. The random start spreads clients over the nodes. */
   #preferred: number;
 
   constructor(options: ClientOptions) {
@@ -79,6 +88,11 @@ export class Transport {
     }
     this.timeoutMs = inRange('timeoutMs', options.timeoutMs ?? 10_000, 1, MAX_TIMEOUT_MS);
     this.onWarning = options.onWarning ?? boundedWarnings();
+    this.#finder = new LeaderFinder(this.#nodes, this.#headers);
+  }
+
+  get knowsLeader(): boolean {
+    return this.#finder.leader !== undefined;
   }
 
   async send<T>(method: string, route: string, request: TransportRequest = {}): Promise<T> {
@@ -96,7 +110,9 @@ export class Transport {
     let attemptMs = repeatable && !(isOnlyUrl && hasOwnWait(request)) ? timeoutMs / 3 : Infinity;
     const failures: Record<string, string> = {};
     let mayHaveBeenApplied = false;
-    for (let attempt = 1, index = this.#preferred; ; attempt++, index = (index + 1) % this.#nodes.length) {
+    const prefersLeader = request.prefersLeader ?? (repeatable && request.waitMs === undefined && !hasOwnWait(request));
+    const leader = prefersLeader ? this.#finder.leader : undefined;
+    for (let attempt = 1, index = leader ?? this.#preferred; ; attempt++, index = (index + 1) % this.#nodes.length) {
       signal?.throwIfAborted();
       const node = this.#nodes[index] as Connection;
       const start = performance.now();
@@ -104,7 +120,8 @@ export class Transport {
       deadline += result.queuedMs + Math.min(waitMs, performance.now() - start);
       signal?.throwIfAborted();
       if (result.kind === 'response' && result.status !== 429 && !UNAVAILABLE.includes(result.status)) {
-        this.#preferred = index;
+        this.#preferred = leader === undefined ? index : this.#preferred;
+        this.#finder.onResponse(index, result);
         return { status: result.status, body: this.#read(result, node, mayHaveBeenApplied) as T };
       }
       if (isOnlyUrl && result.kind === 'failure' && result.timedOut) {
@@ -114,8 +131,8 @@ export class Transport {
       const quota = result.kind === 'response' && result.status === 429 ? problemOf(result) : undefined;
       failures[node.url] = result.kind === 'failure' ? result.reason : problemOf(result).detail;
       mayHaveBeenApplied ||= method !== 'GET' && (result.kind === 'failure' ? result.mayHaveArrived : !quota);
-      if (!quota && this.#preferred === index) {
-        this.#preferred = (index + 1) % this.#nodes.length;
+      if (!quota) {
+        this.#onFailure(index);
       }
       // A quota applies on all nodes, so trying the next one at once wouldn't help.
       const pauseMs = quota || attempt % this.#nodes.length === 0 ? backoffMs(attempt, result) : 0;
@@ -123,6 +140,13 @@ export class Transport {
         throw quota ? apiError(quota, mayHaveBeenApplied) : new UnavailableError(failures, mayHaveBeenApplied);
       }
       await pause(pauseMs, signal);
+    }
+  }
+
+  #onFailure(index: number): void {
+    this.#finder.onFailure(index);
+    if (this.#preferred === index) {
+      this.#preferred = (index + 1) % this.#nodes.length;
     }
   }
 

@@ -22,6 +22,8 @@ from .manifest import Manifest
 from .schedules import STOPPED
 
 _MAX_PER_POLL = 100
+# How long a poll waits at the leader. An idle worker returns to its own node, so a frozen leader doesn't hold it.
+_LEADER_WAIT_SECONDS = 1
 # Receives the leases that must start at once, and those that may wait.
 _Listener = Callable[[list[Json], list[Json]], None]
 
@@ -37,6 +39,10 @@ class _Source:
     reserved: int = 0
     # The leases that the open poll accepts beyond its `max`.
     prefetch: int = 0
+    # Whether the open poll and its repeats go to the leader.
+    prefers_leader: bool = False
+    # Whether the last poll has returned a lease.
+    is_busy: bool = False
     has_backlog: bool = True
     has_answered: bool = False
     failures: int = 0
@@ -112,7 +118,8 @@ class Poller:
             "request_id": os.urandom(12).hex(),
             "resumable": True,
         }
-        self._send(source, wait)
+        source.prefers_leader = source.is_busy and self._transport.knows_leader
+        self._send(source, min(wait, _LEADER_WAIT_SECONDS) if source.prefers_leader else wait)
 
     def _send(self, source: _Source, wait: int) -> None:
         if source.open_poll:
@@ -129,7 +136,9 @@ class Poller:
     def _request(self, source: _Source, poll: Json, wait: int, timeout: float | None = None) -> list[Json]:
         body = poll | {"wait": f"{wait}s"}
         headers = {"Scheduled-Db-Prefetch": str(source.prefetch)} if source.prefetch else None
-        response = self._transport.send("POST", source.path, body, headers=headers, wait=wait, timeout=timeout)
+        response = self._transport.send(
+            "POST", source.path, body, headers=headers, wait=wait, timeout=timeout, prefers_leader=source.prefers_leader
+        )
         return list(response["leases"])
 
     def _on_response(self, source: _Source, leases: list[Json], slots: int) -> None:
@@ -137,7 +146,7 @@ class Poller:
         if source.failures:
             info(f"Polling the queue {source.queue} works again")
         source.open_poll, source.reserved, source.prefetch, source.failures = None, 0, 0, 0
-        source.has_answered, source.has_backlog = True, is_full
+        source.has_answered, source.has_backlog, source.is_busy = True, is_full, bool(leases)
         self.has_backlog = is_full and len(leases) > 1
         for lease in leases:
             lease["queue"] = source.queue

@@ -7,7 +7,8 @@ info:
 
     **Routing and consistency.** Any node accepts any request, and forwards writes to the leader. Every response has the
     header `Scheduled-Db-Index`. If you send that value back in the same header, the node waits until it has applied the
-    log up to that index, and responds with 503 if that takes more than 5 s.
+    log up to that index, and responds with 503 if that takes more than 5 s. The response header `Scheduled-Db-Leader`
+    is `true` if the node is the leader and a majority has recently confirmed that, and otherwise `false`.
 
     **Formats.** JSON is compact and in UTF-8. Responses give times in RFC 3339 with milliseconds and `Z`, and durations
     in ISO 8601. Requests can also use any UTC offset, Unix time in seconds (as a number or a string), and durations

@@ -93,6 +93,7 @@ final class ProtocolTest {
         List.of("/jobs", "/jobs/none", "/nothing", "/health", "/metrics", "/jobs?x=1")) {
       var headers = server.get(path).headers();
       assertEquals("42", headers.firstValue("Scheduled-Db-Index").orElse(""), path);
+      assertEquals("true", headers.firstValue("Scheduled-Db-Leader").orElse(""), path);
       assertEquals("nosniff", headers.firstValue("X-Content-Type-Options").orElse(""), path);
       assertEquals("no-store", headers.firstValue("Cache-Control").orElse(""), path);
     }

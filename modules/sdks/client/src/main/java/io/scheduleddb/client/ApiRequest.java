@@ -37,6 +37,7 @@ public final class ApiRequest {
   private boolean isRepeatable;
   private boolean isMaybeMissing;
   private boolean isMinimal;
+  private boolean waitsAtLeader;
   private String generatedIds = "0";
   private boolean mayHaveArrived;
   private @Nullable Duration timeLimit;
@@ -283,6 +284,20 @@ public final class ApiRequest {
   boolean isLongPoll() {
     return target().replace('?', '&').contains("&wait=")
         || (body instanceof Map<?, ?> given ? given : fields).containsKey("wait");
+  }
+
+  /** Sets whether a request that waits goes to the leader. Its wait must then be short. */
+  ApiRequest waitsAtLeader(boolean isAllowed) {
+    waitsAtLeader = isAllowed;
+    return this;
+  }
+
+  /**
+   * Returns whether a silent node would cost the request only one short attempt. Other requests
+   * stay on the client's own node, so that a frozen leader doesn't hold those of all clients.
+   */
+  boolean prefersLeader() {
+    return isRepeatable && (waitsAtLeader || !isLongPoll());
   }
 
   String target() {

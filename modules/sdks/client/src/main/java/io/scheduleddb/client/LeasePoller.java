@@ -25,6 +25,12 @@ final class LeasePoller {
   /** This is short, because closing a worker may have to wait for the open poll. */
   private static final Duration WAIT = Duration.ofSeconds(5);
 
+  /**
+   * How long a poll waits at the leader. An idle worker returns to its own node, so a frozen leader
+   * doesn't hold it.
+   */
+  private static final Duration LEADER_WAIT = Duration.ofSeconds(1);
+
   private static final long RETRY_PAUSE_MS = 1000;
   private static final long BACKLOG_PAUSE_MS = 10;
   private static final long END_TIMEOUT_MS = 2000;
@@ -50,7 +56,12 @@ final class LeasePoller {
   private CompletableFuture<Boolean> requested = CompletableFuture.completedFuture(true);
   private CompletableFuture<?> repeat = CompletableFuture.completedFuture(null);
 
-  private record Poll(String requestId, LeaseStarter.Plan plan, Set<String> handlers) {}
+  private record Poll(
+      String requestId, LeaseStarter.Plan plan, Set<String> handlers, boolean prefersLeader) {
+    Duration maxWait() {
+      return prefersLeader ? LEADER_WAIT : WAIT;
+    }
+  }
 
   LeasePoller(
       Requests requests,
@@ -74,6 +85,7 @@ final class LeasePoller {
   }
 
   private void run() {
+    boolean isBusy = false;
     try {
       for (int free = slots.take(); free > 0; free = slots.take()) {
         Set<String> names = names();
@@ -85,7 +97,11 @@ final class LeasePoller {
           continue;
         }
         LeaseStarter.Plan plan = starter.plan(free);
-        starter.start(plan, poll(new Poll(UUID.randomUUID().toString(), plan, names)));
+        boolean prefersLeader = isBusy && requests.knowsLeader();
+        List<JsonObject> leases =
+            poll(new Poll(UUID.randomUUID().toString(), plan, names, prefersLeader));
+        isBusy = !leases.isEmpty();
+        starter.start(plan, leases);
       }
     } catch (InterruptedException abandoned) {
       Thread.currentThread().interrupt();
@@ -120,7 +136,8 @@ final class LeasePoller {
     while (true) {
       CompletableFuture<Boolean> confirmation = requested();
       // A poll that doesn't wait finds out sooner whether the connection works.
-      Duration wait = isAnswered && confirmation.isDone() ? slots.maxWait(WAIT) : Duration.ZERO;
+      Duration wait =
+          isAnswered && confirmation.isDone() ? slots.maxWait(poll.maxWait()) : Duration.ZERO;
       CompletableFuture<List<JsonObject>> response = send(poll, wait);
       isAnswered = false;
       try {
@@ -208,6 +225,7 @@ final class LeasePoller {
             .field("wait", wait.toString())
             .field("request_id", poll.requestId)
             .timeLimit(wait.isZero() ? requests.timeLimit() : requests.timeLimitForWaiting(wait))
+            .waitsAtLeader(poll.prefersLeader)
             .repeatable(),
         response -> response.json().objects("leases"));
   }

@@ -87,6 +87,10 @@ final class Requests {
     return new Requests(nodes.independent(), timeLimit, codec, tracer, warnings);
   }
 
+  boolean knowsLeader() {
+    return nodes.knowsLeader();
+  }
+
   /** Returns the time limit that lets each attempt of a long poll wait this long. */
   Duration timeLimitForWaiting(Duration wait) {
     return nodes.timeLimitForAttempts(wait.plus(timeLimit.dividedBy(2)));
@@ -156,6 +160,7 @@ final class Requests {
             request.content(),
             request.isRepeatable(),
             request.isLongPoll(),
+            request.prefersLeader(),
             /* isStreamed= */ false,
             request.timeLimitOr(standard),
             isOpen));

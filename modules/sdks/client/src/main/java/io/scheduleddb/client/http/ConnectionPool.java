@@ -50,6 +50,11 @@ public final class ConnectionPool {
     }
   }
 
+  /** Sends a request whose timeout must not cost the connections to other nodes. */
+  HttpResponse<?> probe(HttpRequest request) throws IOException, InterruptedException {
+    return current.http.send(request, HttpResponse.BodyHandlers.discarding());
+  }
+
   private synchronized void replace(Generation silent) {
     if (silent.hasResponded && silent.equals(current)) {
       current = new Generation(factory.get());

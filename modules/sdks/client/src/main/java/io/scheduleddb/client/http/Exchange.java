@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -42,6 +43,7 @@ final class Exchange {
   private final NodeClient client;
   private final HttpCall call;
   private final long deadline;
+  private final boolean startsAtLeader;
   private final CompletableFuture<HttpResult> result = new CompletableFuture<>();
   private final Map<URI, String> failures = new LinkedHashMap<>();
   private int node;
@@ -69,7 +71,9 @@ final class Exchange {
   Exchange(NodeClient client, HttpCall call) {
     this.client = client;
     this.call = call;
-    this.node = client.preferred();
+    OptionalInt leader = call.prefersLeader() ? client.finder().leader() : OptionalInt.empty();
+    this.startsAtLeader = leader.isPresent();
+    this.node = leader.orElse(client.preferred());
     this.deadline = System.nanoTime() + call.timeLimit().toNanos();
   }
 
@@ -177,11 +181,17 @@ final class Exchange {
     if (UNAVAILABLE.contains(status) || status == TOO_MANY) {
       failures.put(asked, RefusalText.of(status, received.body()));
       lastRefusal = received;
-      mayHaveArrived |= status != TOO_MANY;
+      if (status != TOO_MANY) {
+        mayHaveArrived = true;
+        client.onFailure(node);
+      }
     } else if (call.isOpen().test(received)) {
       open = received;
     } else {
-      client.prefer(node);
+      if (!startsAtLeader) {
+        client.prefer(node);
+      }
+      client.finder().onResponse(node, response.headers());
       result.complete(received);
       return;
     }
@@ -209,6 +219,9 @@ final class Exchange {
   }
 
   private void failed(URI asked, FailedAttempt failure) {
+    if (!result.isCancelled()) {
+      client.onFailure(node);
+    }
     if (failure.isResponseTimeout()) {
       hasTimedOut = true;
       // An earlier error from this node is more informative than a timeout.

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param body null if there is none
  * @param isRepeatable whether the request is safe to send more than once
  * @param isLongPoll whether the request asks the server to delay its response
+ * @param prefersLeader whether to start at the leader, if that is known
  * @param isStreamed whether a successful response is returned before its body has arrived; the time
  *     limit then doesn't cover the body
  * @param timeLimit the limit for all attempts together
@@ -25,6 +26,7 @@ public record HttpCall(
     byte @Nullable [] body,
     boolean isRepeatable,
     boolean isLongPoll,
+    boolean prefersLeader,
     boolean isStreamed,
     Duration timeLimit,
     Predicate<HttpResult.Response> isOpen) {
@@ -38,6 +40,15 @@ public record HttpCall(
       boolean isRepeatable,
       Duration timeLimit) {
     return new HttpCall(
-        method, target, headers, body, isRepeatable, false, true, timeLimit, response -> false);
+        method,
+        target,
+        headers,
+        body,
+        isRepeatable,
+        false,
+        false,
+        true,
+        timeLimit,
+        response -> false);
   }
 }

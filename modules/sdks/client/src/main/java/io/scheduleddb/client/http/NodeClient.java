@@ -24,10 +24,11 @@ public final class NodeClient {
   private final List<URI> nodes;
   private final Map<String, String> headers;
   private final RetryLimits retryLimits;
+  private final LeaderFinder finder;
   private final LogIndex index = new LogIndex();
   private final PermitQueue turns = new PermitQueue(MAX_IN_FLIGHT);
 
-  /** The index of the node that responded last, which is tried first. */
+  /** The index of the client's own node, where a request starts unless it goes to the leader. */
   private volatile int preferred;
 
   /**
@@ -38,7 +39,17 @@ public final class NodeClient {
    */
   public NodeClient(
       ConnectionPool http, List<URI> nodes, Map<String, String> headers, RetryLimits retryLimits) {
+    this(http, nodes, headers, retryLimits, new LeaderFinder(http, nodes, headers));
+  }
+
+  private NodeClient(
+      ConnectionPool http,
+      List<URI> nodes,
+      Map<String, String> headers,
+      RetryLimits retryLimits,
+      LeaderFinder finder) {
     this.http = http;
+    this.finder = finder;
     this.nodes = List.copyOf(nodes);
     this.headers = Map.copyOf(headers);
     this.retryLimits = retryLimits;
@@ -90,7 +101,7 @@ public final class NodeClient {
 
   /** Returns a client for the same nodes that has its own limit on requests in flight. */
   public NodeClient independent() {
-    return new NodeClient(http, nodes, headers, retryLimits);
+    return new NodeClient(http, nodes, headers, retryLimits, finder);
   }
 
   /** Returns the time limit with which each attempt of a long poll may take this long. */
@@ -101,6 +112,15 @@ public final class NodeClient {
   /** Returns the base URLs. */
   public List<URI> nodes() {
     return nodes;
+  }
+
+  /** Returns whether one of several URLs is known to reach the leader. */
+  public boolean knowsLeader() {
+    return finder.leader().isPresent();
+  }
+
+  LeaderFinder finder() {
+    return finder;
   }
 
   RetryLimits retryLimits() {
@@ -121,6 +141,14 @@ public final class NodeClient {
 
   void prefer(int node) {
     preferred = node;
+  }
+
+  /** Records that a node didn't respond, or was unavailable. */
+  void onFailure(int node) {
+    finder.onFailure(node);
+    if (preferred == node) {
+      preferred = (node + 1) % nodes.size();
+    }
   }
 
   CompletableFuture<HttpResponse<ResponseBody>> send(URI node, HttpCall call, Duration limit) {
