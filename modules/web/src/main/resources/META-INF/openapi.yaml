@@ -4798,7 +4798,7 @@ components:
         scheduled_at: {type: string, format: date-time}
         outcome: {$ref: '#/components/schemas/Outcome'}
         state: {type: string, description: 'The `state` of an overdue execution, as in the list of executions'}
-        waiting_for: {type: string, description: 'What an overdue execution waits for, as in the list of executions'}
+        waiting_for: {type: string, description: 'What an overdue execution waits for, as in the list of executions, or `predecessors`'}
         consecutive_failures: {type: integer, format: int32}
         reason: {type: string}
         attempts: {type: integer, format: int32}

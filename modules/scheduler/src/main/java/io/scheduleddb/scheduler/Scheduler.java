@@ -24,6 +24,7 @@ import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.coordination.LeaseTokens;
 import io.scheduleddb.scheduler.coordination.RecentDeliveries;
 import io.scheduleddb.scheduler.coordination.StandbyPolls;
+import io.scheduleddb.scheduler.coordination.WorkerPolls;
 import io.scheduleddb.scheduler.delegation.CallDelegation;
 import io.scheduleddb.scheduler.dispatch.AttemptEvaluator;
 import io.scheduleddb.scheduler.dispatch.CallStarter;
@@ -110,6 +111,7 @@ public final class Scheduler {
   private final RandomGenerator random;
   private final @Nullable Simulator simulator;
   private final JobLocks jobLocks = new JobLocks();
+  private final WorkerPolls workerPolls = new WorkerPolls();
   private final DeliveryFence fence = new DeliveryFence();
   private final Inbox inbox = new Inbox();
   private final CalendarCache calendars;
@@ -206,7 +208,8 @@ public final class Scheduler {
     InsightService insight = insight(commandClient, capacity, dueTimes);
     ReplicatedCalendarService calendars = new ReplicatedCalendarService(commandClient);
     ReplicatedQueueService queues =
-        new ReplicatedQueueService(commandClient, callSender, clock, options.retention());
+        new ReplicatedQueueService(
+            commandClient, callSender, workerPolls, clock, options.retention());
     ReplicatedApiKeyService keys = new ReplicatedApiKeyService(commandClient, clock);
     ReplicatedSecretService secrets = new ReplicatedSecretService(commandClient, cipher, clock);
     ReplicatedAuditService audit = new ReplicatedAuditService(commandClient);
@@ -305,11 +308,11 @@ public final class Scheduler {
             new QueueAdmitter(context, processor::isCrowded, processor::inFlight),
             new DependentUnblocker(context, processor::isCrowded),
             new PauseTimer(context),
-            new LeaseTimer(context, retries),
+            new LeaseTimer(context, retries, workerPolls),
             new NotificationSender(context, capacity),
             processor,
             new CalendarRescheduler(context),
-            new HealthWatch(context),
+            new HealthWatch(context, workerPolls),
             new QueuePurger(reader, commandSender),
             new EarlyPurger(options, reader, replicator, capacity),
             new Housekeeper(context, capacity));

@@ -16,6 +16,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.log.IncidentCommand;
@@ -79,6 +80,28 @@ class HealthWatchTest {
 
     simulation.format = LogFormat.NEWEST;
     simulation.advance(Duration.ofMinutes(3));
+
+    assertEquals(List.of("overdue"), events());
+  }
+
+  @Test
+  void aWaitingDependentIsOverdueOnlyAfterARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_4;
+    create(Duration.ofDays(1), 503);
+    JobDraft dependent =
+        JobSamples.draft("b", in(5))
+            .with(JobSchema.TIMESTAMP, null)
+            .with(JobSchema.AFTER, List.of("a"))
+            .with(
+                JobSchema.ON_FAILURE,
+                new NotificationRule(
+                    1, new NotificationDestination(ALARMS), Duration.ofMinutes(1)));
+    simulation.ask(jobs -> jobs.create(dependent));
+    simulation.advance(Duration.ofMinutes(4));
+    assertEquals(List.of(), events());
+
+    simulation.format = LogFormat.NEWEST;
+    simulation.advance(Duration.ofMinutes(2));
 
     assertEquals(List.of("overdue"), events());
   }

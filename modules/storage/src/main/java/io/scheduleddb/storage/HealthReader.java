@@ -52,4 +52,9 @@ record HealthReader(SqliteJobStore store) implements HealthStore.Reader {
       HealthStore.Section section, @Nullable SlotEntry after, HealthStore.Selection selection) {
     return store.query(session -> new HealthSearch(session).candidates(section, after, selection));
   }
+
+  @Override
+  public HealthStore.Dependents dependents(long after, Instant horizon, int limit) {
+    return store.query(session -> new HealthSearch(session).dependents(after, horizon, limit));
+  }
 }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
@@ -122,6 +123,29 @@ class HealthStoreTest extends StoreContract {
     assertEquals(List.of(entry), candidates(at(110), Set.of("")));
     write(writer -> writer.notes().putNote(1, entry.due(), ExecutionNote.OVERDUE, true));
     assertEquals(List.of(), candidates(at(110), Set.of()));
+  }
+
+  @Test
+  void dependentsAreFoundWhileTheyCanBeLateOrDelayOthers() {
+    var rules = new JobNotifications(new NotificationRule(1, null, Duration.ofMinutes(1)), null);
+    Job limited =
+        StoreSamples.job(1, StoreSamples.once(1).spec().copy(it -> it.notifications = rules));
+    List.of(limited, StoreSamples.once(2), StoreSamples.hourly(3), StoreSamples.hourly(4))
+        .forEach(this::insert);
+    for (long job = 1; job <= 4; job++) {
+      var state = job == 4 ? DependentRun.State.UNBLOCKED : DependentRun.State.WAITING;
+      var run =
+          new DependentRun(job, DependentRun.ONCE, state, job, 1, 1, null, DependentRun.Tally.NONE);
+      write(writer -> writer.dependencies().put(run));
+    }
+    Instant end = limited.updatedAt().plusSeconds(60);
+    HealthStore.Reader health = store.reader().health();
+
+    assertEquals(List.of(4L), health.dependents(0, end.minusMillis(1), 9).jobs());
+    assertEquals(new HealthStore.Dependents(List.of(1L), 1L), health.dependents(0, end, 1));
+    assertEquals(new HealthStore.Dependents(List.of(4L), null), health.dependents(1, end, 9));
+    write(writer -> writer.notes().putNote(1, DependentRun.ONCE, ExecutionNote.OVERDUE, true));
+    assertEquals(List.of(4L), health.dependents(0, end, 9).jobs());
   }
 
   @Test

@@ -152,13 +152,13 @@ final class RepairEndpointsTest {
     shop.enqueue("f", "unknown", "");
     shop.pass(90);
     assertEquals(
-        "workers_busy,workers_busy,keys",
+        "no_worker,workers_busy,keys",
         obstacles("code"),
-        "the busy worker may offer any handler");
+        "the busy worker didn't offer the other handler when it took its lease");
     admin.expect(200, "GET", "/queues/shop?explain=true", "", "Among the waiting jobs, ");
     admin.expect(200, "PUT", "/queues/shop", "{'concurrency':1,'paused':true}");
     admin.expect(200, "POST", "/deliveries/pause", "");
-    assertEquals("deliveries_paused,paused,concurrency,keys", obstacles("code"));
+    assertEquals("deliveries_paused,paused,no_worker,concurrency,keys", obstacles("code"));
   }
 
   @Test

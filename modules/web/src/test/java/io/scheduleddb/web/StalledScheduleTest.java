@@ -171,6 +171,61 @@ class StalledScheduleTest extends HealthFixture {
   }
 
   @Test
+  void anExecutionThatHasWaitedADayIsReportedUnlessItsJobSetsALimit() {
+    String monthly = "'cron_expression':'0 5 2 * *','queue':'q'" + WEBHOOK;
+    create("a", monthly + RULE);
+    create("own", monthly + rule("'overdue_after':'3d'"));
+    create("none", monthly + rule("'overdue_after':'none'"));
+    worker.post("/queues/q/pause", "");
+    minutes(25 * 60 - 1);
+    expect();
+    minutes(2);
+    expect("overdue a");
+    hours(47);
+    assertEquals(
+        List.of("blocked", "healthy", "healthy"),
+        List.of(health("a"), health("own"), health("none")));
+    hours(20 * 24);
+    expect("overdue own");
+    assertEquals("healthy", health("none"));
+  }
+
+  @Test
+  @Tag("extended")
+  void eachDayOfAManualJobCountsTowardAfter() {
+    create("a", "'manual':true" + WORKER + rule("'after':3"));
+    worker.post("/queues/q/pause", "");
+    http.send(202, "POST", "/jobs/a/trigger", "");
+    hours(47);
+    expect();
+    assertEquals("blocked", health("a"));
+    hours(2);
+    expect("overdue a");
+  }
+
+  @Test
+  @Tag("extended")
+  void theDayOfADependentBeginsWhenItIsUnblocked() {
+    create("a", "'cron_expression':'0 5 2 * *'" + WEBHOOK);
+    create("b", "'after':['a'],'delay':'1h','queue':'paused'" + WEBHOOK + RULE);
+    create("slow", "'cron_expression':'0 5 2 * *'" + WORKER);
+    create("c", "'after':['slow'],'queue':'paused'" + WEBHOOK + RULE);
+    worker.post("/queues/paused/pause", "");
+    hours(1);
+    worker.sleep(worker.take(), "10h");
+    hours(10);
+    work();
+    minutes(15 * 60 - 2);
+    expect();
+    minutes(4);
+    expect("overdue b");
+    minutes(9 * 60 - 4);
+    expect();
+    minutes(4);
+    expect("overdue c");
+  }
+
+  @Test
   @Tag("extended")
   void aRenamedHandlerIsReportedAlthoughItsWorkerKeepsItsName() {
     create("a", NIGHTLY + WORKER + RULE);

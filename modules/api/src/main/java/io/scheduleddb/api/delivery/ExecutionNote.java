@@ -156,7 +156,8 @@ public record ExecutionNote<T>(String key, NoteType<T> type, Lifetime lifetime) 
   public static final ExecutionNote<Boolean> REPLACED =
       declare("!replaced", NoteType.FLAG, Lifetime.EXECUTION);
 
-  /// It belongs to a one-time job, and has been reported as overdue.
+  /// It belongs to a one-time job, and has been reported as overdue. While the job waits for
+  /// predecessors, this note is at the epoch.
   public static final ExecutionNote<Boolean> OVERDUE =
       declare("!overdue", NoteType.FLAG, Lifetime.DELIVERY);
 

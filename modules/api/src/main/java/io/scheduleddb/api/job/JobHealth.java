@@ -22,6 +22,9 @@ public record JobHealth(
   /// How long work may be stuck before its job is unhealthy.
   public static final Duration PATIENCE = Duration.ofHours(1);
 
+  /// How long an execution may wait for its turn, whatever holds it back.
+  public static final Duration LONGEST_WAIT = Duration.ofDays(1);
+
   /// Why a job is unhealthy. The names are stored, so they must never change.
   public enum Reason {
     /// Its last execution failed.
@@ -30,9 +33,10 @@ public record JobHealth(
     FAILING,
     /// Its due execution has no worker.
     NO_WORKER,
-    /// It loses scheduled times behind an execution that isn't running.
+    /// An execution that can't start has cost it a scheduled time, or has waited for a day.
     BLOCKED,
-    /// An execution has exceeded `overdue_after` for none of the other reasons.
+    /// An execution has exceeded `overdue_after`, or has waited for a day, for none of the other
+    /// reasons.
     OVERDUE,
     /// The server has paused it because of a failure.
     PAUSED;

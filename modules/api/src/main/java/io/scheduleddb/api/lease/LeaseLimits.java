@@ -43,7 +43,8 @@ public record LeaseLimits(
       return position;
     }
 
-    private int allowed(Instant now) {
+    /// Returns how many leases this queue may begin at `now`.
+    public int allowed(Instant now) {
       int free = free(now);
       int position = position();
       boolean isOffered = position < line.size() && line.get(position).offeredAt() != null;

@@ -182,7 +182,10 @@ public enum LogFeature {
   ORDERED_RECOVERY(VERSION_1_5),
 
   /// The statistics leave out the outcomes of notification jobs.
-  UNCOUNTED_NOTIFICATIONS(VERSION_1_5);
+  UNCOUNTED_NOTIFICATIONS(VERSION_1_5),
+
+  /// A job can be overdue while it waits for its predecessors.
+  OVERDUE_DEPENDENTS(VERSION_1_5);
 
   private final int since;
 

@@ -20,25 +20,6 @@ public sealed interface ExecutionProgress {
     }
   }
 
-  /// What a waiting execution is waiting for.
-  enum Obstacle {
-    /// Its queue or concurrency key.
-    QUEUE,
-    /// A worker, in a queue that isn't paused and has no limits.
-    WORKER,
-    /// The end of another execution of its job.
-    EARLIER_EXECUTION,
-    JOB_PAUSED,
-    DELIVERIES_PAUSED,
-    /// A limit on the calls of the node, the namespace or the receiver.
-    CAPACITY;
-
-    /// Returns the name used in the API.
-    public String text() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
   /// The first attempt starts at a future time.
   record NotDue(Instant startsAt) implements ExecutionProgress {}
 
@@ -49,7 +30,7 @@ public sealed interface ExecutionProgress {
   record Retrying(Instant startsAt) implements ExecutionProgress {}
 
   /// The next attempt is due but can't start yet.
-  record Waiting(Obstacle obstacle) implements ExecutionProgress {}
+  record Waiting(Obstacle.Kind obstacle) implements ExecutionProgress {}
 
   /// The attempt has no lease until a wait or snooze ends.
   ///

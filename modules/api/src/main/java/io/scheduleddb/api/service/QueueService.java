@@ -9,6 +9,7 @@ import io.scheduleddb.api.store.LargestKeys;
 import io.scheduleddb.api.store.QueueDemand;
 import io.scheduleddb.api.store.QueueStore;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Port for managing queues. Blocks and reports errors like [JobService].
@@ -73,16 +74,12 @@ public interface QueueService {
   /// Returns the keys with the largest backlogs, from this node's store.
   LargestKeys largestKeys(String name);
 
-  /// What can hold back the executions of a queue, besides its settings and its workers.
+  /// What the executions of a queue wait for.
   ///
-  /// @param quotaReached whether the quota of the namespace allows no further lease
-  /// @param rateReached whether the rate limit of the queue delays the next start
+  /// @param obstacles those that concern the whole queue
+  /// @param hasBusyWorker whether a worker that may offer a handler of `demand` is too busy to poll
   record Constraints(
-      QueueDemand demand,
-      boolean deliveriesPaused,
-      boolean storageHeld,
-      boolean quotaReached,
-      boolean rateReached) {}
+      QueueDemand demand, List<Obstacle> obstacles, Predicate<String> hasBusyWorker) {}
 
   /// A queue with its current load.
   record Details(Queue queue, QueueStore.Load load) {}

@@ -73,6 +73,11 @@ public interface HealthStore {
     ///
     /// @param after null to begin
     Page candidates(Section section, @Nullable SlotEntry after, Selection selection);
+
+    /// Returns the next dependent jobs that aren't paused and have an open run, with a bounded
+    /// amount of work: the recurring ones that are unblocked, and the waiting one-time ones whose
+    /// own `overdue_after` may end by `horizon` and hasn't been reported.
+    Dependents dependents(long after, Instant horizon, int limit);
   }
 
   /// A range of the entries of due executions. No section has executions that aren't due, so their
@@ -114,6 +119,9 @@ public interface HealthStore {
   /// @param slotMillis the length of a slot
   record Selection(
       Instant now, Instant horizon, Set<String> skippedQueues, long slotMillis, int limit) {}
+
+  /// @param next the number after which the list continues, or null at its end
+  record Dependents(List<Long> jobs, @Nullable Long next) {}
 
   /// @param next the position after which the section continues, or null at its end
   record Page(List<SlotEntry> entries, @Nullable SlotEntry next) {}

@@ -9,27 +9,14 @@ import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Explanation.Verdict;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.ObstacleRules;
+import io.scheduleddb.scheduler.policy.ObstacleText;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Explains what a dependent job is waiting for.
 record DependencyExplainer(JobStore.Reader reader) {
-  private static final int MAX_NAMES_IN_TEXT = 10;
-
-  /// Returns the predecessors that haven't ended in a run.
-  ///
-  /// @param due as in [DependentRun]
-  List<String> waitingFor(Job job, Instant due) {
-    Set<String> ended = new HashSet<>();
-    reader.dependencies().results(job.number(), due).forEach(result -> ended.add(result.name()));
-    return job.spec().schedule().predecessors().stream()
-        .filter(name -> !ended.contains(name))
-        .toList();
-  }
 
   /// Returns whether an execution was skipped because of the job's predecessors.
   boolean wasSkipped(Job job, Instant at) {
@@ -43,7 +30,7 @@ record DependencyExplainer(JobStore.Reader reader) {
     DependentRun run = reader.dependencies().run(job.number(), due);
     boolean waits = run != null && run.state() == DependentRun.State.WAITING;
     if (waits || (job.status() != JobStatus.CANCELLED && isAhead(job, at, now, dueTimes))) {
-      List<String> names = waitingFor(job, due);
+      List<String> names = ObstacleRules.predecessors(job, due, reader).names();
       if (!names.isEmpty()) {
         reasons.add(waiting("it", names));
       }
@@ -54,12 +41,15 @@ record DependencyExplainer(JobStore.Reader reader) {
     }
     reasons.add(
         Reason.of(
-            Code.SCHEDULE, "the job runs after " + text(job.spec().schedule().predecessors())));
+            Code.SCHEDULE,
+            "the job runs after " + ObstacleText.names(job.spec().schedule().predecessors())));
     reader.dependencies().openRuns(job.number(), 1).stream()
         .filter(open -> open.state() == DependentRun.State.WAITING)
         .forEach(open ->
             reasons.add(
-                waiting("its execution for " + open.due(), waitingFor(job, open.due()))
+                waiting(
+                        "its execution for " + open.due(),
+                        ObstacleRules.predecessors(job, open.due(), reader).names())
                     .with("scheduled_at", open.due())));
     return Verdict.NOT_DUE;
   }
@@ -81,13 +71,7 @@ record DependencyExplainer(JobStore.Reader reader) {
   }
 
   private static Reason waiting(String subject, List<String> names) {
-    return Reason.of(Code.DEPENDENCY, subject + " is waiting for " + text(names))
+    return Reason.of(Code.DEPENDENCY, subject + " is waiting for " + ObstacleText.names(names))
         .with("waiting_for", String.join(",", names));
-  }
-
-  private static String text(List<String> names) {
-    String shown = names.stream().limit(MAX_NAMES_IN_TEXT).collect(Collectors.joining(", "));
-    int more = names.size() - MAX_NAMES_IN_TEXT;
-    return more > 0 ? shown + " and " + more + " more" : shown;
   }
 }

@@ -1,8 +1,6 @@
 package io.scheduleddb.scheduler.explain;
 
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
-import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.DurationText;
@@ -10,6 +8,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionNote;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -20,14 +19,15 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Explanation.Verdict;
+import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
-import io.scheduleddb.scheduler.policy.OverlapRules;
+import io.scheduleddb.scheduler.policy.ObstacleRules;
+import io.scheduleddb.scheduler.policy.ObstacleText;
 import io.scheduleddb.scheduler.policy.PauseRules;
-import io.scheduleddb.scheduler.policy.Reservations;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -175,78 +175,75 @@ public final class ExecutionExplainer {
       }
       return Verdict.OPEN;
     }
-    boolean deliveriesPaused =
-        !calls.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
-    if (PauseRules.holdsRetry(job, entry, reader.notes())
-        && !calls.isInFlight(job.id(), entry.due())) {
+    boolean isInFlight = calls.isInFlight(job.id(), entry.due());
+    if (!isInFlight) {
+      addDeliveryPause(reasons);
+    }
+    if (PauseRules.holdsRetry(job, entry, reader.notes()) && !isInFlight) {
       String text = "attempt " + entry.attempt() + " is held until the job is resumed";
       reasons.add(withJobReason(Code.PAUSED, text, job).with("attempt", entry.attempt()));
       return Verdict.OPEN;
     }
-    if (entry.state() == PARKED || entry.state() == HELD) {
-      boolean held = job.status() == JobStatus.PAUSED;
-      reasons.add(
-          held
-              ? withJobReason(Code.PAUSED, "it is waiting for the job to be resumed", job)
-              : entry.state() == HELD
-                  ? Reason.of(Code.PAUSED, "it is waiting for its parent to be resumed")
-                  : Reason.of(Code.OVERLAP, "it is waiting for an earlier execution to end"));
-      return Verdict.OPEN;
-    }
-    boolean isHeld =
-        (entry.state() == QUEUED || !entry.at().isAfter(now))
-            && !calls.isInFlight(job.id(), entry.due())
-            && addStorageHold(job, entry, reasons);
-    if (entry.state() == QUEUED) {
-      queueExplainer.inLine(job, entry, now, reasons);
-      return Verdict.OPEN;
-    }
-    boolean first = entry.isFirst();
-    if (entry.at().isAfter(now)) {
+    if (entry.state() instanceof ExecutionState.Timed(Instant at) && at.isAfter(now)) {
+      boolean first = entry.isFirst();
       String text = first ? "it will start at " : "attempt " + entry.attempt() + " will start at ";
       reasons.add(
-          Reason.of(first ? Code.SCHEDULED : Code.RETRY, text + entry.at())
+          Reason.of(first ? Code.SCHEDULED : Code.RETRY, text + at)
               .with("attempt", entry.attempt())
-              .with("starts_at", entry.at()));
+              .with("starts_at", at));
       queueExplainer.ahead(job, reasons);
       return first ? Verdict.WILL_RUN : Verdict.OPEN;
     }
-    if (!calls.isInFlight(job.id(), entry.due()) && OverlapRules.isBehindAnother(entry, reader)) {
-      reasons.add(Reason.of(Code.OVERLAP, "it is waiting for an earlier execution to end"));
-    } else if (!deliveriesPaused && !isHeld) {
+    if (isInFlight && entry.state() instanceof ExecutionState.Timed) {
       delivering(job, entry, reasons);
+    } else {
+      waiting(job, entry, now, reasons);
     }
     return Verdict.OPEN;
   }
 
-  /// Adds the cluster-wide pause to `reasons`; returns false if there is none.
-  private boolean addDeliveryPause(List<Reason> reasons) {
-    if (!(reader.deliveryState() instanceof DeliveryState.Paused pause)) {
-      return false;
+  private void waiting(Job job, SlotEntry entry, Instant now, List<Reason> reasons) {
+    List<Obstacle> obstacles = new ObstacleRules(reader, now).of(entry);
+    for (Obstacle obstacle : obstacles) {
+      String text = "it is waiting for " + ObstacleText.of(obstacle);
+      switch (obstacle) {
+        case Obstacle.JobPaused(boolean isParent) ->
+            reasons.add(
+                isParent ? Reason.of(Code.PAUSED, text) : withJobReason(Code.PAUSED, text, job));
+        case Obstacle.EarlierExecution _ -> reasons.add(Reason.of(Code.OVERLAP, text));
+        case Obstacle.DiskFull(Instant since) -> reasons.add(storageHold(since));
+        case Obstacle.Capacity _ -> delivering(job, entry, reasons);
+        case Obstacle.DeliveriesPaused _, Obstacle.Predecessors _ -> {} // The callers report these.
+        case Obstacle.QueuePaused _,
+            Obstacle.Limit _,
+            Obstacle.Key _,
+            Obstacle.Worker _,
+            Obstacle.Turn _ -> {} // See below.
+      }
     }
-    String text = "all deliveries have been paused since " + pause.since();
-    reasons.add(
-        Reason.of(
-                Code.DELIVERIES_PAUSED,
-                pause.reason() == null ? text : text + ": " + pause.reason())
-            .with("since", pause.since())
-            .with("reason", pause.reason()));
-    return true;
+    if (entry.state() == QUEUED) {
+      queueExplainer.inLine(job, entry, obstacles, now, reasons);
+    }
   }
 
-  /// Adds a storage hold to `reasons`; returns false if none applies to the entry.
-  private boolean addStorageHold(Job job, SlotEntry entry, List<Reason> reasons) {
-    Instant since = reader.storageHold().activeSince();
-    if (since == null
-        || (reader.writeBudget().allowsStart(true)
-            && Reservations.in(reader).isPreferred(job, entry))) {
-      return false;
+  /// Adds the cluster-wide pause to `reasons`, which also delays executions that aren't due yet.
+  private void addDeliveryPause(List<Reason> reasons) {
+    if (reader.deliveryState() instanceof DeliveryState.Paused pause) {
+      String text = "all deliveries have been paused since " + pause.since();
+      reasons.add(
+          Reason.of(
+                  Code.DELIVERIES_PAUSED,
+                  pause.reason() == null ? text : text + ": " + pause.reason())
+              .with("since", pause.since())
+              .with("reason", pause.reason()));
     }
+  }
+
+  private static Reason storageHold(Instant since) {
     String text =
         "executions have been held since %s, because a disk is nearly full; it will start once space is freed, and won't be missed"
             .formatted(since);
-    reasons.add(Reason.of(Code.STORAGE_HOLD, text).with("since", since));
-    return true;
+    return Reason.of(Code.STORAGE_HOLD, text).with("since", since);
   }
 
   /// Explains an entry that is due: which node delivers it, and under which grant.
@@ -379,7 +376,7 @@ public final class ExecutionExplainer {
               .with("occurrences", job.executions()));
       return Verdict.WILL_NOT_RUN;
     }
-    var _ = addDeliveryPause(reasons);
+    addDeliveryPause(reasons);
     reasons.add(
         Reason.of(Code.AHEAD, "it follows the job's next scheduled time, " + next)
             .with("next_due", next));

@@ -15,6 +15,7 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
+import io.scheduleddb.scheduler.policy.ObstacleRules;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -210,7 +211,7 @@ public final class GraphReader {
   }
 
   private Step waiting(Job job, Instant key, @Nullable Instant due) {
-    List<String> waitingFor = new DependencyExplainer(reader).waitingFor(job, key);
+    List<String> waitingFor = ObstacleRules.predecessors(job, key, reader).names();
     return new Step(
         Phase.WAITING,
         null,

@@ -13,42 +13,43 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseLimits;
 import io.scheduleddb.api.lease.StoredLease;
-import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
+import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore.Standing;
 import io.scheduleddb.api.store.TurnStore;
+import io.scheduleddb.scheduler.policy.ObstacleText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Explains the delays that a job's queue or concurrency key causes.
 record QueueExplainer(JobStore.Reader reader) {
 
-  /// Explains what a queued execution is waiting for.
-  void inLine(Job job, SlotEntry entry, Instant now, List<Reason> reasons) {
+  /// Renders the obstacles of a queued execution: its key, its worker, and then its queue.
+  void inLine(
+      Job job, SlotEntry entry, List<Obstacle> obstacles, Instant now, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
     Standing standing = reader.queues().standing(placement, entry.job(), entry.due());
     QueueTicket ticket = standing.ticket();
     Instant since = ticket == null ? null : ticket.asked();
     Queue queue = standing.queue();
-    boolean lacksKey = ticket != null && !ticket.stage().hasKey();
-    boolean byKey = lacksKey || (ticket != null && ticket.stage() == QueueTicket.Stage.TURN);
-    if (byKey) {
+    if (obstacles.getLast() instanceof Obstacle.Key) {
       reasons.add(
           keyReason(placement, standing, now)
               .with("concurrency_key", placement.key())
               .with("queue", placement.queue())
               .with("key_concurrency", queue.keyConcurrency())
               .with("since", since));
-    }
-    if (ticket != null && lacksKey) {
-      addHolder(ticket.placement(), reasons);
+      if (ticket != null && !ticket.stage().hasKey()) {
+        addHolder(ticket.placement(), reasons);
+      }
     }
     if (ticket != null
         && queue.order().strictPriority()
@@ -64,19 +65,24 @@ record QueueExplainer(JobStore.Reader reader) {
               .with("priority", placement.priority()));
     }
     addWakeUp(entry, standing, now, reasons);
-    QueueTicket.Work work =
-        ticket == null || (byKey && placement.key() != null) ? null : ticket.work();
-    if (ticket != null && work != null) {
-      addQuota(queue.name(), now, reasons);
-      reasons.add(LeaseExplainer.waiting(ticket, work));
+    for (Obstacle obstacle : obstacles) {
+      if (obstacle instanceof Obstacle.QuotaReached(NamespaceName namespace, String quota)) {
+        reasons.add(
+            Reason.of(Code.QUEUE, "namespace \"%s\" is at its %s quota".formatted(namespace, quota))
+                .with("queue", queue.name())
+                .with("quota", quota));
+      } else if (obstacle instanceof Obstacle.Worker(QueueTicket ready)) {
+        reasons.add(LeaseExplainer.waiting(ready, Objects.requireNonNull(ready.work())));
+      }
     }
-    boolean isLimited = queue.limitsStarts() || standing.isHeld(now);
-    if ((!byKey && (work == null || isLimited)) || queue.paused() || standing.isHeld(now)) {
-      reasons.add(
-          Reason.of(Code.QUEUE, "it is waiting for " + limit(placement, standing, now))
-              .with("queue", placement.queue())
-              .with("since", since));
-    }
+    obstacles.stream()
+        .filter(each -> each.kind() == Obstacle.Kind.QUEUE && !(each instanceof Obstacle.Key))
+        .findFirst()
+        .ifPresent(first ->
+            reasons.add(
+                Reason.of(Code.QUEUE, "it is waiting for " + ObstacleText.of(first))
+                    .with("queue", placement.queue())
+                    .with("since", since)));
   }
 
   /// Reports if a rate delays the end of a wait, which users expect to be exact.
@@ -137,23 +143,6 @@ record QueueExplainer(JobStore.Reader reader) {
     };
   }
 
-  private void addQuota(String queue, Instant now, List<Reason> reasons) {
-    Namespace namespace = reader.namespaces().namespace(NamespaceName.of(queue));
-    if (namespace == null) {
-      return;
-    }
-    LeaseLimits.Share share = reader.leases().limits(queue, namespace.quota()).namespace();
-    if (share.free(now) == 0) {
-      String quota = share.room() == 0 ? "concurrency" : "call_rate";
-      reasons.add(
-          Reason.of(
-                  Code.QUEUE,
-                  "namespace \"%s\" is at its %s quota".formatted(namespace.name(), quota))
-              .with("queue", queue)
-              .with("quota", quota));
-    }
-  }
-
   private Reason keyReason(QueuePlacement placement, Standing standing, Instant now) {
     Queue queue = standing.queue();
     Queue.Rate rate = queue.keyRate();
@@ -191,30 +180,6 @@ record QueueExplainer(JobStore.Reader reader) {
                 ? text
                 : text + "; the first of them needs a worker for the handler \"" + handler + "\"")
         .with("handler", handler);
-  }
-
-  /// Describes the limit that currently blocks an execution.
-  private String limit(QueuePlacement placement, Standing standing, Instant now) {
-    Queue queue = standing.queue();
-    if (placement.queue() == null) {
-      return "its turn";
-    }
-    String name = name(placement);
-    if (queue.paused()) {
-      return name + ", which is paused" + (queue.reason() == null ? "" : ": " + queue.reason());
-    }
-    if (standing.isHeld(now)) {
-      return name + ", which a receiver or handler has throttled until " + standing.heldUntil();
-    }
-    int concurrency = queue.concurrency();
-    if (concurrency > 0 && reader.queues().load(queue.name()).inFlight() >= concurrency) {
-      return name + ", which is at its concurrency limit of " + concurrency;
-    }
-    Queue.Rate rate = queue.rate();
-    return rate == null
-        ? name
-        : "%s, which has a rate limit of %d %s"
-            .formatted(name, rate.starts(), DurationText.per(rate.period()));
   }
 
   /// Adds a reason if a future execution would have to wait because its queue is paused.

@@ -21,13 +21,15 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One pass over the due executions, the unhealthy jobs and the incidents, in pages.
+/// One pass over the due executions, their dependents, the unhealthy jobs and the incidents, in
+/// pages.
 final class HealthCheck {
   private static final int PAGE = 50;
 
@@ -36,12 +38,15 @@ final class HealthCheck {
   private final Function<ProgressRules, IdleRules> idleRules;
   private final Deadlines deadlines;
   private final OneTimeCheck oneTime;
+  private final DependentCheck dependents;
   private final Instant horizon;
   private final Deque<HealthStore.Section> sections =
       new ArrayDeque<>(List.of(HealthStore.Section.values()));
   private @Nullable SlotEntry lastEntry;
 
-  /// The positions in the other two lists, each null at its end.
+  /// The positions in the other lists, each null at its end.
+  private @Nullable Long lastDependent = 0L;
+
   private @Nullable Long lastUnhealthy = 0L;
 
   private @Nullable String lastWithIncident = "";
@@ -59,12 +64,14 @@ final class HealthCheck {
     this.idleRules = idleRules;
     this.deadlines = new Deadlines(now);
     this.oneTime = new OneTimeCheck(now, deadlines, restingQueues);
+    this.dependents = new DependentCheck(reader, deadlines);
     this.horizon = horizon;
   }
 
   /// Limits this check to incidents, because work is still catching up until `until`.
   void skipExecutions(Instant until) {
     sections.clear();
+    lastDependent = null;
     deadlines.add(until);
   }
 
@@ -78,7 +85,7 @@ final class HealthCheck {
 
   /// Returns how many jobs it has read, apart from those that a queue's rest accounts for.
   long examined() {
-    return examined;
+    return examined + dependents.examined();
   }
 
   Instant nextDeadline() {
@@ -88,16 +95,30 @@ final class HealthCheck {
   /// Continues until a list has more than a page, and returns the commands for what it has found.
   List<IncidentCommand> proceed(Instant now) {
     List<IncidentCommand> commands = new ArrayList<>();
-    while (!sections.isEmpty()) {
-      executions(now, commands);
-      if (lastEntry != null) {
+    ProgressRules progress = new ProgressRules(now, false, true, context.jobLocks(), reader);
+    while (!sections.isEmpty() || lastDependent != null || !dependents.isDone()) {
+      boolean hasMore =
+          dependents.isDone()
+              && (sections.isEmpty() ? readDependents() : readExecutions(progress, commands));
+      report(dependents.proceed(progress), now, commands);
+      if (hasMore || !dependents.isDone()) {
         return commands;
       }
-      sections.remove();
-      if (sections.isEmpty()) {
-        commands.addAll(oneTime.finish());
-      }
     }
+    reconcile(now, commands);
+    return commands;
+  }
+
+  /// Returns whether the list has another page.
+  private boolean readDependents() {
+    HealthStore.Dependents page =
+        reader.health().dependents(Objects.requireNonNull(lastDependent), horizon, PAGE);
+    dependents.addAll(page.jobs());
+    lastDependent = page.next();
+    return lastDependent != null;
+  }
+
+  private void reconcile(Instant now, List<IncidentCommand> commands) {
     Set<JobId> ids = new LinkedHashSet<>();
     if (lastUnhealthy != null) {
       List<Long> page = reader.health().needingAttention(lastUnhealthy, PAGE);
@@ -116,10 +137,11 @@ final class HealthCheck {
     if (!ids.isEmpty()) {
       commands.add(new IncidentCommand.ReconcileIncidents(List.copyOf(ids)));
     }
-    return commands;
   }
 
-  private void executions(Instant now, List<IncidentCommand> commands) {
+  /// Returns whether the section has another page.
+  private boolean readExecutions(ProgressRules progress, List<IncidentCommand> commands) {
+    Instant now = progress.now();
     HealthStore.Page page =
         reader
             .health()
@@ -133,7 +155,6 @@ final class HealthCheck {
                     context.options().slots().gapMillis(),
                     PAGE));
     lastEntry = page.next();
-    ProgressRules progress = new ProgressRules(now, false, true, context.jobLocks(), reader);
     StallRules stalls = new StallRules(progress, idleRules.apply(progress), deadlines);
     List<IncidentCommand.Finding> findings = new ArrayList<>();
     for (SlotEntry entry : page.entries()) {
@@ -144,6 +165,9 @@ final class HealthCheck {
       OpenExecution open = new OpenExecution(job, entry, reader);
       boolean isRecurring = job.spec().schedule().recurring();
       examined += isRecurring || job.spec().notifications().overdueAfter() != null ? 1 : 0;
+      if (isRecurring) {
+        dependents.add(open);
+      }
       if (isRecurring && findings.stream().noneMatch(each -> each.job() == entry.job())) {
         Optional.ofNullable(stalls.check(open)).ifPresent(findings::add);
       } else if (!isRecurring && oneTime.isReportedAlone(open)) {
@@ -152,6 +176,16 @@ final class HealthCheck {
                 entry.job(), new Stall(JobHealth.Reason.OVERDUE, entry.due(), "", true), now));
       }
     }
+    report(findings, now, commands);
+    if (lastEntry == null) {
+      sections.remove();
+      commands.addAll(sections.isEmpty() ? oneTime.finish() : List.of());
+    }
+    return lastEntry != null;
+  }
+
+  private static void report(
+      List<IncidentCommand.Finding> findings, Instant now, List<IncidentCommand> commands) {
     if (!findings.isEmpty()) {
       commands.add(new IncidentCommand.ReportStalls(now, findings));
     }

@@ -3,8 +3,10 @@ package io.scheduleddb.scheduler.health;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.coordination.WorkerPolls;
 import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.leader.LeaderTask;
+import io.scheduleddb.scheduler.policy.WorkerPresence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -39,7 +41,7 @@ public final class HealthWatch implements LeaderTask {
   private static final int MAX_CHECKS_PER_INSTANT = 8;
 
   private final LeaderContext context;
-  private final WorkerOffers offers;
+  private final WorkerPresence presence;
   private final Sightings sightings = new Sightings();
   private final Map<String, Instant> restingQueues = new HashMap<>();
   private @Nullable HealthCheck check;
@@ -60,9 +62,9 @@ public final class HealthWatch implements LeaderTask {
 
   private int checksAtThisInstant;
 
-  public HealthWatch(LeaderContext context) {
+  public HealthWatch(LeaderContext context, WorkerPolls polls) {
     this.context = context;
-    this.offers = new WorkerOffers(context.reader());
+    this.presence = new WorkerPresence(polls, context.reader());
   }
 
   @Override
@@ -82,13 +84,6 @@ public final class HealthWatch implements LeaderTask {
         && resumedAt != null) {
       caughtUpAt = OpenExecution.latest(caughtUpAt, resumedAt.plus(CATCH_UP));
       abandonChecks();
-    }
-  }
-
-  @Override
-  public void receive(Inbox.Message.ForTasks message, Instant now) {
-    if (message instanceof Inbox.Message.WorkerActive active) {
-      offers.note(active, now);
     }
   }
 
@@ -151,7 +146,7 @@ public final class HealthWatch implements LeaderTask {
     HealthCheck created =
         new HealthCheck(
             context,
-            progress -> new IdleRules(progress, offers, sightings),
+            progress -> new IdleRules(progress, presence, sightings),
             restingQueues,
             now,
             horizon);

@@ -2,20 +2,16 @@ package io.scheduleddb.scheduler.health;
 
 import static io.scheduleddb.scheduler.health.OpenExecution.latest;
 
-import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.ExecutionState;
-import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobHealth;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.Policies;
-import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
-import io.scheduleddb.api.namespace.Namespace;
-import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.ExecutionProgress;
+import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.step.ParentLink;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
@@ -23,6 +19,7 @@ import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.policy.FailedAttempts;
 import io.scheduleddb.scheduler.policy.ProgressRules;
+import io.scheduleddb.scheduler.policy.WorkerPresence;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.HashMap;
@@ -41,22 +38,29 @@ final class IdleRules {
 
   private static final int MAX_DESCENDANTS = 32;
 
+  /// @param since since when `reason` has applied
+  /// @param waitingSince since when it has made no progress, for any reason
   /// @param culprit the execution itself, or the descendant that it waits for
-  record Idle(JobHealth.Reason reason, Instant since, OpenExecution culprit) {}
+  record Idle(JobHealth.Reason reason, Instant since, Instant waitingSince, OpenExecution culprit) {
+    /// Returns a copy that began no earlier than the given times.
+    Idle after(@Nullable Instant... times) {
+      return new Idle(reason, latest(since, times), latest(waitingSince, times), culprit);
+    }
+  }
 
   private final ProgressRules progress;
   private final JobStore.Reader reader;
   private final Instant now;
-  private final WorkerOffers offers;
+  private final WorkerPresence presence;
   private final Sightings sightings;
   private final Map<QueueHandler, Instant> served = new HashMap<>();
   private int descendantsLeft;
 
-  IdleRules(ProgressRules progress, WorkerOffers offers, Sightings sightings) {
+  IdleRules(ProgressRules progress, WorkerPresence presence, Sightings sightings) {
     this.progress = progress;
     this.reader = progress.store();
     this.now = progress.now();
-    this.offers = offers;
+    this.presence = presence;
     this.sightings = sightings;
   }
 
@@ -64,6 +68,17 @@ final class IdleRules {
   @Nullable Idle of(OpenExecution open) {
     descendantsLeft = MAX_DESCENDANTS;
     return examine(open);
+  }
+
+  /// Returns whether nothing but the other work of its workers delays an execution.
+  boolean hasBusyWorkers(OpenExecution open) {
+    return open.entry().state() == ExecutionState.Untimed.QUEUED
+        && progress.obstacles().of(open.entry()).getFirst() instanceof Obstacle.Worker worker
+        && presence.isBusy(handler(worker));
+  }
+
+  private static QueueHandler handler(Obstacle.Worker worker) {
+    return new QueueHandler(worker.ticket().placement().name(), worker.ticket().handler());
   }
 
   private @Nullable Idle examine(OpenExecution open) {
@@ -88,7 +103,7 @@ final class IdleRules {
     return failed != null
             && (state instanceof ExecutionProgress.Retrying
                 || !failed.first().plus(JobHealth.PATIENCE).isAfter(failed.last()))
-        ? new Idle(JobHealth.Reason.FAILING, failed.first(), open)
+        ? new Idle(JobHealth.Reason.FAILING, failed.first(), failed.first(), open)
         : idle;
   }
 
@@ -108,53 +123,39 @@ final class IdleRules {
       }
       return null;
     }
-    QueueTicket ticket = entry.state() == ExecutionState.Untimed.QUEUED ? open.ticket() : null;
-    if (ticket == null) {
-      // A call limit can make each execution wait until the misfire policy drops it for the next.
-      Instant first =
-          open.job().spec().policies().overlap() == Policies.Overlap.REPLACE
-                  || !entry.due().equals(open.job().nextDue())
-              ? null
-              : open.job().healthRecord().replacedSince();
-      return entry.at().isAfter(now)
-          ? null
-          : new Idle(
-              JobHealth.Reason.BLOCKED,
-              latest(Objects.requireNonNullElse(first, entry.at()), seen.working),
-              open);
+    Instant since = latest(open.waitingSince(), seen.working);
+    if (since.isAfter(JobSpec.LAST_START)) {
+      return null; // A pause holds it, or it has just left its queue.
     }
-    // An execution takes over the place of one that it replaces.
-    Instant since = entry.isFirst() && open.lease() == null ? ticket.since() : ticket.asked();
-    QueueTicket.Work work = ticket.work();
-    String queue = ticket.placement().name();
-    Queue settings = reader.queues().queue(queue);
-    if (work != null
-        && (ticket.isPromoted() || ticket.placement().jobKey() == null)
-        && (settings == null || !settings.paused())) {
+    Obstacle obstacle = progress.obstacles().of(entry).getFirst();
+    if (obstacle instanceof Obstacle.Worker worker) {
       seen.served =
           latest(
               seen.served,
-              served.computeIfAbsent(
-                  new QueueHandler(queue, work.handler()), key -> offers.lastServed(key, now)));
-      if (allowsLease(queue)) {
-        return new Idle(
-            JobHealth.Reason.NO_WORKER,
-            latest(since, seen.working, seen.served, seen.blocked),
-            open);
-      }
+              served.computeIfAbsent(handler(worker), key -> presence.lastSeen(key, now)));
+      return idle(JobHealth.Reason.NO_WORKER, since, open, seen, seen.served, seen.blocked);
     }
     seen.blocked = now;
-    return new Idle(JobHealth.Reason.BLOCKED, latest(since, seen.working, seen.served), open);
+    // A limit opens for a moment before each start, so a worker at that moment excuses nothing.
+    Instant excused = obstacle instanceof Obstacle.Limit ? null : seen.served;
+    return idle(JobHealth.Reason.BLOCKED, since, open, seen, excused);
   }
 
-  private boolean allowsLease(String queue) {
-    Namespace namespace = reader.namespaces().namespace(NamespaceName.of(queue));
-    return !reader.writeBudget().isHeld()
-        && reader
-                .leases()
-                .limits(queue, namespace == null ? Quota.NONE : namespace.quota())
-                .allowed(now)
-            > 0;
+  /// @param since when the current wait began. The wait for its turn may be older, because neither
+  ///   a snooze nor a failed attempt ends that
+  /// @param excused times at which `reason` didn't apply
+  private Idle idle(
+      JobHealth.Reason reason,
+      Instant since,
+      OpenExecution open,
+      Sightings.Seen seen,
+      @Nullable Instant... excused) {
+    Instant first = latest(Objects.requireNonNullElse(seen.waitingSince, since), seen.working);
+    seen.waitingSince =
+        first.plus(JobHealth.LONGEST_WAIT).isAfter(now)
+            ? first
+            : latest(first, open.lastEnd(_ -> true));
+    return new Idle(reason, latest(since, excused), seen.waitingSince, open);
   }
 
   private @Nullable Idle suspended(OpenExecution open, Sightings.Seen seen) {
@@ -176,10 +177,7 @@ final class IdleRules {
             .flatMap(wait -> Stream.ofNullable(wait.group().activeAt()))
             .max(Instant::compareTo)
             .orElse(null);
-    return children == null
-        ? null
-        : new Idle(
-            children.reason, latest(children.since, seen.working, activeAt), children.culprit);
+    return children == null ? null : children.after(seen.working, activeAt);
   }
 
   /// Returns the state of the first open child, if all that are examined are idle.
@@ -199,7 +197,14 @@ final class IdleRules {
       if (idle == null) {
         return null;
       }
-      all = all == null ? idle : new Idle(all.reason, latest(all.since, idle.since), all.culprit);
+      all =
+          all == null
+              ? idle
+              : new Idle(
+                  all.reason,
+                  latest(all.since, idle.since),
+                  latest(all.waitingSince, idle.waitingSince),
+                  all.culprit);
     }
     return all;
   }
@@ -210,9 +215,7 @@ final class IdleRules {
         open.job().healthRecord().replacedSince() == null
             ? StepRecords.stateOf(reader.notes(), open.entry()).startedAt
             : null;
-    return new Idle(
-        JobHealth.Reason.BLOCKED,
-        latest(open.start(now), firstPass, seen.working, open.lastEnd(_ -> true)),
-        open);
+    Instant since = latest(open.start(now), firstPass, seen.working, open.lastEnd(_ -> true));
+    return idle(JobHealth.Reason.BLOCKED, since, open, seen);
   }
 }

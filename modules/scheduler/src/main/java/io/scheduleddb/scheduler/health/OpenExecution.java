@@ -39,20 +39,41 @@ record OpenExecution(Job job, SlotEntry entry, JobStore.Reader reader) {
     HealthRecord record = job.healthRecord();
     Instant first = record.replacedSince();
     Instant due = first != null && first.isBefore(entry.due()) ? first : entry.due();
-    Instant planned =
-        switch (entry.cause().origin()) {
-          case SCHEDULED ->
-              job.spec()
-                  .startOf(due)
-                  .plus(
-                      job.spec().schedule() instanceof Schedule.After after && after.recurring()
-                          ? after.delay()
-                          : Duration.ZERO);
-          case TRIGGERED -> due;
-          case REDELIVERED, BACKFILLED -> firstTurn(now);
-        };
-    // A job that is created with a past time isn't late by itself.
-    return latest(planned, record.resumedAt(), job.createdAt());
+    return switch (entry.cause().origin()) {
+      case SCHEDULED -> scheduledStart(job, due);
+      case TRIGGERED -> notBeforeRequest(job, due);
+      case REDELIVERED, BACKFILLED -> notBeforeRequest(job, firstTurn(now));
+    };
+  }
+
+  /// Returns the time from which a job's execution at a scheduled time can be late.
+  static Instant scheduledStart(Job job, Instant due) {
+    Duration delay =
+        job.spec().schedule() instanceof Schedule.After after && after.recurring()
+            ? after.delay()
+            : Duration.ZERO;
+    return notBeforeRequest(job, job.spec().startOf(due).plus(delay));
+  }
+
+  /// A job that is created with a past time isn't late by itself.
+  private static Instant notBeforeRequest(Job job, Instant planned) {
+    return latest(planned, job.healthRecord().resumedAt(), job.createdAt());
+  }
+
+  /// Returns since when a due attempt has been waiting to start. An execution takes over the place
+  /// of one that it replaces.
+  Instant waitingSince() {
+    QueueTicket ticket = entry.state() == ExecutionState.Untimed.QUEUED ? ticket() : null;
+    if (ticket != null) {
+      return entry.isFirst() && lease() == null ? ticket.since() : ticket.asked();
+    }
+    // A call limit can make each execution wait until the misfire policy drops it for the next.
+    Instant first = job.healthRecord().replacedSince();
+    return first != null
+            && job.spec().policies().overlap() != Policies.Overlap.REPLACE
+            && entry.due().equals(job.nextDue())
+        ? first
+        : entry.at();
   }
 
   /// Returns when a redelivery or backfill was first free to start, or `now` if it hasn't been.
@@ -77,13 +98,17 @@ record OpenExecution(Job job, SlotEntry entry, JobStore.Reader reader) {
         .orElseThrow();
   }
 
-  /// Returns when it exceeds `overdue_after`. An inherited limit doesn't count sleeps and waits for
-  /// events, because its author can't know them.
+  /// Returns when it exceeds `overdue_after`.
   Instant overdueAt(Duration limit, Instant now) {
+    return job.spec().notifications().overdueAfter() != null
+        ? start(now).plus(limit)
+        : inheritedOverdueAt(limit, now);
+  }
+
+  /// Returns when it exceeds a limit that isn't its job's own. That doesn't count sleeps and waits
+  /// for events, because its author can't know them.
+  Instant inheritedOverdueAt(Duration limit, Instant now) {
     Instant start = start(now);
-    if (job.spec().notifications().overdueAfter() != null) {
-      return start.plus(limit);
-    }
     StepRecords records = start.plus(limit).isAfter(now) ? null : steps();
     if (records != null) {
       start = latest(start, lastEnd(OpenExecution::isIntended));

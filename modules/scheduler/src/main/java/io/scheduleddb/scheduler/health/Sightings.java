@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Remembers what earlier checks have seen of open executions, because the store shows only their
 /// present. An execution that waited for hours behind busy workers must not look as if it had
@@ -25,6 +26,9 @@ final class Sightings {
 
     /// No worker could have taken it.
     Instant blocked = Instant.MIN;
+
+    /// Since when it had been waiting when a check first saw that, or null.
+    @Nullable Instant waitingSince;
 
     int openChildren = -1;
   }

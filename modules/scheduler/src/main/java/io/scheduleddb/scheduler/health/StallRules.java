@@ -7,16 +7,13 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
-import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.log.IncidentCommand;
-import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.health.IdleRules.Idle;
 import io.scheduleddb.scheduler.notification.NotificationRules;
 import io.scheduleddb.scheduler.notification.OpenState;
-import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,36 +21,34 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether an open execution makes its recurring job unhealthy, and whether the job's rule
-/// calls for a notification.
+/// calls for a notification. The module's `DESIGN.md` has a table of these rules.
 record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlines) {
-  /// Without a next time, each day counts as a lost one. If the job can't advance past that time,
-  /// each hour does.
-  private static final Duration LOST_PERIOD = Duration.ofDays(1);
 
   /// Returns the finding for an execution, or null if the job's health shows it already.
   IncidentCommand.@Nullable Finding check(OpenExecution open) {
     Job job = open.job();
+    Instant now = progress.now();
     NotificationRules rules = NotificationRules.of(job, open.reader());
     Duration limit = rules.overdueAfter();
     Idle found = idleRules.of(open);
-    Idle idle = found == null ? null : stalled(open, found);
-    Instant overdueAt = limit != null && limit.isPositive() ? exceeded(open, limit) : null;
+    Idle idle = found == null ? null : stalled(open, found, limit);
+    Instant overdueAt =
+        limit != null && limit.isPositive() ? exceeded(open, open.overdueAt(limit, now)) : null;
     Stall known = job.healthRecord().stall();
     if (idle == null && overdueAt == null) {
       return found == null && known != null && hasEnded(known, open)
-          ? new IncidentCommand.Finding(job.number(), null, progress.now())
+          ? new IncidentCommand.Finding(job.number(), null, now)
           : null;
     }
     boolean notifies =
-        limit == null && idle != null
-            ? job.streak().failures() + lostTimes(open, idle, rules.after()) + 1 >= rules.after()
-            : overdueAt != null;
-    if (known != null && (known.notifies() || !notifies) && !hasNewReason(open, idle, known)) {
+        limit == null && idle != null ? reachesAfter(open, idle, rules.after()) : overdueAt != null;
+    JobHealth.Reason reason = idle == null ? JobHealth.Reason.OVERDUE : idle.reason();
+    if (known != null && (known.notifies() || !notifies) && !isNew(reason, open, known)) {
       return null;
     }
     Stall stall =
         new Stall(
-            idle == null ? JobHealth.Reason.OVERDUE : idle.reason(),
+            reason,
             open.entry().due(),
             detail(open, idle == null ? open : idle.culprit()),
             notifies || (known != null && known.notifies()));
@@ -68,32 +63,52 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
             || (known.reason() != JobHealth.Reason.FAILING && open.hasLongLease(progress.now())));
   }
 
-  /// Several stalled executions must not take turns in changing the reason.
-  private static boolean hasNewReason(OpenExecution open, @Nullable Idle idle, Stall known) {
-    return idle != null
-        && idle.reason() != known.reason()
+  /// Several stalled executions must not take turns in changing the reason, and `overdue` replaces
+  /// none, because it names no cause.
+  private static boolean isNew(JobHealth.Reason reason, OpenExecution open, Stall known) {
+    return reason != JobHealth.Reason.OVERDUE
+        && reason != known.reason()
         && (known.due().equals(open.entry().due())
             || open.reader().openExecutions().entry(open.entry().job(), known.due()) == null);
   }
 
   /// Returns the state of an execution that has been idle for too long, or null.
-  private @Nullable Idle stalled(OpenExecution open, Idle found) {
+  private @Nullable Idle stalled(OpenExecution open, Idle found, @Nullable Duration limit) {
     HealthRecord record = open.job().healthRecord();
-    SlotEntry entry = open.entry();
-    Idle idle =
-        new Idle(
-            found.reason(),
-            latest(found.since(), record.lastSuccess(), record.resumedAt()),
-            found.culprit());
-    if (!deadlines.hasPassed(idle.since().plus(JobHealth.PATIENCE)) || isOvertaken(open, found)) {
+    Idle idle = found.after(record.lastSuccess(), record.resumedAt());
+    if (deadlines.hasPassed(idle.since().plus(JobHealth.PATIENCE))
+        && !isOvertaken(open, found)
+        && (idle.reason() != JobHealth.Reason.BLOCKED || costsATime(open, idle))) {
+      return idle;
+    }
+    if (open.job().spec().notifications().overdueAfter() != null
+        || NotificationRule.NEVER_OVERDUE.equals(limit)) {
       return null;
     }
-    boolean isHarmless =
-        idle.reason() == JobHealth.Reason.BLOCKED
-            && (entry.cause().origin().isRedeliveryOrBackfill()
-                || open.reader().hasOpenExecutionBefore(entry.job(), entry.due())
-                || lostTimes(open, idle, 1) == 0);
-    return isHarmless ? null : idle;
+    Duration day = JobHealth.LONGEST_WAIT;
+    Instant at =
+        latest(found.waitingSince().plus(day), open.inheritedOverdueAt(day, progress.now()));
+    // A worker has been there within the hour, or the rule above would have applied.
+    JobHealth.Reason reason =
+        found.reason() == JobHealth.Reason.NO_WORKER ? JobHealth.Reason.OVERDUE : found.reason();
+    return exceeded(open, at) == null
+        ? null
+        : new Idle(reason, at.minus(day), at.minus(day), found.culprit());
+  }
+
+  private boolean costsATime(OpenExecution open, Idle idle) {
+    SlotEntry entry = open.entry();
+    return !entry.cause().origin().isRedeliveryOrBackfill()
+        && !open.reader().hasOpenExecutionBefore(entry.job(), entry.due())
+        && new LostTimes(open, idle.since(), progress.now(), deadlines).reach(1);
+  }
+
+  /// Returns whether the failures and lost times reach a rule's `after`, with the stalled
+  /// execution.
+  private boolean reachesAfter(OpenExecution open, Idle idle, int after) {
+    return new LostTimes(open, idle.since(), progress.now(), deadlines)
+        .reachWithDays(
+            after - 1 - open.job().healthRecord().failuresSinceSuccess(open.job().streak()));
   }
 
   /// Returns whether the job has recovered although this execution was stalled, and it delays no
@@ -107,68 +122,22 @@ record StallRules(ProgressRules progress, IdleRules idleRules, Deadlines deadlin
             || open.entry().cause().origin().isRedeliveryOrBackfill());
   }
 
-  /// Returns when an execution exceeded `limit`, or null if it hasn't. A recovery covers the
-  /// executions that were overdue by then, so that a backlog isn't reported while it drains.
-  private @Nullable Instant exceeded(OpenExecution open, Duration limit) {
-    Instant at = open.overdueAt(limit, progress.now());
-    Instant recoveredAt = open.job().healthRecord().recoveredAt();
-    return deadlines.hasPassed(at)
-            && !open.isBehindAnother()
-            && (recoveredAt == null || at.isAfter(recoveredAt))
-        ? at
-        : null;
-  }
-
-  /// Counts the executions that were dropped or are waiting behind one, up to about `enough`.
-  private long lostTimes(OpenExecution open, Idle idle, int enough) {
-    Job job = open.job();
-    Instant now = progress.now();
-    long lost =
-        job.healthRecord().lostTimes()
-            + OpenExecutions.of(open.reader(), job.number())
-                .regular()
-                .after(open.entry().due())
-                .before(now)
-                .stream()
-                .limit(enough)
-                .count();
-    if (lost >= enough
-        || (job.nextDue() != null
-            && job.spec().startOf(job.nextDue()).plus(MisfireRules.GRACE).isAfter(now)
-            && !job.nextDue().equals(open.entry().due()))
-        || job.spec().schedule() instanceof Schedule.After) {
-      return lost;
-    }
-    Duration period =
-        job.spec().schedule() instanceof Schedule.FixedDelay(Duration delay)
-            ? delay
-            : job.nextDue() == null ? LOST_PERIOD : JobHealth.PATIENCE;
-    long periods = Duration.between(idle.since(), now).dividedBy(period);
-    if (lost + periods < enough) {
-      deadlines.add(idle.since().plus(period.multipliedBy(periods + 1)));
-    }
-    return lost + periods;
+  /// Returns a deadline if the execution has exceeded it, and otherwise null.
+  private @Nullable Instant exceeded(OpenExecution open, Instant at) {
+    return deadlines.hasPassedSinceRecovery(at, open.job()) && !open.isBehindAnother() ? at : null;
   }
 
   private String detail(OpenExecution open, OpenExecution culprit) {
-    String activity = OpenState.of(culprit.job(), culprit.entry(), progress).activity();
+    String activity =
+        OpenState.of(culprit.job(), culprit.entry(), progress).activity()
+            + (idleRules.hasBusyWorkers(culprit) ? "; its workers are busy with other jobs" : "");
     return OpenState.detail(
         open.entry().due(),
         culprit.entry().equals(open.entry())
             ? activity
-            : "is waiting for its child \""
-                + culprit.job().id().name()
-                + "\", which "
-                + (isCoveredWith(open.job().spec(), culprit.job().spec())
-                    ? activity
-                    : "is stalled"));
-  }
-
-  /// Returns whether every API key that covers `parent` also covers `child`. All of them can read
-  /// the parent's health, which must not reveal the errors of a job that they can't read.
-  private static boolean isCoveredWith(JobSpec parent, JobSpec child) {
-    return (!parent.placement().isNamed()
-            || parent.placement().name().equals(child.placement().name()))
-        && child.labels().entrySet().containsAll(parent.labels().entrySet());
+            : "is waiting for its child \"%s\", which %s"
+                .formatted(
+                    culprit.job().id().name(),
+                    OpenState.isCoveredWith(open.job(), culprit.job()) ? activity : "is stalled"));
   }
 }

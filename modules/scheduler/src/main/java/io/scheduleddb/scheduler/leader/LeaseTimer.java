@@ -14,6 +14,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.AttemptTrace;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.coordination.WorkerPolls;
 import io.scheduleddb.scheduler.policy.LeaseRetryRules;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.tracing.AttemptTraces;
@@ -67,7 +68,7 @@ public final class LeaseTimer implements LeaderTask {
   private final CommandSender commandSender;
   private final DeliveryFence fence;
   private final LeaseRetryRules retries;
-  private final WorkerPresence presence;
+  private final WorkerPolls polls;
   private final AttemptTraces traces;
 
   /// When the command for each overdue lease was sent.
@@ -93,13 +94,13 @@ public final class LeaseTimer implements LeaderTask {
     }
   }
 
-  public LeaseTimer(LeaderContext context, RetryRules retries) {
+  public LeaseTimer(LeaderContext context, RetryRules retries, WorkerPolls polls) {
     this.reader = context.reader();
     this.commandSender = context.commandSender();
     this.fence = context.fence();
     this.traces = context.traces();
     this.retries = new LeaseRetryRules(retries);
-    this.presence = new WorkerPresence(reader);
+    this.polls = polls;
   }
 
   @Override
@@ -120,7 +121,7 @@ public final class LeaseTimer implements LeaderTask {
   @Override
   public void receive(Inbox.Message.ForTasks message, Instant now) {
     if (message instanceof Inbox.Message.WorkerActive active) {
-      presence.note(active, now);
+      polls.note(active, now);
     } else if (message instanceof Inbox.Message.LeaseDeadline(Instant at, Instant loggedAt)) {
       next = at.isBefore(next) ? at : next;
       // The timer may have had no step while the entry waited for the log. Without an earlier
@@ -256,7 +257,8 @@ public final class LeaseTimer implements LeaderTask {
     // The command has no effect if the log's time is still before the deadline, so it is repeated.
     expiry =
         commandSender.submit(
-            new LeaseCommand.ExpireWaiting(presence.absent(overdue, availableSince, now)));
+            new LeaseCommand.ExpireWaiting(
+                new AbsentWorkers(polls, reader).among(overdue, availableSince, now)));
     return now.plus(APPLY_POLL);
   }
 }

@@ -5,7 +5,6 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
-import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
@@ -74,14 +73,11 @@ public record NotificationJobFactory(
       return null;
     }
     Execution execution = reader.execution(job.number(), notification.place().due());
-    SlotEntry entry =
-        notification.outcome() == null
-            ? reader.openExecutions().entry(job.number(), notification.place().due())
-            : null;
+    ProgressRules progress = new ProgressRules(now, false, true, jobLocks, reader);
     OpenState open =
-        entry == null
-            ? null
-            : OpenState.of(job, entry, new ProgressRules(now, false, true, jobLocks, reader));
+        notification.outcome() == null
+            ? OpenState.at(job, notification.place().due(), progress)
+            : null;
     NotificationText news =
         NotificationText.of(
             notification, job, StepRecords.parentOf(reader.notes(), job), execution, open);

@@ -2,22 +2,19 @@ package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState;
-import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
-import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.service.ExecutionProgress;
-import io.scheduleddb.api.service.ExecutionProgress.Obstacle;
 import io.scheduleddb.api.service.ExecutionProgress.Waiting;
+import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -38,33 +35,28 @@ public record ProgressRules(
           entry.isFirst() ? new ExecutionProgress.NotDue(at) : new ExecutionProgress.Retrying(at);
       case ExecutionState.Timed _ -> due(entry, id);
       case ExecutionState.Untimed.LEASED -> leased(entry);
-      case ExecutionState.Untimed.QUEUED -> new Waiting(Obstacle.QUEUE);
-      case ExecutionState.Untimed.HELD -> new Waiting(Obstacle.JOB_PAUSED);
+      case ExecutionState.Untimed.QUEUED -> new Waiting(Obstacle.Kind.QUEUE);
+      case ExecutionState.Untimed.HELD -> new Waiting(Obstacle.Kind.JOB_PAUSED);
       case ExecutionState.Untimed.PARKED ->
           new Waiting(
-              status == JobStatus.PAUSED ? Obstacle.JOB_PAUSED : Obstacle.EARLIER_EXECUTION);
+              status == JobStatus.PAUSED
+                  ? Obstacle.Kind.JOB_PAUSED
+                  : Obstacle.Kind.EARLIER_EXECUTION);
     };
   }
 
-  /// Narrows a wait to one for a worker or an earlier execution, if nothing else can be the cause.
-  /// This reads the store, so [#of] leaves it out for the entries that a search only examines.
-  public static ExecutionProgress refined(
-      ExecutionProgress progress, SlotEntry entry, JobStore.Reader reader) {
-    QueueStore.Reader queues = reader.queues();
-    if (progress.equals(new Waiting(Obstacle.CAPACITY))
-        && OverlapRules.isBehindAnother(entry, reader)) {
-      return new Waiting(Obstacle.EARLIER_EXECUTION);
-    }
-    if (!(progress instanceof Waiting(Obstacle obstacle)) || obstacle != Obstacle.QUEUE) {
-      return progress;
-    }
-    QueueTicket ticket = queues.standing(QueuePlacement.NONE, entry.job(), entry.due()).ticket();
-    if (ticket == null || ticket.stage() != QueueTicket.Stage.READY) {
-      return progress;
-    }
-    Queue queue = queues.queue(ticket.placement().name());
-    boolean isLimited = queue != null && queue.limitsStarts();
-    return isLimited ? progress : new Waiting(Obstacle.WORKER);
+  /// Replaces the kind of a wait by that of its obstacles. This reads the store, so [#of] leaves it
+  /// out for the entries that a search only examines.
+  public ExecutionProgress refined(ExecutionProgress progress, SlotEntry entry) {
+    return progress instanceof Waiting ? waiting(obstacles().of(entry)) : progress;
+  }
+
+  public static Waiting waiting(List<Obstacle> obstacles) {
+    return new Waiting(Collections.min(obstacles.stream().map(Obstacle::kind).toList()));
+  }
+
+  public ObstacleRules obstacles() {
+    return new ObstacleRules(store, now);
   }
 
   private ExecutionProgress leased(SlotEntry entry) {
@@ -90,6 +82,6 @@ public record ProgressRules(
     boolean isRunning = leads ? jobLocks.calls().isInFlight(id, entry.due()) : !deliveriesPaused;
     return isRunning
         ? new ExecutionProgress.Running()
-        : new Waiting(deliveriesPaused ? Obstacle.DELIVERIES_PAUSED : Obstacle.CAPACITY);
+        : new Waiting(deliveriesPaused ? Obstacle.Kind.DELIVERIES_PAUSED : Obstacle.Kind.CAPACITY);
   }
 }

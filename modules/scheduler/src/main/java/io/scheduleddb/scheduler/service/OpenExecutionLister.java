@@ -127,7 +127,7 @@ record OpenExecutionLister(
     for (Match match : scan.matches()) {
       SlotEntry entry = match.entry();
       ExecutionProgress progress = Objects.requireNonNull(seen.get(entry));
-      Open open = new Open(entry, ProgressRules.refined(progress, entry, reader), 0);
+      Open open = new Open(entry, rules.refined(progress, entry), 0);
       found.add(snapshot(match.id(), open, List.of()));
     }
     return scan.next();

@@ -6,6 +6,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.store.QueueBacklog;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import java.util.List;
@@ -66,7 +67,7 @@ record QueueEmptier(
   private boolean isWaiting(QueueBacklog.Item item) {
     return rules.of(item.entry(), item.id(), item.status())
             instanceof ExecutionProgress.Waiting waiting
-        && waiting.obstacle() != ExecutionProgress.Obstacle.JOB_PAUSED
+        && waiting.obstacle() != Obstacle.Kind.JOB_PAUSED
         && !commandClient.reader().leases().isSuspended(item.entry());
   }
 

@@ -193,8 +193,9 @@ public record ReplicatedExecutionService(
             ShutdownReturns.beforeBudget(reader().notes(), entry)
                 + job.spec().retry().maxAttempts(),
             entry.attempt());
-    ExecutionProgress progress = rules().of(entry, job.id(), job.status());
-    Open open = new Open(entry, ProgressRules.refined(progress, entry, reader()), limit);
+    ProgressRules rules = rules();
+    Open open =
+        new Open(entry, rules.refined(rules.of(entry, job.id(), job.status()), entry), limit);
     return OpenExecutionLister.snapshot(job.id(), open, attempts);
   }
 

@@ -4,19 +4,19 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.CallSender;
-import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.lease.LeaseLimits;
+import io.scheduleddb.api.log.LeaseCommand;
 import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.namespace.Namespace;
-import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.LargestKeys;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.scheduler.coordination.WorkerPolls;
+import io.scheduleddb.scheduler.policy.ObstacleRules;
+import io.scheduleddb.scheduler.policy.WorkerPresence;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -43,12 +43,18 @@ public final class ReplicatedQueueService implements QueueService {
   private final Set<String> seenNames = ConcurrentHashMap.newKeySet();
   private final CommandClient commandClient;
   private final CallSender callSender;
+  private final WorkerPolls polls;
   private final InstantSource clock;
   private final Duration retention;
   private final CachedValue<Page<Details>> monitored;
 
   public ReplicatedQueueService(
-      CommandClient commandClient, CallSender callSender, InstantSource clock, Duration retention) {
+      CommandClient commandClient,
+      CallSender callSender,
+      WorkerPolls polls,
+      InstantSource clock,
+      Duration retention) {
+    this.polls = polls;
     this.retention = retention;
     this.commandClient = commandClient;
     this.callSender = callSender;
@@ -178,17 +184,12 @@ public final class ReplicatedQueueService implements QueueService {
   @Override
   public Constraints constraints(String name) {
     JobStore.Reader reader = commandClient.reader();
-    Namespace namespace = reader.namespaces().namespace(NamespaceName.of(name));
-    LeaseLimits limits =
-        reader.leases().limits(name, namespace == null ? Quota.NONE : namespace.quota());
+    WorkerPresence presence = new WorkerPresence(polls, reader);
     Instant now = clock.instant();
     return new Constraints(
         reader.queues().demand(name),
-        reader.deliveryState() instanceof DeliveryState.Paused,
-        reader.writeBudget().isHeld(),
-        limits.namespace().free(now) <= 0,
-        limits.queueRate() != null
-            && limits.queueRate().nextMicros() / 1_000 >= now.toEpochMilli());
+        new ObstacleRules(reader, now).ofQueue(name),
+        handler -> presence.isBusy(new LeaseCommand.QueueHandler(name, handler)));
   }
 
   private Page<Details> loadMonitored() {

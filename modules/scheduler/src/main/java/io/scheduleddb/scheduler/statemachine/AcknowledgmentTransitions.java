@@ -56,7 +56,9 @@ final class AcknowledgmentTransitions {
     Stall stall = job.healthRecord().stall();
     return stall != null
             && stall.reason() != JobHealth.Reason.PAUSED
-            && context.entry(job, stall.due()) != null
+            && (context.entry(job, stall.due()) != null
+                || (stall.reason() == JobHealth.Reason.OVERDUE
+                    && OverdueTransitions.awaitsPredecessors(job, stall.due(), context)))
         ? "is stalled; remove the cause or cancel its execution of " + stall.due() + " first"
         : null;
   }

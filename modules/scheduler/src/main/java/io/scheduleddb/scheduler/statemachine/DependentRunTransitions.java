@@ -277,7 +277,7 @@ final class DependentRunTransitions {
     Instant start =
         (run.due().isAfter(context.now()) ? run.due() : context.now()).plus(after.delay());
     Instant due = execution(run, start);
-    EarlyEvents.waitEnds(job, due, context);
+    endWait(due);
     boolean uncertain =
         (!origin.isRedeliveryOrBackfill() || wasSkippedForRestore(run))
             && mayHaveRunBeforeRestore(due);
@@ -310,6 +310,16 @@ final class DependentRunTransitions {
     }
   }
 
+  /// Passes what a one-time job has stored while it waited on to its execution.
+  private void endWait(Instant due) {
+    EarlyEvents.waitEnds(job, due, context);
+    if (!after.recurring()
+        && context.notes().note(job.number(), DependentRun.ONCE, ExecutionNote.OVERDUE) != null) {
+      context.putNote(job.number(), DependentRun.ONCE, ExecutionNote.OVERDUE, null);
+      context.putNote(job.number(), due, ExecutionNote.OVERDUE, true);
+    }
+  }
+
   private boolean mayHaveRunBeforeRestore(Instant due) {
     Instant restored =
         job.spec().policies().delivery() == Policies.Guarantee.AT_MOST_ONCE
@@ -320,7 +330,7 @@ final class DependentRunTransitions {
 
   private Instant recordSkip(DependentRun run, String reason) {
     Instant due = execution(run, context.now());
-    EarlyEvents.waitEnds(job, due, context);
+    endWait(due);
     store.put(run.skipped(due));
     context.executions().pass(job.number(), due, Outcome.SKIPPED, reason);
     return due;

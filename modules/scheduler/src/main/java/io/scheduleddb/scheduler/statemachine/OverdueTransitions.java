@@ -2,13 +2,15 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.Notification;
-import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Stall;
 import io.scheduleddb.api.log.IncidentCommand;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.HealthStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Duration;
@@ -38,17 +40,33 @@ final class OverdueTransitions {
       context.writer().update(job, job.withHealth(job.healthRecord().restarted()));
       return;
     }
-    SlotEntry entry = context.entry(job, stall.due());
-    if (entry != null && job.spec().schedule().recurring()) {
+    boolean hasEntry = context.entry(job, stall.due()) != null;
+    if (!hasEntry && !awaitsPredecessors(job, stall.due(), context)) {
+      return;
+    }
+    Instant noted = hasEntry ? stall.due() : DependentRun.ONCE;
+    if (job.spec().schedule().recurring()) {
       context
           .writer()
           .update(job, job.withHealth(job.healthRecord().stalled(stall, finding.since())));
       IncidentTransitions.reconcile(job.id(), context);
       BlockedDependents.stalled(job, stall.due(), context);
-    } else if (entry != null && context.note(entry, ExecutionNote.OVERDUE) == null) {
-      context.putNote(entry, ExecutionNote.OVERDUE, true);
-      new PendingNotifications(job, context).add(Notification.Kind.OVERDUE, entry.due(), null, 0);
+    } else if (context.notes().note(job.number(), noted, ExecutionNote.OVERDUE) == null) {
+      context.putNote(job.number(), noted, ExecutionNote.OVERDUE, true);
+      new PendingNotifications(job, context).add(Notification.Kind.OVERDUE, stall.due(), null, 0);
     }
+  }
+
+  /// A recurring job has no run until its first predecessor has ended.
+  static boolean awaitsPredecessors(Job job, Instant due, ApplyContext context) {
+    if (!(job.spec().schedule() instanceof Schedule.After after)
+        || !context.has(LogFeature.OVERDUE_DEPENDENTS)) {
+      return false;
+    }
+    DependentRun run = context.dependencies().run(job.number(), DependentRun.of(job, due));
+    return run != null
+        ? run.state() == DependentRun.State.WAITING
+        : after.recurring() && context.writer().outcome(job.number(), due) == null;
   }
 
   private static boolean isCurrent(Job job, Instant checkedAt) {

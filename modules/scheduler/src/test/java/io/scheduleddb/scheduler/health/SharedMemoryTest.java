@@ -10,6 +10,8 @@ import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
 import io.scheduleddb.scheduler.JobSamples;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.coordination.WorkerPolls;
+import io.scheduleddb.scheduler.policy.WorkerPresence;
 import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,17 +23,17 @@ import org.junit.jupiter.api.Test;
 class SharedMemoryTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-  private final WorkerOffers offers =
-      new WorkerOffers(new MemoryJobStore(new MemoryJobStore.Files()).reader());
+  private final WorkerPolls polls = new WorkerPolls();
 
   private void poll(String queue, int workers, List<String> handlers, Instant at) {
     for (int i = 0; i < workers; i++) {
-      offers.note(new Inbox.Message.WorkerActive(queue, "w" + i, handlers), at);
+      polls.note(new Inbox.Message.WorkerActive(queue, "w" + i, handlers), at);
     }
   }
 
   private Instant lastServed(String queue) {
-    return offers.lastServed(new QueueHandler(queue, "h"), NOW);
+    return new WorkerPresence(polls, new MemoryJobStore(new MemoryJobStore.Files()).reader())
+        .lastSeen(new QueueHandler(queue, "h"), NOW);
   }
 
   @Test

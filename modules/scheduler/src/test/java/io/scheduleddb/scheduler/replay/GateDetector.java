@@ -58,6 +58,7 @@ public final class GateDetector implements Predicate<String> {
           "DiagnosticsUpgradeTest#requestsSucceedWithoutDiagnosticsDuringARollingUpgrade",
           "HealthWatchTest#aNamespaceHasOneOverflowJobDuringARollingUpgrade",
           "HealthWatchTest#anOlderRunRecoversAJobDuringARollingUpgrade",
+          "HealthWatchTest#aWaitingDependentIsOverdueOnlyAfterARollingUpgrade",
           "HealthWatchTest#healthIsShownOnlyAfterARollingUpgrade",
           "Format21UpgradeTest#anyStepResetsTheBudgetAndNoMarksAreOfferedDuringARollingUpgrade",
           "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",

@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.service.QueueService;
+import io.scheduleddb.scheduler.coordination.WorkerPolls;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -21,7 +22,11 @@ class QueueEgressCheckTest {
 
   private final QueueService queues =
       new ReplicatedQueueService(
-          null, new BlockingCallSender(), InstantSource.system(), Duration.ofDays(30));
+          null,
+          new BlockingCallSender(),
+          new WorkerPolls(),
+          InstantSource.system(),
+          Duration.ofDays(30));
 
   private record BlockingCallSender() implements CallSender {
     @Override

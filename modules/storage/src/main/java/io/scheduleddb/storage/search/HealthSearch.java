@@ -45,6 +45,23 @@ public record HealthSearch(Session session) {
             WHERE i.job = j.number AND i.due = slot_entry.due AND i.name = '!overdue') END)\
       """;
 
+  private static final String OPEN_RUNS =
+      " FROM dependent_run r INDEXED BY dependent_run_open WHERE state < 2 AND job > ?1";
+  private static final String RUNS_WINDOW_END =
+      "SELECT job" + OPEN_RUNS + " ORDER BY job LIMIT 1 OFFSET " + WINDOW;
+  private static final String DEPENDENTS =
+      "SELECT DISTINCT job"
+          + OPEN_RUNS
+          + """
+           AND job <= ?2 AND EXISTS (SELECT 1 FROM job j
+            WHERE j.number = r.job AND j.status <> 2 AND j.status < 10 AND CASE
+              WHEN j.recurring THEN r.state = 1
+              ELSE r.state = 0 AND j.overdue_after_ms > 0 AND j.updated_at + j.overdue_after_ms <= ?3
+                AND NOT EXISTS (SELECT 1 FROM execution_input i
+                  WHERE i.job = j.number AND i.due = 0 AND i.name = '!overdue') END)
+          ORDER BY job LIMIT ?4\
+          """;
+
   private static final Range BY_START = Range.of("", "at <> -1", "1", "slot, at, job, due");
   private static final Range RETRIES =
       Range.of("INDEXED BY slot_entry_retry", "attempt > tried + 1", "1", "job, at, slot, due");
@@ -114,6 +131,19 @@ public record HealthSearch(Session session) {
             .all(ExecutionRow::readEntry);
     return new HealthStore.Page(
         entries, entries.size() == selection.limit() ? entries.getLast() : end);
+  }
+
+  public HealthStore.Dependents dependents(long after, Instant horizon, int limit) {
+    Long end = session.sql(RUNS_WINDOW_END).number(after).first(Row::number);
+    List<Long> jobs =
+        session
+            .sql(DEPENDENTS)
+            .number(after)
+            .number(end == null ? Long.MAX_VALUE : end)
+            .instant(horizon)
+            .number(limit)
+            .all(Row::number);
+    return new HealthStore.Dependents(jobs, jobs.size() == limit ? jobs.getLast() : end);
   }
 
   private static SlotEntry key(Instant at, long job, HealthStore.Selection selection) {

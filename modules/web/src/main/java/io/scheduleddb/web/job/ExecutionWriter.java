@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.ExecutionService;
+import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.web.http.ExecutionIds;
 import io.scheduleddb.web.http.LocalNames;
 import java.time.Instant;
@@ -65,10 +66,7 @@ public final class ExecutionWriter {
       case ExecutionProgress.Waiting(var obstacle) -> out.name("waiting_for").text(obstacle.text());
       case ExecutionProgress.Suspended sleep -> writeSleep(sleep, out);
       case ExecutionProgress.SuspendedInPause _ ->
-          out.name("sleeping")
-              .bool(true)
-              .name("waiting_for")
-              .text(ExecutionProgress.Obstacle.JOB_PAUSED.text());
+          out.name("sleeping").bool(true).name("waiting_for").text(Obstacle.Kind.JOB_PAUSED.text());
       case ExecutionProgress.Running _ -> {}
     }
   }

@@ -14,6 +14,7 @@ import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.JobService.Outlook;
+import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.json.LocalTimeWriter;
 import io.scheduleddb.web.json.Scalars;
@@ -134,7 +135,7 @@ public final class JobWriter {
       out.name("attempts_made").number(retry.attemptsMade());
       out.name("attempts_limit").number(retry.attemptsLimit());
       if (retry.isHeld()) {
-        out.name("waiting_for").text(ExecutionProgress.Obstacle.JOB_PAUSED.text());
+        out.name("waiting_for").text(Obstacle.Kind.JOB_PAUSED.text());
       }
     }
   }

@@ -4,6 +4,7 @@ import io.scheduleddb.api.DurationText;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.WorkerStatus;
+import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.api.step.ResumableHandlers;
 import io.scheduleddb.api.store.QueueDemand;
@@ -32,9 +33,12 @@ public record QueueDiagnosis(
     List<WorkerStatus> holders,
     @Nullable String absence,
     Instant now) {
+  private static final List<String> OF_EMPTY_QUEUES =
+      List.of("unknown_queue", "deliveries_paused", "storage_hold");
+
   /// @param waiting 0 if the obstacle concerns the whole queue
-  private record Obstacle(String code, String text, @Nullable String handler, int waiting) {
-    Obstacle(String code, String text) {
+  private record Finding(String code, String text, @Nullable String handler, int waiting) {
+    Finding(String code, String text) {
       this(code, text, null, 0);
     }
   }
@@ -55,7 +59,7 @@ public record QueueDiagnosis(
           .close('}');
     });
     out.close(']').name("obstacles").open('[');
-    for (Obstacle obstacle : obstacles()) {
+    for (Finding obstacle : findings()) {
       out.open('{').name("code").text(obstacle.code).name("text").text(obstacle.text);
       out.maybeText("handler", obstacle.handler);
       if (obstacle.waiting > 0) {
@@ -66,25 +70,19 @@ public record QueueDiagnosis(
     out.close(']');
   }
 
-  private List<Obstacle> obstacles() {
-    List<Obstacle> all = new ArrayList<>();
+  private List<Finding> findings() {
+    List<Finding> all = new ArrayList<>();
     if (absence != null) {
-      all.add(new Obstacle("unknown_queue", "The " + absence));
+      all.add(new Finding("unknown_queue", "The " + absence));
     }
-    // Executions that become due during this pause don't reach their queue, so they aren't counted.
-    if (constraints.deliveriesPaused()) {
-      all.add(new Obstacle("deliveries_paused", "Deliveries are paused in the whole cluster"));
-    }
-    if (constraints.storageHeld()) {
-      all.add(
-          new Obstacle(
-              "storage_hold",
-              "Executions are held in the whole cluster, because a disk is nearly full"));
-    }
+    constraints
+        .obstacles()
+        .forEach(each -> Optional.ofNullable(render(each, all.isEmpty())).ifPresent(all::add));
     if (details.load().waiting() == 0) {
+      // Executions that become due while the cluster holds them don't reach their queue.
+      all.removeIf(each -> !OF_EMPTY_QUEUES.contains(each.code));
       return all;
     }
-    addLimits(all);
     boolean isLimited = !all.isEmpty();
     QueueDemand demand = constraints.demand();
     demand
@@ -98,16 +96,16 @@ public record QueueDiagnosis(
                   + " the handler \""
                   + handler
                   + "\", ";
-          if (offering(offered).findAny().isEmpty() && !hasSilentHolder()) {
+          if (offering(offered).findAny().isEmpty() && !constraints.hasBusyWorker().test(offered)) {
             all.add(
-                new Obstacle(
+                new Finding(
                     "no_worker",
                     start + "which no worker offers" + (hasSteps ? " with support for steps" : ""),
                     handler,
                     waiting));
           } else if (!isLimited && demand.isReady(offered)) {
             all.add(
-                new Obstacle("workers_busy", start + describeWorkers(offered), handler, waiting));
+                new Finding("workers_busy", start + describeWorkers(offered), handler, waiting));
           }
         });
     if (demand.behindKeys() > 0) {
@@ -123,7 +121,7 @@ public record QueueDiagnosis(
                       .toLowerCase(Locale.ROOT)
                       .replaceFirst("jobs?", "also")
               : jobsWait(demand.behindKeys());
-      all.add(new Obstacle("keys", subject + what, null, demand.behindKeys()));
+      all.add(new Finding("keys", subject + what, null, demand.behindKeys()));
     }
     all.sort(
         Comparator.comparing(each ->
@@ -132,44 +130,49 @@ public record QueueDiagnosis(
     return all;
   }
 
-  private void addLimits(List<Obstacle> all) {
-    Queue queue = details.queue();
-    QueueStore.Load load = details.load();
-    if (queue.paused()) {
-      all.add(
-          new Obstacle(
+  /// Returns null for a rate limit that isn't the first obstacle, and for those of one execution.
+  private @Nullable Finding render(Obstacle obstacle, boolean isFirst) {
+    return switch (obstacle) {
+      case Obstacle.DeliveriesPaused _ ->
+          new Finding("deliveries_paused", "Deliveries are paused in the whole cluster");
+      case Obstacle.DiskFull _ ->
+          new Finding(
+              "storage_hold",
+              "Executions are held in the whole cluster, because a disk is nearly full");
+      case Obstacle.QueuePaused(Queue queue) ->
+          new Finding(
               "paused",
-              jobsWait(load.waiting())
+              jobsWait(details.load().waiting())
                   + " because the queue is paused"
-                  + (queue.reason() == null ? "" : ": " + queue.reason())));
-    }
-    if (load.heldUntil() != null) {
-      all.add(
-          new Obstacle(
+                  + (queue.reason() == null ? "" : ": " + queue.reason()));
+      case Obstacle.Throttled(_, Instant until) ->
+          new Finding(
               "held",
               "A reported rate limit holds the queue for another "
-                  + DurationText.rounded(Duration.between(now, load.heldUntil()))));
-    }
-    if (queue.concurrency() > 0 && load.inFlight() >= queue.concurrency()) {
-      all.add(
-          new Obstacle(
+                  + DurationText.rounded(Duration.between(now, until)));
+      case Obstacle.ConcurrencyReached(Queue queue) ->
+          new Finding(
               "concurrency",
-              "The queue has reached its concurrency limit of " + queue.concurrency()));
-    }
-    if (constraints.quotaReached()) {
-      all.add(
-          new Obstacle("quota", "The namespace has reached its quota for concurrency or calls"));
-    }
-    Queue.Rate rate = queue.rate();
-    if (rate != null && all.isEmpty() && constraints.rateReached()) {
-      all.add(
-          new Obstacle(
+              "The queue has reached its concurrency limit of " + queue.concurrency());
+      case Obstacle.QuotaReached _ ->
+          new Finding("quota", "The namespace has reached its quota for concurrency or calls");
+      case Obstacle.RateReached(_, Queue.Rate rate) when isFirst ->
+          new Finding(
               "rate",
               "The queue has reached its rate limit of "
                   + rate.starts()
                   + " "
-                  + DurationText.per(rate.period())));
-    }
+                  + DurationText.per(rate.period()));
+      case Obstacle.RateReached _,
+          Obstacle.Predecessors _,
+          Obstacle.JobPaused _,
+          Obstacle.EarlierExecution _,
+          Obstacle.Key _,
+          Obstacle.Worker _,
+          Obstacle.Turn _,
+          Obstacle.Capacity _ ->
+          null;
+    };
   }
 
   private String describeWorkers(String handler) {
@@ -188,11 +191,6 @@ public record QueueDiagnosis(
   private Stream<WorkerStatus> offering(String handler) {
     return Stream.concat(pollers.stream(), holders.stream())
         .filter(worker -> worker.handlers().contains(handler));
-  }
-
-  /// Returns whether a worker has been too busy to poll, so that it may offer any handler.
-  private boolean hasSilentHolder() {
-    return holders.stream().anyMatch(holder -> !isAmong(pollers, holder));
   }
 
   private static boolean isAmong(List<WorkerStatus> workers, WorkerStatus worker) {

@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.Incident;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
@@ -79,6 +80,36 @@ record MemoryHealth(MemoryJobStore store) implements HealthStore.Reader {
       return new HealthStore.Page(
           entries, entries.size() == selection.limit() ? entries.getLast() : null);
     });
+  }
+
+  @Override
+  public HealthStore.Dependents dependents(long after, Instant horizon, int limit) {
+    return store.committed(tables -> {
+      List<Long> jobs =
+          tables.dependencies.runs.values().stream()
+              .filter(run -> run.job() > after && isSelected(run, horizon, tables))
+              .map(DependentRun::job)
+              .distinct()
+              .limit(limit)
+              .toList();
+      return new HealthStore.Dependents(jobs, jobs.size() == limit ? jobs.getLast() : null);
+    });
+  }
+
+  private static boolean isSelected(DependentRun run, Instant horizon, Tables tables) {
+    Job job = tables.jobs.get(run.job());
+    if (job == null || job.status() == JobStatus.PAUSED || job.status().isFinal()) {
+      return false;
+    }
+    Duration limit = job.spec().notifications().overdueAfter();
+    return job.spec().schedule().recurring()
+        ? run.state() == DependentRun.State.UNBLOCKED
+        : run.state() == DependentRun.State.WAITING
+            && limit != null
+            && limit.isPositive()
+            && !job.updatedAt().plus(limit).isAfter(horizon)
+            && tables.dependencies.note(job.number(), DependentRun.ONCE, ExecutionNote.OVERDUE)
+                == null;
   }
 
   private static JobHealth.Reason reason(Job job) {
