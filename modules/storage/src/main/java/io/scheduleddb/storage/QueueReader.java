@@ -66,10 +66,8 @@ record QueueReader(SqliteJobStore store) implements QueueStore.Reader {
   }
 
   @Override
-  public @Nullable QueueTicket first(String queue, String key, Stage stage) {
-    List<QueueTicket> first =
-        store.query(session -> new QueueTicketTable(session).first(queue, key, stage, 1));
-    return first.isEmpty() ? null : first.getFirst();
+  public List<QueueTicket> first(String queue, String key, Stage stage, int limit) {
+    return store.query(session -> new QueueTicketTable(session).first(queue, key, stage, limit));
   }
 
   @Override

@@ -185,7 +185,10 @@ public enum LogFeature {
   UNCOUNTED_NOTIFICATIONS(VERSION_1_5),
 
   /// A job can be overdue while it waits for its predecessors.
-  OVERDUE_DEPENDENTS(VERSION_1_5);
+  OVERDUE_DEPENDENTS(VERSION_1_5),
+
+  /// An execution that waits for a later one of its job blocks no other job with its key.
+  OUT_OF_ORDER_KEYS(VERSION_1_5);
 
   private final int since;
 

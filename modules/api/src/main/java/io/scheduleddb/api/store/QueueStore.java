@@ -96,7 +96,13 @@ public interface QueueStore {
     @Nullable QueueTicket first(String queue, Stage stage);
 
     /// Returns the key's first ticket at a stage, or null.
-    @Nullable QueueTicket first(String queue, String key, Stage stage);
+    default @Nullable QueueTicket first(String queue, String key, Stage stage) {
+      List<QueueTicket> first = first(queue, key, stage, 1);
+      return first.isEmpty() ? null : first.getFirst();
+    }
+
+    /// Returns the key's first `limit` tickets at a stage.
+    List<QueueTicket> first(String queue, String key, Stage stage, int limit);
 
     Load load(String queue);
 

@@ -7,16 +7,23 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Entries that wait for an earlier execution of their job to end. Entries are ordered oldest
-/// first, except that backfills and redeliveries come last, because they wait for all other
-/// executions.
+/// Entries that wait for another execution of their job to end.
+///
+/// Each end wakes only the job's first entry, so no entry may wait for one behind it. Entries are
+/// ordered oldest first, with two exceptions. Retries come first, because even an older first
+/// attempt waits for them. Backfills and redeliveries come last, because they wait for all others.
 final class BlockedEntries {
   private static final Comparator<SlotEntry> ORDER =
       Comparator.comparing((SlotEntry entry) -> entry.cause().origin().isRedeliveryOrBackfill())
+          .thenComparing(entry -> !isRegularRetry(entry))
           .thenComparing(SlotEntry::due)
           .thenComparing(Comparator.naturalOrder());
 
   private final Map<Long, TreeSet<SlotEntry>> byJob = new HashMap<>();
+
+  private static boolean isRegularRetry(SlotEntry entry) {
+    return !entry.isFirst() && !entry.cause().origin().isRedeliveryOrBackfill();
+  }
 
   void add(SlotEntry entry) {
     byJob.computeIfAbsent(entry.job(), _ -> new TreeSet<>(ORDER)).add(entry);

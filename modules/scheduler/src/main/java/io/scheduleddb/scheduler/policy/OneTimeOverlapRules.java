@@ -18,6 +18,7 @@ import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Applies the overlap policies `queue` and `replace` to one-time jobs.
 ///
@@ -33,6 +34,10 @@ import java.util.stream.Stream;
 public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, AppliedLog log) {
   /// How often a retry or a redelivery checks whether the job's other call has ended.
   static final Duration POLL = Duration.ofMillis(100);
+
+  /// How often an execution that holds a concurrency key checks whether it must still wait. The
+  /// dispatcher isn't told when another execution begins to need that key.
+  private static final Duration KEY_POLL = Duration.ofSeconds(1);
 
   /// Returns whether `job` is a one-time job whose calls must not overlap.
   public static boolean isExclusive(Job job) {
@@ -137,21 +142,38 @@ public record OneTimeOverlapRules(JobStore.Reader reader, InFlightCalls calls, A
     if (overlaps) {
       return new DispatchDecision.Later(now.plus(POLL));
     }
-    return delivers && entry.cause().overlap() != Overlap.ALLOW && hasOtherLease(entry, job)
-        ? new DispatchDecision.Wait()
+    if (!delivers || entry.cause().overlap() == Overlap.ALLOW) {
+      return decision;
+    }
+    Stream<SlotEntry> others = OpenExecutions.of(reader, entry.job()).in(QUEUED, LEASED).stream();
+    HeldKey key = HeldKey.of(job, entry, reader);
+    if (key == null) {
+      return others.anyMatch(other -> isLeasedOrReady(other, ticket(other, job)))
+          ? new DispatchDecision.Wait()
+          : decision;
+    }
+    return others.anyMatch(other -> blocksHolder(other, job, key, now))
+        ? new DispatchDecision.Later(now.plus(KEY_POLL))
         : decision;
   }
 
-  /// Returns whether another execution is leased, or could be leased by a worker at any moment.
-  private boolean hasOtherLease(SlotEntry entry, Job job) {
-    return OpenExecutions.of(reader, entry.job()).in(QUEUED, LEASED).stream()
-        .anyMatch(other -> other.state() == LEASED || isReady(other, job));
+  /// Returns whether an execution that holds `key` waits for `other`. A suspended execution counts
+  /// as running until it ends, unless it can't get the key back while this one waits.
+  private boolean blocksHolder(SlotEntry other, Job job, HeldKey key, Instant now) {
+    QueueTicket ticket = ticket(other, job);
+    return ticket != null && key.isNeededBy(ticket)
+        ? reader.leases().isSuspended(other) && !key.hasOnlyWaitingHolders(now)
+        : isLeasedOrReady(other, ticket);
   }
 
-  /// An execution that still waits for its key doesn't count, because this one may hold that key.
-  private boolean isReady(SlotEntry queued, Job job) {
-    QueueTicket ticket =
-        reader.queues().standing(job.spec().placement(), queued.job(), queued.due()).ticket();
-    return ticket != null && ticket.work() != null && ticket.stage().hasKey();
+  /// Returns whether an execution is leased, or could be leased by a worker at any moment. One that
+  /// still waits for its key doesn't count, because the execution that asks may hold that key.
+  private static boolean isLeasedOrReady(SlotEntry other, @Nullable QueueTicket ticket) {
+    return other.state() == LEASED
+        || (ticket != null && ticket.work() != null && ticket.stage().hasKey());
+  }
+
+  private @Nullable QueueTicket ticket(SlotEntry entry, Job job) {
+    return reader.queues().standing(job.spec().placement(), entry.job(), entry.due()).ticket();
   }
 }

@@ -69,6 +69,7 @@ public final class GateDetector implements Predicate<String> {
           "EventRulesTest#anEarlyEventIsKeptOnlyAfterARollingUpgrade",
           "PurgedDependentsTest#aSuccessIsPurgedDuringARollingUpgrade",
           "LateCompletionTest#theCompletionAppliesDuringARollingUpgrade",
+          "OverlapDeadlockTest#aWaitingExecutionBlocksItsKeyDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -1,13 +1,18 @@
 package io.scheduleddb.scheduler.statemachine.queue;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
@@ -359,7 +364,7 @@ public final class KeyPromoter {
 
   /// Returns whether another job has an execution with the same key that was due earlier and isn't
   /// queued yet. That happens after an outage, when on-time entries are processed first. An
-  /// execution that waits for an earlier one of its own job is ignored, to avoid a deadlock.
+  /// execution that waits for another one of its own job is ignored, to avoid a deadlock.
   ///
   /// A strict priority overtakes fewer than [#MAX_EARLIER_CHECKED] lower ones. More may hide an
   /// equal one, so it waits for them. The dispatcher queues such a backlog without pacing it.
@@ -383,6 +388,20 @@ public final class KeyPromoter {
     SlotEntry oldest = context.open(ticket.job()).first();
     return oldest != null
         && oldest.due().equals(ticket.due())
-        && !oldest.at().isAfter(context.now());
+        && !oldest.at().isAfter(context.now())
+        && !(waitsForLaterExecution(oldest) && context.has(LogFeature.OUT_OF_ORDER_KEYS));
+  }
+
+  /// Returns whether the overlap policy makes a worker's execution wait for one with a later
+  /// scheduled time. That one may need the key, or wait for children that do.
+  private boolean waitsForLaterExecution(SlotEntry entry) {
+    if (context.open(entry.job()).regular().after(entry.due()).in(QUEUED, LEASED).isEmpty()) {
+      return false;
+    }
+    JobSpec spec = Objects.requireNonNull(context.writer().job(entry.job())).spec();
+    return spec.target() instanceof Target.Worker
+        && spec.schedule().recurring()
+        && spec.policies().overlap() != Overlap.ALLOW
+        && (spec.schedule() instanceof Schedule.After || entry.cause().overlap() == Overlap.QUEUE);
   }
 }

@@ -82,13 +82,13 @@ final class MemoryQueueReader implements QueueStore.Reader {
   }
 
   @Override
-  public @Nullable QueueTicket first(String queue, String key, Stage stage) {
-    return store
-        .committed(tables ->
-            tables.tickets.values().stream()
-                .filter(MemoryQueues.with(queue, key, stage))
-                .min(QueueTicket.KEY_ORDER))
-        .orElse(null);
+  public List<QueueTicket> first(String queue, String key, Stage stage, int limit) {
+    return store.committed(tables ->
+        tables.tickets.values().stream()
+            .filter(MemoryQueues.with(queue, key, stage))
+            .sorted(QueueTicket.KEY_ORDER)
+            .limit(limit)
+            .toList());
   }
 
   @Override
