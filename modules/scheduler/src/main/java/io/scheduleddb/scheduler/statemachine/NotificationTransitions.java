@@ -24,7 +24,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Reports outcomes. Since log format 21, [HealthTransitions] does that for recurring jobs.
+/// Reports the outcomes of one-time jobs, and passes those of recurring jobs to
+/// [HealthTransitions].
 ///
 /// A notification is stored in the same transaction as the outcome that it reports, so none is
 /// lost. The leader then creates a job that delivers the notification, with the same retries,
@@ -51,25 +52,23 @@ final class NotificationTransitions {
       context.telemetry().notified(outcome);
       IncidentTransitions.carrierEnded(job, context);
     }
-    boolean recurring = job.spec().schedule().recurring();
-    if (recurring && context.tracksHealth()) {
+    if (!job.spec().schedule().recurring()) {
+      reportOneTime(job, event, context);
+    } else if (context.tracksHealth()) {
       HealthTransitions.concluded(job, event, context);
-      return;
+    } else {
+      LegacyStreaks.concluded(job, event, context);
     }
-    // Release 1.0 reads a streak that has no outcome as empty, even if a notification was sent for
-    // it.
-    boolean hasStreak =
-        recurring
-            && (job.streak().last() != null || context.has(LogFeature.STREAK_WITHOUT_OUTCOME));
-    Streak before = hasStreak ? job.streak() : Streak.NONE;
-    Streak after = before.then(outcome, event.cause().origin().isRedeliveryOrBackfill());
-    if (outcome == Outcome.COMPLETED) {
-      completed(job, event.due(), before, context);
-    } else if (after.failures() > before.failures() && !after.notified()) {
-      after = failed(job, event.due(), after, context) ? after.asNotified() : after;
-    }
-    if (recurring && !after.equals(before)) {
-      context.writer().update(job, job.withStreak(after));
+  }
+
+  private static void reportOneTime(Job job, ExecutionEvents.Ended event, ApplyContext context) {
+    Outcome outcome = event.outcome();
+    PendingNotifications pending = new PendingNotifications(job, context);
+    switch (outcome) {
+      case COMPLETED -> pending.add(Kind.COMPLETED, event.due(), outcome, 0);
+      case FAILED, TIMEOUT, UNKNOWN -> pending.add(Kind.FAILED, event.due(), outcome, 1);
+      case MISSED -> pending.add(Kind.MISSED, event.due(), outcome, 1);
+      case SKIPPED, CANCELLED -> {}
     }
   }
 
@@ -80,22 +79,6 @@ final class NotificationTransitions {
     Instant next = job.nextDue();
     return outcome == Outcome.MISSED
         && (Pause.REASON.equals(reason) || (next != null && !next.isAfter(context.now())));
-  }
-
-  private static void completed(Job job, Instant due, Streak before, ApplyContext context) {
-    PendingNotifications pending = new PendingNotifications(job, context);
-    if (before.notified()) {
-      pending.add(Kind.RECOVERED, due, Outcome.COMPLETED, before.failures());
-    }
-    pending.add(Kind.COMPLETED, due, Outcome.COMPLETED, 0);
-  }
-
-  /// Stores a failure notification if the rules call for one; returns whether it did.
-  private static boolean failed(Job job, Instant due, Streak streak, ApplyContext context) {
-    PendingNotifications pending = new PendingNotifications(job, context);
-    Kind kind = streak.last() == Outcome.MISSED ? Kind.MISSED : Kind.FAILED;
-    return (!job.spec().schedule().recurring() || streak.failures() >= pending.rules().after())
-        && pending.add(kind, due, streak.last(), streak.failures());
   }
 
   /// Called when this execution's outcome has paused its job. The notification about the pause also
