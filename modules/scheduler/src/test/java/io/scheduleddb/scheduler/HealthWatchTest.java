@@ -97,7 +97,7 @@ class HealthWatchTest {
                 new NotificationRule(
                     1, new NotificationDestination(ALARMS), Duration.ofMinutes(1)));
     simulation.ask(jobs -> jobs.create(dependent));
-    simulation.advance(Duration.ofMinutes(4));
+    simulation.advance(Duration.ofMinutes(10));
     assertEquals(List.of(), events());
 
     simulation.format = LogFormat.NEWEST;

@@ -61,30 +61,42 @@ class LateWorkTest extends HealthFixture {
     }
     hours(1);
     schedules.values().forEach(situation::begin);
-    for (int step = 0; step < STEPS; step++) {
+    for (int step = 0; step < STEPS && !schedules.isEmpty(); step++) {
       step(situation, step);
     }
-    assertAll(
-        schedules.values().stream()
-            .map(it -> () -> assertAll(it.namespace, () -> judge(it, situation.cause))));
+    schedules.values().forEach(it -> assertAll(it.namespace, () -> judge(it, situation.cause)));
   }
 
   private void step(Situation situation, int step) {
-    for (WatchedSchedule it : schedules.values()) {
+    for (WatchedSchedule it : List.copyOf(schedules.values())) {
       if (step == HEARTBEAT_STEPS) {
         it.held.forEach(token -> it.report(token, "heartbeat", "{}"));
       }
       situation.step(it, step);
-      // A queue knows only the workers that have just polled.
-      if (!it.notices.isEmpty() && situation.cause != null && explained.add(it)) {
-        assertAll(it.namespace, () -> checkAnswers(it, situation.cause));
+      if (!it.notices.isEmpty() && situation.cause != null) {
+        assertAll(it.namespace, () -> follow(it, situation.cause));
       }
     }
     minutes(30);
     while (!scheduler.receiver.accepted.isEmpty()) {
       Delivery call = scheduler.receiver.accepted.remove();
       WatchedSchedule it = schedules.get(call.job().namespace().value());
-      it.receive(call, token -> situation.handle(it, token));
+      if (it != null) {
+        it.receive(call, token -> situation.handle(it, token));
+      }
+    }
+  }
+
+  /// Checks a reported schedule right after its worker's poll, because a queue forgets idle workers.
+  /// It is deleted once it has had time to send a second notification.
+  private void follow(WatchedSchedule it, Situation.Cause cause) {
+    Instant seenAt = it.notices.getFirst().seenAt();
+    if (explained.add(it)) {
+      checkAnswers(it, cause);
+    } else if (seenAt.plus(Duration.ofHours(1)).isBefore(scheduler.now())) {
+      judge(it, cause);
+      it.send(204, "DELETE", "?force=true", "");
+      schedules.remove(it.namespace);
     }
   }
 

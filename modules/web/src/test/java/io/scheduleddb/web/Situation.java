@@ -125,7 +125,7 @@ enum Situation {
   ENDLESS_SNOOZING(new Cause("blocked", "is still snoozing", null, null), WORKER) {
     @Override
     void handle(WatchedSchedule it, String token) {
-      it.report(token, "suspend", "{'delay':'30m'}");
+      it.report(token, "suspend", "{'delay':'5h'}");
     }
   },
   ENDLESS_RETRIES(new Cause("failing", "the last error was", null, null)) {

@@ -112,7 +112,7 @@ final class WatchedSchedule {
 
   /// Creates one-time jobs that the handlers of `a` finish as fast as they can.
   void backlog(String fields) {
-    enqueue(60, "q", (target == Target.WORKER ? target : Target.WEBHOOK).fields + fields);
+    enqueue(30, "q", (target == Target.WORKER ? target : Target.WEBHOOK).fields + fields);
   }
 
   /// Lets a worker with some handlers start one-time jobs, which it doesn't finish.
