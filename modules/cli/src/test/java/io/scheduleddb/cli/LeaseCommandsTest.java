@@ -94,6 +94,8 @@ class LeaseCommandsTest extends CommandLineTest {
             "work_failed")) {
       assertTrue(out().contains(text), out());
     }
+    assertTrue(out().indexOf("overdue_after: 1d") > out().indexOf("id: clean"), out());
+    assertTrue(err().contains("on_failure.overdue_after: 1d"), err());
     assertFalse(out().contains(" timeout:") || out().contains("webhook_url"), out());
     assertTrue(err().contains("scheduled-db work --queue db") && !err().contains("1h"), err());
     assertEquals(64, run("import", "dkron", dkron, "--queue=db", "--receiver=http://localhost:1"));

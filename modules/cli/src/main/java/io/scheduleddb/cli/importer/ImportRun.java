@@ -76,6 +76,11 @@ final class ImportRun {
     ImportPreview preview = new ImportPreview(invocation.server(), result);
     preview.check(invocation.terminal());
     result.linkParents();
+    if (result.jobs().stream().anyMatch(ImportedJob::hasNoTimeLimit)) {
+      result.note(
+          "Commands without a time limit get work_timeout: 30d and on_failure.overdue_after: 1d,"
+              + " so a run that hangs is reported after a day, but isn't stopped.");
+    }
     writeCommands(result);
     preview.print(terminal);
     return result;

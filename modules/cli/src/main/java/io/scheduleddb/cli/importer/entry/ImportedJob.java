@@ -33,6 +33,7 @@ public final class ImportedJob {
   private Retries retries = Retries.NONE;
   private String calendar = "";
   private String id = "";
+  private boolean hasNoTimeLimit;
 
   ImportedJob(String origin, ImportOptions options) {
     this.origin = origin;
@@ -98,7 +99,14 @@ public final class ImportedJob {
       note("its timeout of " + SourceTimes.text(timeout) + " exceeds a job's limit of 30 days");
     }
     fields.remove("timeout");
-    set("work_timeout", tooLong || timeout.toMillis() <= 0 ? "30d" : SourceTimes.text(timeout));
+    hasNoTimeLimit = timeout.toMillis() <= 0;
+    set("work_timeout", tooLong || hasNoTimeLimit ? "30d" : SourceTimes.text(timeout));
+  }
+
+  /// Returns whether a worker runs the entry without a time limit. A running execution is healthy
+  /// within its `work_timeout`, so such a job gets an `overdue_after` of one day.
+  public boolean hasNoTimeLimit() {
+    return hasNoTimeLimit;
   }
 
   /// Returns whether the job's command will be run by `work`.
@@ -208,6 +216,9 @@ public final class ImportedJob {
           .add("signing_secret", options.signingSecret());
     }
     fields.forEach(job::add);
+    if (hasNoTimeLimit) {
+      job.add("on_failure", JsonDocuments.JSON.createObjectBuilder().add("overdue_after", "1d"));
+    }
     return job.build();
   }
 }
