@@ -143,8 +143,42 @@ final class ReassignmentTest {
             .contains("by the pause of queue q"));
     assertTrue(
         reassign(http.client(), "q=a", "'queue':'free'", "'done':1")
-            .contains("by the concurrency limit of queue limited"));
+            .contains("lose concurrency, which they inherited from queue limited"));
     assertEquals("", reassign(http.client(), "q=a", "'queue':'limited'", "'done':1"));
+  }
+
+  @Test
+  void losingAnyInheritedSettingCausesAWarning() {
+    http.send(
+        201,
+        "PUT",
+        "/queues/q",
+        "{'on_failure':{'url':'https://example.com/a'},'on_success':{'url':'https://example.com/b'},'keep_completed':'1h','strict_priority':true}");
+    worker.create("a", "");
+
+    assertTrue(
+        reassign(http.client(), "q=a", "'queue':'other'", "'done':1")
+            .contains("lose strict_priority, keep_completed, on_failure, on_success, which"));
+  }
+
+  @Test
+  void aRuleIsLostUnlessTheJobOrTheNewQueueReplacesAllOfIt() {
+    http.send(
+        201,
+        "PUT",
+        "/queues/q",
+        "{'on_failure':{'url':'https://example.com/a','format':'slack','overdue_after':'1h'}}");
+    http.send(201, "PUT", "/queues/alarmed", "{'on_failure':{'url':'https://example.com/b'}}");
+    worker.create("a", ",'on_failure':{'overdue_after':'1d'}");
+    worker.create("b", ",'on_failure':{'overdue_after':'1d'}");
+    worker.create("c", "");
+
+    assertEquals("", reassign(http.client(), "q=a", "'queue':'alarmed'", "'done':1"));
+    assertTrue(
+        reassign(http.client(), "q=b", "'queue':'other'", "'done':1").contains("lose on_failure"));
+    assertTrue(
+        reassign(http.client(), "q=c", "'queue':'alarmed'", "'done':1")
+            .contains("lose on_failure"));
   }
 
   @Test

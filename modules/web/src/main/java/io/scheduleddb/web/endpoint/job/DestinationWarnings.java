@@ -8,7 +8,6 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.WorkerStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.job.BulkForm;
 import io.scheduleddb.web.lease.WorkerDirectory;
@@ -23,19 +22,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Warns if reassigned jobs escape a pause or a limit, or may find no worker.
+/// Warns if reassigned jobs escape a pause, lose a setting of their queue, or may find no worker.
 final class DestinationWarnings {
   /// Leaves room in the response for the warnings about steps.
   private static final int MAX_WARNINGS = 5;
 
   private final ApiRequest request;
   private final Map<JobId, Move> moves = new LinkedHashMap<>();
+  private final Map<String, Queue> queues = new HashMap<>();
   private final Map<String, List<WorkerStatus>> holders = new HashMap<>();
 
   /// @param queue a qualified name
   private record Place(String queue, @Nullable String handler) {}
 
-  private record Move(Place from, Place to, boolean mayKeepHandler, boolean hasKey) {}
+  private record Move(
+      Place from, Place to, boolean mayKeepHandler, boolean hasKey, List<String> lostSettings) {}
 
   /// Notes where the jobs are, before they are changed. Other actions have no such warnings.
   DestinationWarnings(ApiRequest request, BulkForm form, List<JobId> ids) {
@@ -63,7 +64,8 @@ final class DestinationWarnings {
           to,
           !Objects.equals(from.handler, to.handler)
               && request.parts().services().steps().mayStoreFirstStep(job),
-          job.spec().placement().key() != null);
+          job.spec().placement().key() != null,
+          InheritedSettings.lost(job.spec(), settings(from), settings(to)));
     } catch (ProblemException e) {
       return null; // The change reports the problem.
     }
@@ -81,7 +83,8 @@ final class DestinationWarnings {
       return List.of();
     }
     return Stream.of(
-            made.stream().flatMap(this::ofLimits),
+            ofSettings(made),
+            made.stream().flatMap(this::ofHolds),
             ofWorkers(made, workers),
             made.stream().filter(Move::mayKeepHandler).map(DestinationWarnings::ofRunning))
         .flatMap(texts -> texts)
@@ -90,12 +93,36 @@ final class DestinationWarnings {
         .toList();
   }
 
-  private Stream<String> ofLimits(Move move) {
-    // A key that covers a job may learn what holds the job, even if it can't read the queue.
-    QueueService queues = Objects.requireNonNull(request.node()).services().queues();
-    Queue from = queues.settings(move.from.queue);
-    List<String> lost = restraints(from);
-    lost.removeAll(restraints(queues.settings(move.to.queue)));
+  /// A key that covers a job may learn which settings apply to it, even if it can't read the queue.
+  private Queue settings(Place place) {
+    return queues.computeIfAbsent(
+        place.queue, Objects.requireNonNull(request.node()).services().queues()::settings);
+  }
+
+  /// All jobs that change their queue have the same new one.
+  private static Stream<String> ofSettings(List<Move> made) {
+    List<Move> losing = made.stream().filter(move -> !move.lostSettings.isEmpty()).toList();
+    if (losing.isEmpty()) {
+      return Stream.empty();
+    }
+    return Stream.of(
+        "jobs that move to queue %s lose %s, which they inherited from queue %s"
+            .formatted(
+                NamespaceName.local(losing.getFirst().to.queue),
+                list(losing.stream().flatMap(move -> move.lostSettings.stream())),
+                list(losing.stream().map(move -> NamespaceName.local(move.from.queue)))));
+  }
+
+  private static String list(Stream<String> names) {
+    return names.distinct().collect(Collectors.joining(", "));
+  }
+
+  private Stream<String> ofHolds(Move move) {
+    Queue from = settings(move.from);
+    List<String> lost = new ArrayList<>();
+    if (from.paused() && !settings(move.to).paused()) {
+      lost.add("pause");
+    }
     // Each queue has its own keys, so a moved job can run alongside the holder of its key.
     if (move.hasKey && from.keyConcurrency() > 0 && !move.from.queue.equals(move.to.queue)) {
       lost.add("concurrency keys");
@@ -108,23 +135,6 @@ final class DestinationWarnings {
                     NamespaceName.local(move.to.queue),
                     String.join(" and the ", lost),
                     NamespaceName.local(move.from.queue)));
-  }
-
-  private static List<String> restraints(Queue queue) {
-    List<String> all = new ArrayList<>();
-    if (queue.paused()) {
-      all.add("pause");
-    }
-    if (queue.concurrency() > 0) {
-      all.add("concurrency limit");
-    }
-    if (queue.rate() != null) {
-      all.add("rate limit");
-    }
-    if (queue.keyRate() != null) {
-      all.add("rate limit per key");
-    }
-    return all;
   }
 
   private Stream<String> ofWorkers(List<Move> made, WorkerDirectory workers) {

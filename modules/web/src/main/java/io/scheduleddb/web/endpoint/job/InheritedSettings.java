@@ -1,0 +1,48 @@
+package io.scheduleddb.web.endpoint.job;
+
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.NotificationRule;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.web.resource.QueueField;
+import io.scheduleddb.web.resource.QueueSchema;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the queue settings that a job loses in another queue. It reads [QueueSchema], so a new
+/// setting needs no change here.
+final class InheritedSettings {
+  private InheritedSettings() {}
+
+  /// Returns the names of the settings that `from` has, and that neither `to` nor the job replaces.
+  static List<String> lost(JobSpec job, Queue from, Queue to) {
+    // A notification rule is inherited member by member, so it can also be lost in part.
+    Queue kept = to.copy(it -> it.notifications = job.notifications().within(to.notifications()));
+    Queue completed =
+        kept.copy(it -> it.notifications = kept.notifications().within(from.notifications()));
+    return QueueSchema.FIELDS.stream()
+        .filter(field ->
+            switch (valueOf(field, from)) {
+              case null -> false;
+              case NotificationRule _ ->
+                  !Objects.equals(valueOf(field, kept), valueOf(field, completed));
+              default -> valueOf(field, kept) == null && !hasOwn(job, field.name());
+            })
+        .map(QueueField::name)
+        .toList();
+  }
+
+  /// Returns null if the queue has the default.
+  private static @Nullable Object valueOf(QueueField<?> field, Queue queue) {
+    Object value = field.getter().apply(queue);
+    return Objects.equals(value, field.getter().apply(Queue.unlimited(queue.name())))
+        ? null
+        : value;
+  }
+
+  private static boolean hasOwn(JobSpec job, String name) {
+    return JobSchema.fields().stream()
+        .anyMatch(field -> field.toString().equals(name) && field.of(job) != null);
+  }
+}
