@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +28,23 @@ final class RepairEndpointsTest {
 
   private String obstacles(String field) {
     return column(admin, "/queues/shop?explain=true", "obstacles", field);
+  }
+
+  @Test
+  void anErrorGroupBeginsWithTheFirstAttemptThatHadItsError() {
+    shop.enqueue("j", "mail", LONG_BACKOFF);
+    for (String error :
+        List.of("disk full", "SMTP 451 for customer-1", "SMTP 452 for customer-1")) {
+      shop.fail("mail", error);
+      shop.pass(3_601);
+    }
+
+    String[] ends =
+        column(admin, "/executions/failed-attempts", "attempts", "ended_at").split(",", -1);
+    Arrays.sort(ends);
+    String errors = "/executions/errors?status=open";
+    assertEquals(ends[1], column(admin, errors, "groups", "first_at"));
+    assertEquals(ends[2], column(admin, errors, "groups", "last_at"));
   }
 
   @Test
