@@ -532,6 +532,11 @@ export interface Job {
   duplicate?: boolean;
   /** Present and true in the response to a retry that ends sleeps instead of starting a retry */
   sleep_ended?: boolean;
+  /**
+   * Only in the response to a pause or resume: how many scheduled times it drops, counted up to 1,000. Omitted if there
+   * are none
+   */
+  dropped_times?: number;
   /** The key of a child in its group. Only in responses to `GET` */
   child_key?: string;
   /** The number of consecutive failed executions. Omitted if the latest one didn't fail */
@@ -640,6 +645,11 @@ export interface BulkResult {
   affected?: Affected;
   /** In a dry run: how many of the jobs in `done` are sleeping. Omitted if there are none */
   sleeping?: number;
+  /**
+   * How many scheduled times a pause or resume drops, counted up to 1,000. Omitted if there are none, and in the dry
+   * run of a pause
+   */
+  dropped_times?: number;
 }
 
 export interface ReasonRequest {
@@ -1855,6 +1865,7 @@ export interface ErrorGroup {
   finished: number;
   /** How many of those a bulk redelivery would take */
   redeliverable: number;
+  /** When one of these executions first had this error */
   first_at: string;
   last_at: string;
   /** Up to five of the handlers */

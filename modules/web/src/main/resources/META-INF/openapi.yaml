@@ -1289,6 +1289,10 @@ paths:
       description: |
         Takes the filters of `GET /executions`. Each count stops at 10,000, or when its search has used up its time.
       parameters:
+        - name: status
+          in: query
+          description: 'The outcomes that count as `failed`, separated by commas. The default is `failed,timeout`'
+          schema: {type: string}
         - {$ref: '#/components/parameters/ofJob'}
         - {$ref: '#/components/parameters/parent'}
         - {$ref: '#/components/parameters/ofLabel'}
@@ -4091,6 +4095,7 @@ components:
         attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
         duplicate: {type: boolean, description: 'Present and true if a create returns this job because it holds the `unique_key`'}
         sleep_ended: {type: boolean, description: 'Present and true in the response to a retry that ends sleeps instead of starting a retry'}
+        dropped_times: {type: integer, format: int32, description: 'Only in the response to a pause or resume: how many scheduled times it drops, counted up to 1,000. Omitted if there are none'}
         child_key: {type: string, description: 'The key of a child in its group. Only in responses to `GET`'}
         consecutive_failures: {type: integer, format: int32, description: The number of consecutive failed executions. Omitted if the latest one didn't fail}
         health: {$ref: '#/components/schemas/JobHealth'}
@@ -4443,7 +4448,7 @@ components:
         retrying: {type: integer, format: int64}
         queued: {type: integer, format: int64, description: 'The waiting executions that aren''t sleeping'}
         sleeping: {type: integer, format: int64}
-        failed: {type: integer, format: int64, description: 'Includes the outcome `timeout`'}
+        failed: {type: integer, format: int64, description: 'Includes the outcome `timeout`, unless `status` selects others'}
         completed: {type: integer, format: int64}
         incomplete: {type: array, items: {type: string}, description: 'The names of the counts that are only lower bounds'}
     ErrorGroups:
@@ -4468,7 +4473,7 @@ components:
         retrying: {type: integer, format: int64, description: 'How many of the executions wait for a retry'}
         finished: {type: integer, format: int64, description: 'How many of the executions have an outcome'}
         redeliverable: {type: integer, format: int64, description: 'How many of those a bulk redelivery would take'}
-        first_at: {type: string, format: date-time}
+        first_at: {type: string, format: date-time, description: When one of these executions first had this error}
         last_at: {type: string, format: date-time}
         handlers: {type: array, items: {type: string}, description: 'Up to five of the handlers'}
         queues: {type: array, items: {type: string}, description: 'Up to five of the queues'}
@@ -5530,6 +5535,7 @@ components:
         recurring: {type: integer, format: int64, description: 'In a dry run: how many of the jobs in `done` aren''t one-time jobs'}
         affected: {$ref: '#/components/schemas/Affected'}
         sleeping: {type: integer, format: int64, description: 'In a dry run: how many of the jobs in `done` are sleeping. Omitted if there are none'}
+        dropped_times: {type: integer, format: int32, description: 'How many scheduled times a pause or resume drops, counted up to 1,000. Omitted if there are none, and in the dry run of a pause'}
     SigningKey:
       type: object
       additionalProperties: true

@@ -60,6 +60,20 @@ class RetryAndPauseCommandsTest extends CommandLineTest {
   }
 
   @Test
+  void aPauseOrResumeReportsItsDroppedTimes() {
+    responses.put("POST /jobs/a/pause", "{\"dropped_times\":1}");
+    responses.put("POST /jobs/a/resume", "{}");
+    responses.put("POST /jobs/bulk?queue=q", "{\"done\":2,\"dropped_times\":1000}");
+    assertEquals(0, run("jobs", "pause", "a", "--until=2h"), this::err);
+    assertEquals("job/a paused\n", out());
+    assertEquals("job/a: the pause drops 1 scheduled time\n", err());
+    assertEquals(0, run("jobs", "resume", "a"), this::err);
+    assertEquals("", err());
+    assertEquals(0, run("jobs", "resume", "--queue=q"), this::err);
+    assertTrue(err().matches("the pause drops at least 1,?000 scheduled times\n"), this::err);
+  }
+
+  @Test
   void aPauseWarnsIfTheServerCannotHoldRetries() {
     String unknown = "400 {\"errors\":[{\"pointer\":\"/hold_retries\",\"detail\":\"unknown\"}]}";
     first.put("POST /jobs/a/pause", unknown);

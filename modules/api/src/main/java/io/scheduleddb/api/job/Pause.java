@@ -1,6 +1,7 @@
 package io.scheduleddb.api.job;
 
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.schedule.Schedule;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,11 @@ public record Pause(Instant until, @Nullable Misfire misfire) {
   /// The reason that is recorded when an execution isn't delivered because it was due during a
   /// pause.
   public static final String REASON = "the job was paused";
+
+  /// Returns the policy of a pause for which no request has specified one.
+  public static Misfire defaultPolicy(Schedule schedule) {
+    return schedule.recurring() ? Misfire.SKIP : Misfire.FIRE_ALL;
+  }
 
   /// Returns whether the pause ends automatically.
   public boolean ends() {

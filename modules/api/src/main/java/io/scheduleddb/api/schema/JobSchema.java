@@ -68,6 +68,7 @@ public final class JobSchema {
           "waiting_for",
           "resumes_at",
           "sleep_ended",
+          "dropped_times",
           "attempts_made",
           "child_key",
           "attempts_limit",

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.log.Precondition;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Port for pausing and resuming jobs. Blocks and reports errors like [JobService].
@@ -41,4 +42,14 @@ public interface PauseService {
   ///   If the pause has no policy either, a recurring job records those times as missed, and a
   ///   one-time job is delivered.
   Job resume(JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected);
+
+  /// Returns the scheduled times of a job's first 1,000 open executions. Reads the local store.
+  List<Instant> openTimes(Job job);
+
+  /// Returns how many scheduled times a pause drops, up to `limit`. While the pause has no end,
+  /// that includes only the waiting executions that it has ended.
+  ///
+  /// @param job the result of [#pause] or [#resume]
+  /// @param wereOpen the result of [#openTimes] before the pause
+  int droppedTimes(Job job, List<Instant> wereOpen, int limit);
 }

@@ -23,6 +23,9 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class JobChangeCommands {
   private static final int MAX_BULK_IDS = 1_000;
 
+  /// The server stops counting `dropped_times` here.
+  private static final int MAX_COUNTED_TIMES = 1_000;
+
   private JobChangeCommands() {}
 
   private enum Change {
@@ -253,15 +256,30 @@ public final class JobChangeCommands {
       case PAUSE -> {
         String until = invocation.option("--until");
         add(body, "until", until == null ? null : TimeArgument.future(until, invocation));
-        PauseRequest.send(RequestUrl.of("jobs", id, change.verb), body.build(), invocation);
+        RequestUrl url = RequestUrl.of("jobs", id, change.verb);
+        reportDropped(id, PauseRequest.send(url, body.build(), invocation), invocation);
       }
+      case RESUME -> reportDropped(id, post(id, change, body, invocation), invocation);
       case TRIGGER -> trigger(id, invocation);
       case RETRY -> {
         return RetryRequest.send(id, invocation);
       }
-      case RESUME, CANCEL -> post(id, change, body, invocation);
+      case CANCEL -> post(id, change, body, invocation);
     }
     return false;
+  }
+
+  private static void reportDropped(String id, JsonObject job, Invocation invocation) {
+    long dropped = JsonFields.number(job, "dropped_times");
+    if (dropped > 0) {
+      invocation.terminal().say("job/" + id + ": " + droppedText(dropped));
+    }
+  }
+
+  private static String droppedText(long count) {
+    return "the pause drops %s%s"
+        .formatted(
+            count >= MAX_COUNTED_TIMES ? "at least " : "", CountText.of(count, "scheduled time"));
   }
 
   private static JsonObject trigger(String id, Invocation invocation) {
@@ -307,6 +325,7 @@ public final class JobChangeCommands {
     long done = 0;
     long refused = 0;
     long recurring = 0;
+    long dropped = 0;
     int sentIds = 0;
     String cursor = "";
     do {
@@ -331,6 +350,7 @@ public final class JobChangeCommands {
       done += JsonFields.number(result, "done");
       refused += JsonFields.number(result, "refused");
       recurring += JsonFields.number(result, "recurring");
+      dropped += JsonFields.number(result, "dropped_times");
       for (JsonObject refusal : JsonFields.objects(result, "refusals")) {
         String id = JsonFields.text(refusal, "job_id");
         invocation.terminal().say("job/" + id + ": " + JsonFields.text(refusal, "detail"));
@@ -345,6 +365,9 @@ public final class JobChangeCommands {
               ? ", which would never run again; queues empty keeps schedules"
               : "";
       invocation.terminal().say("including " + CountText.of(recurring, "recurring job") + effect);
+    }
+    if (dropped > 0) {
+      invocation.terminal().say(droppedText(dropped));
     }
     if (refused > 0) {
       invocation.terminal().say(CountText.of(refused, "job") + tense + "refused");

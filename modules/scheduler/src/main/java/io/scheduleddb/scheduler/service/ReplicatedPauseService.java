@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -13,6 +14,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.PauseService;
+import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import java.time.Instant;
@@ -72,5 +74,19 @@ public record ReplicatedPauseService(
       }
       throw refusal;
     }
+  }
+
+  @Override
+  public List<Instant> openTimes(Job job) {
+    return OpenExecutions.of(commandClient.reader(), job.number()).stream()
+        .limit(DueTimes.MAX_AT_ONCE)
+        .map(SlotEntry::due)
+        .toList();
+  }
+
+  @Override
+  public int droppedTimes(Job job, List<Instant> wereOpen, int limit) {
+    DroppedTimes dropped = new DroppedTimes(commandClient.reader(), dueTimes);
+    return Math.min(limit, dropped.ended(job, wereOpen) + dropped.inPause(job, limit));
   }
 }

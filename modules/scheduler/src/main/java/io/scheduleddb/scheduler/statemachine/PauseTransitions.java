@@ -147,7 +147,7 @@ final class PauseTransitions {
 
   private static Misfire misfire(Job job, PauseCommand.EndPause end) {
     Misfire named = job.pause() == null ? null : job.pause().misfire();
-    Misfire standard = job.spec().schedule().recurring() ? Misfire.SKIP : Misfire.FIRE_ALL;
+    Misfire standard = Pause.defaultPolicy(job.spec().schedule());
     return end.misfire() != null ? end.misfire() : named != null ? named : standard;
   }
 

@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.service.PauseService;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A [PauseService] for a key that is restricted to some jobs or must not see their headers.
@@ -26,5 +27,15 @@ record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseServi
   public Job resume(
       JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected) {
     return jobs.shown(all.resume(id, misfire, reason, jobs.require(id, expected)));
+  }
+
+  @Override
+  public List<Instant> openTimes(Job job) {
+    return all.openTimes(job);
+  }
+
+  @Override
+  public int droppedTimes(Job job, List<Instant> wereOpen, int limit) {
+    return all.droppedTimes(job, wereOpen, limit);
   }
 }

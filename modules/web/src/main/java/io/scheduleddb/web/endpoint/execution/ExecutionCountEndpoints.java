@@ -19,7 +19,8 @@ import java.util.function.BooleanSupplier;
 /// `GET /executions/counts`. It counts with the searches of the lists, so the two always agree, and
 /// writes maintain no counter.
 public final class ExecutionCountEndpoints {
-  public static final Set<String> QUERY = ExecutionQuery.parameters(QueryParameters.CONSISTENCY);
+  public static final Set<String> QUERY =
+      ExecutionQuery.parameters("status", QueryParameters.CONSISTENCY);
 
   private static final int MAX_COUNTED = 10_000;
 

@@ -30,6 +30,7 @@ record BulkChange(
     BulkForm form,
     JobService jobs,
     JobPauser pauser,
+    PauseLosses losses,
     DeliveryService deliveries,
     InstantSource clock) {
 
@@ -44,8 +45,10 @@ record BulkChange(
 
   private void apply(JobId id, Precondition expected) {
     switch (form.action()) {
-      case PAUSE -> pauser.pause(id, null, null, form.reason(), expected);
-      case RESUME -> request.parts().pauses().resume(id, null, form.reason(), expected);
+      case PAUSE -> losses.ofPause(id, () -> pauser.pause(id, null, null, form.reason(), expected));
+      case RESUME ->
+          losses.ofResume(
+              id, null, () -> request.parts().pauses().resume(id, null, form.reason(), expected));
       case TRIGGER -> jobs.trigger(id, null, form.reason(), null, expected);
       case RETRY -> deliveries.retryNow(id, true, null, expected);
       case CANCEL -> jobs.cancel(id, form.reason(), expected);
@@ -95,7 +98,11 @@ record BulkChange(
     }
     ExecutionService executions = request.parts().services().executions();
     switch (form.action()) {
-      case PAUSE -> pauser.review(job);
+      case PAUSE -> {
+        pauser.review(job);
+        losses.previewPause(job);
+      }
+      case RESUME -> losses.previewResume(job);
       case TRIGGER -> {
         executions.previewTrigger(job);
         takeUniqueKey(job, takenKeys);
@@ -107,7 +114,7 @@ record BulkChange(
         }
       }
       case REASSIGN -> new Reassignment(request, form).check(id);
-      case RESUME, CANCEL, DELETE -> {}
+      case CANCEL, DELETE -> {}
     }
     return job;
   }

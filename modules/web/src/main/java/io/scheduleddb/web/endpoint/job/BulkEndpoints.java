@@ -103,9 +103,16 @@ public final class BulkEndpoints {
     DestinationWarnings destination = new DestinationWarnings(request, form, selection.ids);
     NodeServices node = request.parts();
     JobPauser pauser = new JobPauser(node, form.holdsRetries());
+    PauseLosses losses = new PauseLosses(node);
     BulkChange change =
         new BulkChange(
-            request, form, node.scheduling(), pauser, node.services().deliveries(), node.clock());
+            request,
+            form,
+            node.scheduling(),
+            pauser,
+            losses,
+            node.services().deliveries(),
+            node.clock());
     Map<JobId, JobId> ended =
         form.action() == BulkForm.Action.DELETE || form.action() == BulkForm.Action.CANCEL
             ? endedByDeleting(selection, request)
@@ -152,12 +159,14 @@ public final class BulkEndpoints {
     if (!sleeping.isEmpty()) {
       out.name("sleeping").number(sleeping.size());
     }
+    losses.write(out);
     affected.write(out);
     return ApiResponse.ok(out.close('}'))
         .warning(warnings)
         .warning(queueWarnings)
         .warning(destination.except(refusals.keySet(), workers))
         .warning(StepWarnings.except(repeatedSteps, refusals.keySet()))
+        .warning(losses.warnings())
         .warning(pauser.warnings())
         .warning(JobWarnings.ofDeletion(ended, refusals.keySet()));
   }

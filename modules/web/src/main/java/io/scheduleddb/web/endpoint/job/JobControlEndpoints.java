@@ -5,6 +5,7 @@ import static java.time.temporal.ChronoUnit.MILLIS;
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -20,6 +21,7 @@ import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.ExecutionIds;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.job.ControlForm;
+import io.scheduleddb.web.job.JobWriter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,15 +70,28 @@ public final class JobControlEndpoints {
             ? form.until
             : parts.clock().instant().plus(form.span).truncatedTo(MILLIS);
     JobPauser pauser = new JobPauser(parts, form.holdsRetries);
-    Job job = pauser.pause(exchange.id(), until, form.misfire, form.reason, exchange.ifMatch());
+    PauseLosses losses = new PauseLosses(parts);
+    JobId id = exchange.id();
+    Job job =
+        losses.ofPause(
+            id, () -> pauser.pause(id, until, form.misfire, form.reason, exchange.ifMatch()));
     List<StepService.Resumable> resumable = parts.services().steps().resumableExecutions(job);
     if (TakeoverBarrier.appliesTo(exchange, job.id())
         || resumable.stream().anyMatch(each -> each.openChildren() > 0)) {
       TakeoverBarrier.await(exchange);
     }
-    return JobWriteEndpoints.job(parts.scheduling(), job)
+    return response(parts.scheduling(), job, losses)
         .warning(held(resumable))
         .warning(pauser.warnings());
+  }
+
+  private static ApiResponse response(JobService jobs, Job job, PauseLosses losses) {
+    JsonBuffer out = new JsonBuffer().open('{');
+    JobWriter.writeFields(job, jobs.outlook(job, 0), jobs.health(job), jobs.pendingRetry(job), out);
+    losses.write(out);
+    return ApiResponse.ok(out.close('}'))
+        .with(JobWriteEndpoints.etag(job))
+        .warning(losses.warnings());
   }
 
   /// Describes the work that a pause holds, other than executions that haven't started.
@@ -108,8 +123,14 @@ public final class JobControlEndpoints {
   public static ApiResponse resume(ApiRequest exchange) {
     ControlForm form = ControlForm.read(exchange.content().text(), "misfire_policy", "reason");
     NodeServices parts = exchange.parts();
-    Job job = parts.pauses().resume(exchange.id(), form.misfire, form.reason, exchange.ifMatch());
-    return JobWriteEndpoints.job(parts.scheduling(), job).warning(PauseWarnings.of(exchange, job));
+    PauseLosses losses = new PauseLosses(parts);
+    JobId id = exchange.id();
+    Job job =
+        losses.ofResume(
+            id,
+            form.misfire,
+            () -> parts.pauses().resume(id, form.misfire, form.reason, exchange.ifMatch()));
+    return response(parts.scheduling(), job, losses).warning(PauseWarnings.of(exchange, job));
   }
 
   public static ApiResponse acknowledge(ApiRequest exchange) {
