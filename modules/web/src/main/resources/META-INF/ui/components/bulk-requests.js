@@ -4,7 +4,7 @@ import { exchange, post } from '../lib/api.js';
 import { count, inLocalTime, plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
 import { toast } from './dialogs.js';
-import { pause } from './job-controls.js';
+import { describeDropped, pause } from './job-controls.js';
 
 /** A dry run stops counting here. */
 const MAX_COUNTED = 10_000;
@@ -21,6 +21,7 @@ const MAX_WARNINGS = 10;
  * @property {number} sleeping the part of `done` that concerns sleeping jobs
  * @property {number} completedSince the part of `skipped` whose one-time jobs need no redelivery
  * @property {number} paused the part of `done` that waits until its job is resumed
+ * @property {number} dropped the scheduled times that a pause or resume drops
  * @property {{job_id: string, detail: string}[]} refusals some of the skipped jobs
  * @property {Api.Affected[]} affected one for each page of a dry run
  * @property {string[]} warnings those of a dry run, which its confirmation shows
@@ -32,8 +33,8 @@ const MAX_WARNINGS = 10;
 export async function send(targets, body, dryRun) {
   /** @type {Totals} */
   const totals = {
-    done: 0, skipped: 0, recurring: 0, sleeping: 0, completedSince: 0, paused: 0, refusals: [], affected: [],
-    warnings: [],
+    done: 0, skipped: 0, recurring: 0, sleeping: 0, completedSince: 0, paused: 0, dropped: 0, refusals: [],
+    affected: [], warnings: [],
   };
   /** @type {typeof post} */
   const collectWarnings = async (url, content) => {
@@ -41,17 +42,20 @@ export async function send(targets, body, dryRun) {
     totals.warnings = [...new Set([...totals.warnings, ...warnings])].slice(0, MAX_WARNINGS);
     return JSON.parse(json);
   };
-  const submit = body?.action === 'pause' ? pause : dryRun ? collectWarnings : post;
+  const transport = dryRun ? collectWarnings : post;
   for (const { path, filter, ids } of targets) {
+    /** @type {string|undefined} */
     let cursor;
     do {
       if (dryRun && totals.done >= MAX_COUNTED) {
         return { ...totals, more: true };
       }
+      /** @type {any} */
       let page;
       try {
         const url = `${path}${query({ ...filter, dry_run: dryRun, cursor })}`;
-        page = await submit(url, body && { ...body, ids });
+        const content = body && { ...body, ids };
+        page = await (body?.action === 'pause' ? pause(url, content, transport) : transport(url, content));
       } catch (error) {
         if (dryRun || totals.done === 0 || !(error instanceof Error)) {
           throw error;
@@ -63,6 +67,7 @@ export async function send(targets, body, dryRun) {
       totals.sleeping += page.sleeping ?? 0;
       totals.completedSince += page.completed_since ?? 0;
       totals.paused += page.paused ?? 0;
+      totals.dropped += page.dropped_times ?? 0;
       totals.skipped += page.refused ?? page.left;
       totals.refusals = [...totals.refusals, ...page.refusals || []].slice(0, MAX_LISTED_REFUSALS);
       totals.affected = totals.affected.concat(page.affected ?? []);
@@ -80,10 +85,11 @@ export const warningsOf = ({ warnings }) =>
   warnings.map(text => html`<p class="notice warn">Warning: ${inLocalTime(text)}.</p>`);
 
 /** @type {(totals: Totals, summary: string) => void} */
-export function report({ skipped, refusals: [first], warnings, error }, summary) {
+export function report({ skipped, dropped, refusals: [first], warnings, error }, summary) {
   const reason = first ? ` (${first.job_id}: ${first.detail})` : '';
   toast([
     summary,
+    describeDropped(dropped),
     skipped > 0 && `${count(skipped)} skipped${reason}.`,
     ...warnings.map(text => `Warning: ${inLocalTime(text)}.`),
     error && `The action stopped before it was complete. ${error.message}`,

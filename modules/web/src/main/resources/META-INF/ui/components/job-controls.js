@@ -1,20 +1,28 @@
 // The requests behind "Pause" and "Retry now".
 import { ApiError, apiEvents, post } from '../lib/api.js';
+import { plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
+
+/** The server stops counting `dropped_times` here. */
+const MAX_COUNTED_TIMES = 1_000;
+
+/** @type {(dropped?: number) => string} is empty if a pause drops nothing */
+export const describeDropped = (dropped = 0) => dropped === 0 ? ''
+  : `The pause drops ${dropped >= MAX_COUNTED_TIMES ? 'at least ' : ''}${plural(dropped, 'scheduled time')}.`;
 
 /**
  * Pauses jobs and holds their retries. During an upgrade, the request can reach a node that can't hold them.
- * @type {(url: string, body?: object) => Promise<any>}
+ * @type {(url: string, body?: object, submit?: typeof post) => Promise<any>}
  */
-export async function pause(url, body) {
+export async function pause(url, body, submit = post) {
   try {
-    return await post(url, { ...body, hold_retries: true });
+    return await submit(url, { ...body, hold_retries: true });
   } catch (error) {
     if (!(error instanceof ApiError && error.errors.some(each => each.pointer === '/hold_retries'))) {
       throw error;
     }
   }
-  const response = await post(url, body);
+  const response = await submit(url, body);
   apiEvents.onWarning('retries continue during this pause, because the server is older than release 1.4');
   return response;
 }

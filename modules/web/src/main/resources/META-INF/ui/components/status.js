@@ -6,6 +6,8 @@ import { icon } from './icons.js';
 /** @import { IconName } from './icons.js' */
 
 export const OUTCOMES = ['completed', 'failed', 'timeout', 'missed', 'skipped', 'cancelled', 'unknown'];
+/** The outcomes that make a schedule unhealthy. */
+export const FAILURES = ['failed', 'timeout', 'missed', 'unknown'];
 
 /** @type {Record<string, [color: string, label: string, icon: IconName]>} by job status, execution state or outcome */
 const STATUSES = {

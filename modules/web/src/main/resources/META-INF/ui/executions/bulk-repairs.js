@@ -30,8 +30,30 @@ const fanOutHints = (parents, children) => html`
       redeliver the parent instead. The Errors page marks it as "Fan-out parent".
     </p>`}`;
 
-/** @type {(targets: Target[], onChange: () => void, subject?: View) => Promise<void>} */
-async function confirmRedeliveries(targets, onChange, subject) {
+/** @type {Record<string, string>} the failures whose redelivery may not be wanted */
+const DOUBTFUL_OUTCOMES = {
+  missed: 'with the outcome missed, for example because of a pause',
+  unknown: 'with an unknown outcome, which may have run already',
+};
+
+/** @type {(filter: Filter) => Promise<View[]>} points out the doubtful outcomes within a wider selection */
+async function doubtfulHints(filter) {
+  const outcomes = outcomesOf(filter).split(',');
+  const doubtful = outcomes.length > 1 ? outcomes.filter(each => each in DOUBTFUL_OUTCOMES) : [];
+  const previews = await Promise.all(doubtful.map(status => send(targetsOf({ ...filter, status }), {}, true)));
+  return previews.flatMap((preview, i) => preview.done === 0 ? [] : [html`
+    <p class="notice warn">
+      This includes ${amount(preview, 'execution')} ${DOUBTFUL_OUTCOMES[doubtful[i]]}.${' '}
+      To leave those out, search for <code>status:failed,timeout</code>.
+    </p>`]);
+}
+
+/** @type {(filter: Filter) => Target[]} */
+const targetsOf = filter =>
+  [{ path: '/executions/redeliver', filter: { ...withTimeRange(filter), status: outcomesOf(filter) } }];
+
+/** @type {(targets: Target[], onChange: () => void, subject?: View, hints?: View[]) => Promise<void>} */
+async function confirmRedeliveries(targets, onChange, subject, hints = []) {
   const preview = await send(targets, {}, true);
   const { skipped, completedSince } = preview;
   const repaired = completedSince > 0
@@ -49,6 +71,7 @@ async function confirmRedeliveries(targets, onChange, subject) {
       ${subject}
       <${Affected} pages=${preview.affected} />
       ${warningsOf(preview)}
+      ${hints}
       ${fanOutHints(parents, children)}
       ${preview.paused > 0 && html`<p class="notice warn">${pauseHint(preview)}</p>`}
       Each runs again with its original ID. ${repaired}
@@ -59,7 +82,7 @@ async function confirmRedeliveries(targets, onChange, subject) {
       ...parents > 0 ? [{ label: 'Also redeliver the failed children', type: 'checkbox', value: 'on' }] : [],
     ],
     action: `Redeliver ${amount(preview, 'execution')}`,
-    risky: preview.warnings.length > 0,
+    risky: preview.warnings.length > 0 || hints.length > 0,
     run: async (resume, withChildren) => {
       const options = { ...resume && { resume: true }, ...withChildren && { failed_children: true } };
       const totals = await send(targets, options, false).finally(onChange);
@@ -69,9 +92,8 @@ async function confirmRedeliveries(targets, onChange, subject) {
 }
 
 /** @type {(filter: Filter, onChange: () => void, subject?: View) => Promise<void>} takes the finished matches */
-export const redeliverAll = (filter, onChange, subject) => confirmRedeliveries(
-  [{ path: '/executions/redeliver', filter: { ...withTimeRange(filter), status: outcomesOf(filter) } }],
-  onChange, subject);
+export const redeliverAll = async (filter, onChange, subject) =>
+  confirmRedeliveries(targetsOf(filter), onChange, subject, await doubtfulHints(filter));
 
 /** @type {(jobs: Api.Job[], onChange: () => void) => Promise<void>} redelivers failed one-time jobs */
 export const redeliverJobs = (jobs, onChange) => confirmRedeliveries(jobs.map(job => ({

@@ -6,6 +6,7 @@ import { withTimeRange } from '../components/filters.js';
 import { icon } from '../components/icons.js';
 import { loaded, Panel } from '../components/page.js';
 import { NoItems } from '../components/paging.js';
+import { FAILURES } from '../components/status.js';
 import { get } from '../lib/api.js';
 import { count, plural, relative } from '../lib/format.js';
 import { attemptsLink, executionLink, query } from '../lib/links.js';
@@ -14,7 +15,7 @@ import { scan } from '../lib/scan.js';
 import { useData } from '../lib/use-data.js';
 import { outcomesOf, redeliverAll, retryAll } from './bulk-repairs.js';
 
-export const FAILING = 'failed,timeout,retrying';
+export const FAILING = [...FAILURES, 'retrying'].join();
 const REFRESH_SECONDS = 10;
 const MAX_GROUPS = 200;
 

@@ -138,8 +138,11 @@ export function ExecutionTable({ executions, empty, showsJob = true, zone, can, 
   ], rowKey)}</div>`;
 }
 
-/** @type {(row: Pick<Api.Execution, 'first_started_at'|'attempts'>) => number|undefined} with retries and waits */
-function totalMillis({ first_started_at: firstPass, attempts }) {
+/** @type {(row: ExecutionRow) => number|undefined} with retries and waits; unknown if it was redelivered */
+function totalMillis({ first_started_at: firstPass, attempts, origin }) {
+  if (origin === 'redelivered') {
+    return undefined;
+  }
   const [start] = [firstPass, attempts[0]?.started_at].filter(Boolean).sort();
   const end = attempts.at(-1)?.ended_at;
   return start && end && end >= start ? Date.parse(end) - Date.parse(start) : undefined;

@@ -3,6 +3,7 @@ import { html } from '../standalone.module.js';
 import { Affected } from '../components/affected.js';
 import { amount, report, send, warningsOf } from '../components/bulk-requests.js';
 import { confirmAction } from '../components/dialogs.js';
+import { describeDropped } from '../components/job-controls.js';
 import { count, plural } from '../lib/format.js';
 import { pathOf } from '../lib/namespace.js';
 
@@ -106,6 +107,7 @@ export async function changeJobs(action, targets, onChange) {
     text: html`
       ${destination && html`<p>${describeDestination(destination)}</p>`}
       <${Affected} pages=${preview.affected} />
+      ${preview.dropped > 0 && html`<p>${describeDropped(preview.dropped)}</p>`}
       ${warningsOf(preview)}
       ${warning && preview.sleeping > 0 && html`
         <p class="notice warn">

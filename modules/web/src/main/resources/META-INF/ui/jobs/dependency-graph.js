@@ -15,7 +15,7 @@ const MAX_NAME_CHARS = 17;
 const MAX_LISTED_IDS = 5;
 
 /** @type {(ids?: readonly string[]) => string} */
-const listIds = (ids = []) => ids.slice(0, MAX_LISTED_IDS).join(', ')
+export const listIds = (ids = []) => ids.slice(0, MAX_LISTED_IDS).join(', ')
   + (ids.length > MAX_LISTED_IDS ? ` and ${count(ids.length - MAX_LISTED_IDS)} more` : '');
 
 /** @type {(job: Api.GraphJob) => string} */

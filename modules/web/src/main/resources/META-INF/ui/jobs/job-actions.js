@@ -2,7 +2,7 @@
 import { html } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { confirmAction, toast } from '../components/dialogs.js';
-import { pause, retryNow } from '../components/job-controls.js';
+import { describeDropped, pause, retryNow } from '../components/job-controls.js';
 import { loadSteps } from '../executions/execution-api.js';
 import { confirmRedelivery } from '../executions/redelivery.js';
 import { validJson } from '../forms/field-values.js';
@@ -100,10 +100,10 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
   const path = jobPath(job.id);
   const isChild = job.child_key !== undefined;
   const active = hasOpen || !FINAL_STATUSES.includes(job.status);
-  /** @type {(sent: Promise<unknown>, result: string) => Promise<void>} */
+  /** @type {(sent: Promise<Api.Job|void>, result: string) => Promise<void>} */
   const report = async (sent, result) => {
-    await sent.finally(onChange);
-    toast(`${name}: ${result}.`);
+    const changed = await sent.finally(onChange);
+    toast(`${name}: ${result}. ${describeDropped(changed?.dropped_times)}`.trim());
   };
   /** @type {(action: string, result: string, body?: string) => Promise<void>} */
   const send = (action, result, body) => report(post(`${path}/${action}`, body), result);
@@ -131,6 +131,13 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
     risky: true,
     run: () => send('cancel', 'cancelled'),
   });
+  const acknowledge = () => confirmAction({
+    title: `Acknowledge the failure of ${name}?`,
+    text: 'Do this if you have handled the failure by hand. The job becomes healthy and its alert is resolved, but'
+      + ' nothing runs, and the history keeps the failure. The next failure is reported again.',
+    action: 'Acknowledge',
+    run: () => send('acknowledge', 'acknowledged'),
+  });
   const remove = () => confirmAction({
     title: `Delete ${name}?`,
     text: 'The job and its history are permanently deleted.',
@@ -156,6 +163,7 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
       ${repair || ((job.retrying || !isChild) && run)}
       ${(job.cron_expression || job.interval || job.rrule) && button('Backfill', () => backfill(job, onChange))}`}
     ${can.write && html`
+      ${job.health?.reason === 'failed' && button('Acknowledge', acknowledge)}
       ${active && toggle}
       ${!isChild && html`
         <a class="button" href=${jobLink(job.id, { edit: 1 })}>Edit</a>

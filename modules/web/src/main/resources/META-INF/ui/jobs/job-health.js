@@ -1,9 +1,13 @@
 // The health of a recurring or manual job.
 import { html } from '../standalone.module.js';
+import { FAILURES } from '../components/status.js';
 import { dateTime } from '../lib/format.js';
 
 /** @type {(health: Api.JobHealth) => string} */
 export const unhealthyLabel = ({ reason = 'unknown' }) => `Unhealthy: ${reason.replaceAll('_', ' ')}`;
+
+/** @type {(job: Api.Job) => boolean} only an acknowledgment makes a job healthy while its last outcome is a failure */
+export const isAcknowledged = job => job.health?.status === 'healthy' && FAILURES.includes(job.last_outcome ?? '');
 
 /** @param {{health: Api.JobHealth, zone: string}} props */
 export function UnhealthyNotice({ health, zone }) {

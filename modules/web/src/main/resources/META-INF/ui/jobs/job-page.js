@@ -5,7 +5,7 @@ import { muted, relativeTime } from '../components/data.js';
 import { titleOf } from '../components/job-summary.js';
 import { loaded, Page, Panel } from '../components/page.js';
 import { usePages } from '../components/paging.js';
-import { JobStatus } from '../components/status.js';
+import { JobStatus, Status } from '../components/status.js';
 import { ExecutionTable } from '../executions/execution-table.js';
 import { LeaseTable, loadLeases } from '../executions/leases.js';
 import { ParentNotice } from '../executions/steps.js';
@@ -62,12 +62,14 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
         .map(each => inHistoryOf(job, each)),
     ];
     const times = next.map(each => each.scheduled_at).filter(time => !started.includes(time));
+    // A recurring job stays pending while its executions run.
+    const isRunning = job.status === 'pending' && open.some(each => each.state === 'running');
     return html`
       <${MissingSecrets} job=${job} />
       ${job.health?.status === 'unhealthy' && html`<${UnhealthyNotice} health=${job.health} zone=${zone} />`}
       ${failure && html`<${LastFailure} job=${job} execution=${failure} />`}
       <div class="row">
-        <${JobStatus} job=${job} />
+        ${isRunning ? html`<${Status} of="running" />` : html`<${JobStatus} job=${job} />`}
         <span><code>${id}</code><${CopyButton} text=${id} label="the job ID" /></span>
         ${job.reason && html`<bdi class="muted">${job.reason}</bdi>`}
         ${job.paused_until && muted(`until ${dateTime(job.paused_until, zone)}`)}

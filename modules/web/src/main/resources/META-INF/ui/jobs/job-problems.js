@@ -1,7 +1,7 @@
 // What a job's page starts with: its last failure, and the secrets that it lacks.
 import { html } from '../standalone.module.js';
 import { relativeTime } from '../components/data.js';
-import { statusLabel } from '../components/status.js';
+import { FAILURES, statusLabel } from '../components/status.js';
 import { resultOf } from '../executions/execution-table.js';
 import { logOf } from '../executions/worker-views.js';
 import { find, get, hasStatus } from '../lib/api.js';
@@ -9,8 +9,8 @@ import { count, readableLimits } from '../lib/format.js';
 import { executionLink, executionPath, queuePath } from '../lib/links.js';
 import { scanList } from '../lib/scan.js';
 import { useData } from '../lib/use-data.js';
+import { isAcknowledged } from './job-health.js';
 
-const FAILURES = ['failed', 'timeout', 'missed', 'unknown'];
 const EXCERPT_LINES = 3;
 const MAX_CHECKED_SECRETS = 20;
 
@@ -27,19 +27,22 @@ export async function loadLastFailure(job) {
 }
 
 /** @param {{job: Api.Job, execution: Api.ExecutionDetails}} props */
-export function LastFailure({ job: { id, consecutive_failures: failures = 0 }, execution }) {
+export function LastFailure({ job, execution }) {
+  const { id, consecutive_failures: failures = 0 } = job;
   const { outcome, reason, scheduled_at: scheduledAt } = execution;
+  const isHandled = outcome && isAcknowledged(job);
   const attempt = execution.attempts.at(-1);
   const lines = attempt && (logOf(attempt)?.trimEnd().split('\n').slice(-EXCERPT_LINES)
     ?? (attempt.stack_trace ?? attempt.response_excerpt?.split('\n'))?.slice(0, EXCERPT_LINES));
   return html`
-    <section class="notice bad stack compact" aria-label="Last failure">
+    <section class="notice ${isHandled ? '' : 'bad'} stack compact" aria-label="Last failure">
       <div class="row">
         <span class="grow">
           <b>${outcome ? `Last execution: ${statusLabel(outcome).toLowerCase()}` : 'Last attempt: failed'}</b>${' '}
           ${relativeTime(attempt?.ended_at ?? execution.recorded_at ?? scheduledAt)}
           ${attempt?.worker && html` on <bdi>${attempt.worker}</bdi>`}
           ${failures > 1 && ` (${count(failures)} consecutive failures)`}
+          ${isHandled && ' (acknowledged)'}
         </span>
         <a href=${executionLink(id, scheduledAt)}>Open the execution</a>
       </div>

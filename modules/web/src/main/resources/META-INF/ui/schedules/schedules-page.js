@@ -8,7 +8,7 @@ import { isAll } from '../lib/namespace.js';
 import { REFRESH_SECONDS, scheduleCount, useMatches } from './schedule-count.js';
 import { ScheduleTable } from './schedule-table.js';
 
-/** Each row needs a request for its recent runs. */
+/** Each row needs requests for its recent runs and open executions. */
 const PAGE_SIZE = 20;
 const STATUS_OPTIONS = [['', 'Any status'], ['pending,in_progress', 'Active'], ['paused', 'Paused']];
 

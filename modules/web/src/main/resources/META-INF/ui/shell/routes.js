@@ -1,5 +1,6 @@
 // Maps the URL fragment to a page. A page's code is loaded when the page is first opened.
 import { useLayoutEffect, useState } from '../standalone.module.js';
+import { FAILURES } from '../components/status.js';
 
 /**
  * @typedef {() => Promise<(props: PageProps) => View>} PageLoader
@@ -157,7 +158,7 @@ function currentRoute() {
   const search = new URLSearchParams(parameters);
   // Notifications and bookmarks link to #/failures.
   if (page === 'failures') {
-    search.set('status', search.get('status') || 'failed,timeout');
+    search.set('status', search.get('status') || FAILURES.join());
     return { page: 'executions', rest: [], search };
   }
   try {

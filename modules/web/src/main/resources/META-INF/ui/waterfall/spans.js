@@ -196,13 +196,15 @@ export function spansOf(history, clock) {
   const { execution, steps } = history;
   const now = execution.outcome && execution.recorded_at ? Date.parse(execution.recorded_at) : clock;
   const numbers = new Set([...execution.attempts, ...execution.passes ?? [], ...steps].map(each => each.attempt));
+  // The history doesn't record which attempt began a redelivery.
+  const gapName = ['redelivered', 'backfilled'].includes(execution.origin) ? 'Between attempts' : 'Waited to retry';
   let idleSince = Date.parse(execution.scheduled_at);
   /** @type {Span[]} */
   const spans = [];
   for (const number of [...numbers].sort((a, b) => a - b)) {
     const rows = attemptSpans(number, history, now);
     if (rows[0]?.start - idleSince >= MIN_WAIT_MS) {
-      const name = spans.length === 0 ? 'Waited to start' : 'Waited to retry';
+      const name = spans.length === 0 ? 'Waited to start' : gapName;
       spans.push({
         key: `wait ${number}`, depth: 0, icon: 'clock', color: 'calm', name, start: idleSince, end: rows[0].start,
       });

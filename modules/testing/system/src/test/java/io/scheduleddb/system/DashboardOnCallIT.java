@@ -275,6 +275,71 @@ class DashboardOnCallIT {
   }
 
   @Test
+  void aScheduleIsHealthyOnlyAfterItsRunHasAnOutcome() throws Exception {
+    create("orders-export", "orders", "'manual':true");
+    create("orders-load", "orders", "'after':['orders-export']");
+    post("/jobs/orders-export/trigger", "{}");
+    browser.open("schedules?queue=orders").sees("Waiting for a worker");
+
+    String export = lease("orders");
+    browser.open("jobs/orders-export").sees("Running\norders-export");
+    browser.open("schedules?queue=orders").sees("Running for ").sees("Waiting for orders-export");
+    assertFalse(browser.text().contains("Healthy"), browser::text);
+    assertEquals(List.of(), browser.accessibilityViolations());
+
+    post(export + "/complete", "{}");
+    post(lease("orders") + "/complete", "{}");
+    browser.stopsSeeing("Waiting for").stopsSeeing("Running for").sees("Healthy");
+  }
+
+  @Test
+  void aFailureIsAcknowledgedWithoutBecomingASuccess() throws Exception {
+    create("tax", "tax", "'manual':true");
+    post("/jobs/tax/trigger", "{}");
+    fail("tax", "no form");
+
+    browser.open("jobs/tax").click("Acknowledge").confirm("Acknowledge").sees("(acknowledged)");
+
+    assertFalse(browser.has("Acknowledge"));
+    browser.go("schedules?queue=tax").sees("No unhealthy schedules").sees("and acknowledged");
+  }
+
+  @Test
+  void theTimesThatAPauseDropsAreReportedAndListedAsFailures() throws Exception {
+    create("meter", "meter", "'interval':'1h','misfire_policy':'fire_all'");
+    post("/jobs/meter/pause", "{}");
+    post("/jobs", "{'id':'meter-once','queue':'meter','handler':'meter','delay':'5s'}");
+    post("/jobs/meter-once/pause", "{'misfire_policy':'skip'}");
+    Await.LONG.until(
+        "the job is due",
+        () ->
+            post("/jobs/bulk?dry_run=true", "{'action':'resume','ids':['meter-once']}")
+                .body()
+                .contains("dropped_times"));
+
+    browser.open("jobs/meter-once").click("Resume").sees("The pause drops 1 scheduled time.");
+    browser.go("errors?queue=meter").sees("the job was paused");
+    browser.go("failures?queue=meter").sees("Missed").click("Redeliver all");
+    browser.sees("1 execution with the outcome missed").confirm("Back");
+    browser.go("jobs/meter").click("Resume").sees("meter: resumed.").click("Pause");
+    browser.sees("even if the job has misfire_policy fire_all");
+    post("/jobs/meter/cancel", "{}");
+  }
+
+  @Test
+  void theTimeBeforeARedeliveryIsNotCalledARetry() throws Exception {
+    create("label", "label", NOW);
+    fail("label", "no paper");
+    browser.open("jobs/label").click("Redeliver").confirm("Redeliver").sees("queued");
+    post(lease("label") + "/complete", "{}");
+
+    browser.go("executions/label/" + node.api.get("/jobs/label").json().get("timestamp"));
+
+    browser.sees("Between attempts");
+    assertFalse(browser.text().contains("Waited to retry"), browser::text);
+  }
+
+  @Test
   void schedulesAreDescribedAndNameAPausedPredecessor() throws Exception {
     String later = "','start_date':'2090-01-01T00:00:00Z'";
     create("ledger-1", "ledger", "'cron_expression':'0 9 1-7 * MON" + later);

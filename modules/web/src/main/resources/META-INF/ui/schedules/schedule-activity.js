@@ -1,0 +1,44 @@
+// Loads what schedules have done recently, and what they are doing now.
+import { get, getIfAllowed } from '../lib/api.js';
+import { jobPath, query } from '../lib/links.js';
+import { pathOf } from '../lib/namespace.js';
+import { scanList } from '../lib/scan.js';
+import { dependencyLoader } from './predecessors.js';
+
+export const MAX_RUNS = 10;
+
+/**
+ * @typedef {object} Activity
+ * @property {Api.Execution[]} runs the latest recorded executions, oldest first
+ * @property {Api.SettledExecution[]} open oldest first. Those without an attempt can be missing from `runs`
+ * @property {boolean} hasMoreOpen
+ * @property {Api.Lease[]} leases
+ * @property {import('./predecessors.js').Dependency} dependency
+ */
+
+/** @type {(a: {scheduled_at: string}, b: {scheduled_at: string}) => number} */
+export const byTime = (a, b) => Date.parse(a.scheduled_at) - Date.parse(b.scheduled_at);
+
+/** @type {(job: Api.Job, pending: Promise<Activity['dependency']>) => Promise<Activity>} */
+async function loadActivity(job, pending) {
+  const [history, { items: open, next }, dependency] = await Promise.all([
+    get(pathOf(job, `${jobPath(job.id)}/executions?limit=${MAX_RUNS}`)),
+    scanList(pathOf(job, '/executions'), 'executions', { job: job.id, status: 'open' }, { size: MAX_RUNS }),
+    pending,
+  ]);
+  const page = open.some(each => each.state === 'running')
+    && await getIfAllowed(pathOf(job, `/leases${query({ job: job.id, limit: MAX_RUNS })}`));
+  return {
+    runs: history.executions.toReversed(),
+    open: open.sort(byTime),
+    hasMoreOpen: Boolean(next),
+    leases: page ? page.leases : [],
+    dependency,
+  };
+}
+
+/** @type {(jobs: Api.Job[]) => Promise<(Activity|null)[]>} null for a job whose activity can't be loaded */
+export async function loadActivities(jobs) {
+  const loadDependency = await dependencyLoader(jobs);
+  return Promise.all(jobs.map(job => loadActivity(job, loadDependency(job)).catch(() => null)));
+}
