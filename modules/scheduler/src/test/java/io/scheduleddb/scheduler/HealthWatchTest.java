@@ -19,13 +19,17 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Stall;
+import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobInterval;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender.Response;
 import java.nio.file.Path;
@@ -104,6 +108,31 @@ class HealthWatchTest {
     simulation.advance(Duration.ofMinutes(2));
 
     assertEquals(List.of("overdue"), events());
+  }
+
+  @Test
+  @Tag("extended")
+  void aNewLeaderDoesNotCountALongLeaseAsWaiting() {
+    LeaseFixture workers = new LeaseFixture(simulation);
+    workers.request(
+        "a",
+        new JobValues()
+            .set(JobSchema.INTERVAL, new JobInterval.Exact(Duration.ofMinutes(30)))
+            .set(JobSchema.ANCHOR, in(5))
+            .set(JobSchema.WORK_TIMEOUT, Duration.ofHours(2))
+            .set(JobSchema.HEARTBEAT_TIMEOUT, Duration.ofHours(2)));
+    workers.advance(10);
+    GrantedLease lease = workers.take();
+    simulation.advance(Duration.ofMinutes(70));
+    workers.report(lease, LeaseFixture.HEARTBEAT);
+    workers.report(lease, new LeaseReport.Release(Duration.ofHours(2), null));
+
+    simulation.crash();
+    simulation.advance(Duration.ofMinutes(55));
+    assertNull(JobHealth.of(simulation.job("a")).reason());
+
+    simulation.advance(Duration.ofMinutes(10));
+    assertEquals(JobHealth.Reason.BLOCKED, JobHealth.of(simulation.job("a")).reason());
   }
 
   @Test

@@ -87,8 +87,8 @@ class LateWorkTest extends HealthFixture {
     }
   }
 
-  /// Checks a reported schedule right after its worker's poll, because a queue forgets idle workers.
-  /// It is deleted once it has had time to send a second notification.
+  /// Checks a reported schedule right after its worker's poll, because a queue forgets idle
+  /// workers. It is deleted once it has had time to send a second notification.
   private void follow(WatchedSchedule it, Situation.Cause cause) {
     Instant seenAt = it.notices.getFirst().seenAt();
     if (explained.add(it)) {

@@ -180,6 +180,14 @@ final class RepairEndpointsTest {
   }
 
   @Test
+  void aDeliveryPauseIsNotBlamedOnWorkers() {
+    shop.enqueue("a", "send-mail", "");
+    admin.expect(200, "GET", "/executions?status=queued", "", "'waiting_for':'worker'");
+    admin.expect(200, "POST", "/deliveries/pause", "");
+    admin.expect(200, "GET", "/executions?status=queued", "", "'waiting_for':'deliveries_paused'");
+  }
+
+  @Test
   void theOutputOfACommandIsPartOfItsError() {
     for (String cause : List.of("full", "missing")) {
       shop.enqueue(cause, "backup", ONE_ATTEMPT);

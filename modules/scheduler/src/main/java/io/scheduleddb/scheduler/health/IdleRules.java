@@ -215,7 +215,8 @@ final class IdleRules {
         open.job().healthRecord().replacedSince() == null
             ? StepRecords.stateOf(reader.notes(), open.entry()).startedAt
             : null;
-    Instant since = latest(open.start(now), firstPass, seen.working, open.lastEnd(_ -> true));
+    Instant since =
+        latest(open.start(now), firstPass, seen.working, open.lastWork(), open.lastEnd(_ -> true));
     return idle(JobHealth.Reason.BLOCKED, since, open, seen);
   }
 }

@@ -143,6 +143,16 @@ record OpenExecution(Job job, SlotEntry entry, JobStore.Reader reader) {
         && lease.timing().leasedAt().plus(MIN_WORK).isBefore(now);
   }
 
+  /// Returns the last heartbeat of its last lease if that was long, or null. Unlike [Sightings],
+  /// this survives a failover.
+  @Nullable Instant lastWork() {
+    StoredLease lease = lease();
+    Instant at = lease == null ? null : lease.timing().heartbeatAt();
+    return lease != null && at != null && lease.timing().leasedAt().plus(MIN_WORK).isBefore(at)
+        ? at
+        : null;
+  }
+
   /// Returns whether it is suspended, and hasn't been woken.
   boolean isSuspended() {
     return entry.state() == ExecutionState.Untimed.LEASED && reader.leases().isSuspended(entry);

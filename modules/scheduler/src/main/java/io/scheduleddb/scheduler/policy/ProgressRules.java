@@ -48,11 +48,9 @@ public record ProgressRules(
   /// Replaces the kind of a wait by that of its obstacles. This reads the store, so [#of] leaves it
   /// out for the entries that a search only examines.
   public ExecutionProgress refined(ExecutionProgress progress, SlotEntry entry) {
-    return progress instanceof Waiting ? waiting(obstacles().of(entry)) : progress;
-  }
-
-  public static Waiting waiting(List<Obstacle> obstacles) {
-    return new Waiting(Collections.min(obstacles.stream().map(Obstacle::kind).toList()));
+    return progress instanceof Waiting
+        ? new Waiting(Collections.min(obstacles().of(entry).stream().map(Obstacle::kind).toList()))
+        : progress;
   }
 
   public ObstacleRules obstacles() {
