@@ -108,7 +108,7 @@ class ApiKeysIT {
   /// Creates a key, and uses it on `node` to create `job`.
   private static Map<String, ?> issue(ServerProcess leader, ServerProcess node, String job)
       throws Exception {
-    String body = "{\"name\":\"shop\",\"scopes\":[\"read\",\"write\"]}";
+    String body = "{\"name\":\"shop\",\"scopes\":[\"read\",\"write\"],\"namespaces\":[\"*\"]}";
     Map<String, ?> key = send(leader, ADMIN, "POST", "/keys", body).json();
     assertEquals(201, send(node, String.valueOf(key.get("key")), "POST", "/jobs", job).status());
     return key;
@@ -125,7 +125,7 @@ class ApiKeysIT {
     assertEquals(2, changed.status() / 100, changed.body());
   }
 
-  /// Resumes `node` with three waiting requests: a create, its dry run, and an invalid create.
+  /// Resumes `node` while a create waits for it, followed by requests that log no command.
   private static List<Response> resumeWith(ServerProcess node, Map<String, ?> key, String job)
       throws Exception {
     String token = String.valueOf(key.get("key"));
@@ -135,7 +135,9 @@ class ApiKeysIT {
           List.of(
               threads.submit(() -> send(node, token, "POST", "/jobs", job)),
               threads.submit(() -> send(node, token, "POST", "/jobs?dry_run=true", job)),
-              threads.submit(() -> send(node, token, "POST", "/jobs", invalid)));
+              threads.submit(() -> send(node, token, "POST", "/jobs", invalid)),
+              threads.submit(() -> send(node, token, "POST", "/jobs", "{")),
+              threads.submit(() -> send(node, token, "POST", "/namespaces/none/jobs", job)));
       node.resume();
       List<Response> responses = new ArrayList<>();
       for (Future<Response> response : sent) {

@@ -242,13 +242,18 @@ public record ApiRequest(
       try {
         parts().services().namespaces().require(in);
       } catch (ProblemException refusal) {
-        // A revoked key must not learn which namespaces exist.
-        if (rights.key() != null && refusal.problem().kind() == Problem.Kind.NOT_FOUND) {
-          catchUp(Consistency.LINEARIZABLE);
-        }
-        throw refusal;
+        throw unlessKeyIsRevoked(refusal);
       }
     }
+  }
+
+  /// Returns `refusal` once the caller's key is confirmed, so that a revoked key learns nothing
+  /// from it.
+  public ProblemException unlessKeyIsRevoked(ProblemException refusal) {
+    if (rights.key() != null && refusal.problem().kind() != Problem.Kind.UNAVAILABLE) {
+      catchUp(Consistency.LINEARIZABLE);
+    }
+    return refusal;
   }
 
   /// Qualifies the names in `draft` with the request's namespace.

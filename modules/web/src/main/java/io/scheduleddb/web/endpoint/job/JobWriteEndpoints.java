@@ -44,10 +44,16 @@ public final class JobWriteEndpoints {
   private JobWriteEndpoints() {}
 
   public static ApiResponse create(ApiRequest exchange) {
-    boolean dryRun = exchange.query().bool("dry_run");
-    JobDraft draft =
-        exchange.qualified(
-            JobForm.read(exchange.content().requiredText(), exchange.qualifiedKey()));
+    boolean dryRun;
+    JobDraft draft;
+    try {
+      dryRun = exchange.query().bool("dry_run");
+      draft =
+          exchange.qualified(
+              JobForm.read(exchange.content().requiredText(), exchange.qualifiedKey()));
+    } catch (ProblemException refusal) {
+      throw exchange.unlessKeyIsRevoked(refusal);
+    }
     // A `SettingsCheck` needs a command, and doesn't cover the status of predecessors.
     if (dryRun || draft.get(JobSchema.AFTER) != null) {
       exchange.catchUpForKey();
