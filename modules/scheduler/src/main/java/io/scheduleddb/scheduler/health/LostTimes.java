@@ -27,7 +27,7 @@ record LostTimes(OpenExecution open, Instant since, Instant now, Deadlines deadl
   }
 
   private boolean reach(int count, @Nullable Duration period) {
-    long missing = count - open.job().healthRecord().lostTimes();
+    long missing = (long) count - open.job().healthRecord().lostTimes();
     if (missing > 0) {
       missing -=
           OpenExecutions.of(open.reader(), open.job().number())
