@@ -20,6 +20,11 @@ record BenchOptions(List<String> words) {
     return new BenchOptions(changed);
   }
 
+  /// Returns a copy without the flag `name`, which has no value.
+  BenchOptions without(String name) {
+    return new BenchOptions(words.stream().filter(word -> !word.equals("--" + name)).toList());
+  }
+
   /// Returns a copy in which `name` defaults to `value`.
   BenchOptions or(String name, Object value) {
     return has(name) ? this : with(name, value);

@@ -66,7 +66,7 @@ final class EverydayScenario {
   }
 
   private void startImages() throws IOException, InterruptedException {
-    BenchCluster ours = start(options.text("image", ""));
+    BenchCluster ours = start(options);
     add(EverydaySystem.of("this image", ours, SDK, EverydayWorkload.values()));
     if (options.has("archived")) {
       archiver = new BenchArchiver(ours);
@@ -75,7 +75,7 @@ final class EverydayScenario {
     String otherSdk = options.text("sdk", SDK);
     if (options.has("with")) {
       String image = options.text("with", "");
-      add(EverydaySystem.of(image, start(image), otherSdk, EverydayWorkload.values()));
+      add(EverydaySystem.of(image, start(options.with("image", image)), otherSdk, EverydayWorkload.values()));
     }
     if (options.has("sdk")) {
       add(
@@ -89,14 +89,14 @@ final class EverydayScenario {
     }
   }
 
-  private BenchCluster start(String image) throws IOException, InterruptedException {
+  private BenchCluster start(BenchOptions settings) throws IOException, InterruptedException {
+    String image = settings.text("image", "");
     String compiler = "@" + Path.of(image, "lib/small-cpu-limit.options").toAbsolutePath();
     String jvm = compiler + " " + System.getenv().getOrDefault("SCHEDULED_DB_JVM_OPTIONS", "");
     BenchCluster cluster =
         nodes == 1 || options.has("both-compilers")
-            ? BenchCluster.start(options.with("image", image))
-            : BenchCluster.start(
-                options.with("image", image), Map.of("SCHEDULED_DB_JVM_OPTIONS", jvm));
+            ? BenchCluster.start(settings)
+            : BenchCluster.start(settings, Map.of("SCHEDULED_DB_JVM_OPTIONS", jvm));
     cleanups.push(cluster::close);
     cluster.limited();
     return cluster;
@@ -106,6 +106,10 @@ final class EverydayScenario {
     for (String peer : options.text("peers", "bullmq,etcd").split(",", -1)) {
       switch (peer) {
         case "none" -> {}
+        case "unsecured" -> {
+          BenchCluster cluster = start(options.without("secured"));
+          add(EverydaySystem.of("this image, unsecured", cluster, SDK, EverydayWorkload.values()));
+        }
         case "bullmq" -> {
           List<RedisServer> servers = new ArrayList<>();
           while (servers.size() < nodes) {
@@ -125,7 +129,7 @@ final class EverydayScenario {
         }
         default ->
             throw new IllegalArgumentException(
-                "--peers has %s; expected bullmq, graphile, graphile-batched, etcd or none"
+                "--peers has %s; expected bullmq, graphile, graphile-batched, etcd, unsecured or none"
                     .formatted(peer));
       }
     }
