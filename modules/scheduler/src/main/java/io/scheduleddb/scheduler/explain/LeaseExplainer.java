@@ -130,12 +130,15 @@ final class LeaseExplainer {
     return reason.with("step", StepNames.plain(wait.name())).with("until", until);
   }
 
-  /// Explains an execution that waits for a worker.
-  static Reason waiting(QueueTicket ticket, QueueTicket.Work work) {
+  /// Explains which worker can take an execution.
+  ///
+  /// @param opening the text before the queue and the handler
+  static Reason needsWorker(QueueTicket ticket, String opening) {
+    QueueTicket.Work work = Objects.requireNonNull(ticket.work());
     String queue = ticket.placement().queue();
     String text =
-        "it is waiting for a worker to poll queue \"%s\" for the handler \"%s\""
-            .formatted(queue, ResumableHandlers.plain(work.handler()));
+        "%s queue \"%s\" for the handler \"%s\""
+            .formatted(opening, queue, ResumableHandlers.plain(work.handler()));
     if (ResumableHandlers.isMarked(work.handler())) {
       text += " with resumable: true, because it has steps";
     }

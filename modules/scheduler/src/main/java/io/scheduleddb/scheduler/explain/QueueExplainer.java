@@ -26,13 +26,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Explains the delays that a job's queue or concurrency key causes.
 record QueueExplainer(JobStore.Reader reader) {
 
-  /// Renders the obstacles of a queued execution: its key, its worker, and then its queue.
+  /// Renders the obstacles of a queued execution: its key, its worker, and then its queue. A worker
+  /// that isn't the first obstacle comes last, because it may well be polling.
   void inLine(
       Job job, SlotEntry entry, List<Obstacle> obstacles, Instant now, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
@@ -71,9 +71,10 @@ record QueueExplainer(JobStore.Reader reader) {
             Reason.of(Code.QUEUE, "namespace \"%s\" is at its %s quota".formatted(namespace, quota))
                 .with("queue", queue.name())
                 .with("quota", quota));
-      } else if (obstacle instanceof Obstacle.Worker(QueueTicket ready)) {
-        reasons.add(LeaseExplainer.waiting(ready, Objects.requireNonNull(ready.work())));
       }
+    }
+    if (obstacles.getFirst() instanceof Obstacle.Worker(QueueTicket ready)) {
+      reasons.add(LeaseExplainer.needsWorker(ready, "it is waiting for a worker to poll"));
     }
     obstacles.stream()
         .filter(each -> each.kind() == Obstacle.Kind.QUEUE && !(each instanceof Obstacle.Key))
@@ -83,6 +84,12 @@ record QueueExplainer(JobStore.Reader reader) {
                 Reason.of(Code.QUEUE, "it is waiting for " + ObstacleText.of(first))
                     .with("queue", placement.queue())
                     .with("since", since)));
+    for (Obstacle later : obstacles.subList(1, obstacles.size())) {
+      if (later instanceof Obstacle.Worker(QueueTicket ready)) {
+        reasons.add(
+            LeaseExplainer.needsWorker(ready, "after that, it goes to a worker that polls"));
+      }
+    }
   }
 
   /// Reports if a rate delays the end of a wait, which users expect to be exact.

@@ -220,7 +220,7 @@ public final class OpenApiValidator {
   }
 
   private static String shown(String body) {
-    return body.length() > 1_000 ? body.substring(0, 1_000) + "…" : body;
+    return body.length() > 2_000 ? body.substring(0, 2_000) + "…" : body;
   }
 
   /// Returns the examples that violate their schemas.
