@@ -112,7 +112,10 @@ class LateWorkTest extends HealthFixture {
         it.notices.stream().map(each -> each.body().getString("event")).toList());
     Notice notice = it.notices.getFirst();
     assertTrue(notice.seenAt().isAfter(FIRST_DUE.plus(Duration.ofHours(1))), notice::toString);
-    assertFalse(notice.seenAt().isAfter(DEADLINE), notice::toString);
+    // Children begin to wait at a step, so their day ends just after another.
+    Instant deadline =
+        it.suspendedAt == null ? DEADLINE : it.suspendedAt.plus(Duration.ofDays(1).plusMinutes(31));
+    assertFalse(notice.seenAt().isAfter(deadline), notice::toString);
     assertEquals("'unhealthy'", HttpWorker.at(it.get("/jobs/a"), "/health/status"));
   }
 
@@ -141,8 +144,9 @@ class LateWorkTest extends HealthFixture {
               .stream()
               .map(reason -> reason.getString("text"))
               .collect(Collectors.joining("; "));
-      assertHas(
-          "worker".equals(cause.waitingFor()) ? "for the handler \"h\"" : cause.text(), reasons);
+      boolean lacksWorker = "worker".equals(cause.waitingFor());
+      assertHas(lacksWorker ? "for the handler \"h\"" : cause.text(), reasons);
+      assertEquals(lacksWorker, reasons.contains("waiting for a worker"), reasons);
     }
   }
 }

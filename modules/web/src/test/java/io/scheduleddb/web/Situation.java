@@ -146,9 +146,56 @@ enum Situation {
   CHILD_WITHOUT_WORKER(new Cause("no_worker", "the handler \"missing\"", null, null), WORKER) {
     @Override
     void handle(WatchedSchedule it, String token) {
-      it.report(
-          token, "children", "{'name':'g','jobs':[{'key':'1','queue':'q','handler':'missing'}]}");
-      it.report(token, "suspend", "{'children':'g','timeout':'7d'}");
+      it.awaitChildren(token, ",'timeout':'7d'", "'queue':'q','handler':'missing'");
+    }
+  },
+  /// This and the next three have the default timeout, which such obstacles extend.
+  CHILD_IN_PAUSED_QUEUE(new Cause("blocked", "is waiting for its child", null, null), WORKER) {
+    @Override
+    void begin(WatchedSchedule it) {
+      it.send(201, "PUT", "/queues/c", "{'paused':true}");
+      it.create("");
+    }
+
+    @Override
+    void handle(WatchedSchedule it, String token) {
+      it.awaitChildren(token, "", "'queue':'c'" + WEBHOOK.fields);
+    }
+  },
+  LAST_CHILD_IN_PAUSED_QUEUE(CHILD_IN_PAUSED_QUEUE.cause, WORKER) {
+    @Override
+    void begin(WatchedSchedule it) {
+      CHILD_IN_PAUSED_QUEUE.begin(it);
+    }
+
+    @Override
+    void handle(WatchedSchedule it, String token) {
+      it.awaitChildren(token, "", "'queue':'q'" + WEBHOOK.fields, "'queue':'c'" + WEBHOOK.fields);
+    }
+  },
+  CHILD_IN_FULL_QUEUE(CHILD_IN_PAUSED_QUEUE.cause, WORKER) {
+    @Override
+    void begin(WatchedSchedule it) {
+      it.send(201, "PUT", "/queues/c", "{'concurrency':1}");
+      it.occupy(1, "c", "", "w2", "'other'");
+      it.create("");
+    }
+
+    @Override
+    void handle(WatchedSchedule it, String token) {
+      CHILD_IN_PAUSED_QUEUE.handle(it, token);
+    }
+  },
+  CHILD_BEHIND_HELD_KEY(new Cause("blocked", "concurrency_key \"k\"", null, null), WORKER) {
+    @Override
+    void begin(WatchedSchedule it) {
+      it.occupy(1, "q", ",'concurrency_key':'k'", "w2", "'other'");
+      it.create("");
+    }
+
+    @Override
+    void handle(WatchedSchedule it, String token) {
+      it.awaitChildren(token, "", "'queue':'q','handler':'h','concurrency_key':'k'");
     }
   },
   PREDECESSOR_BEYOND_DEADLINE(new Cause("overdue", "its predecessor \"p\"", null, null)) {

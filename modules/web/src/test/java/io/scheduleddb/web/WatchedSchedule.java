@@ -13,6 +13,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The recurring job `a` in a namespace of its own, with its user, its handlers and the receiver of
 /// its notifications. It records only what those see. Bodies use `'` for `"`.
@@ -59,6 +62,9 @@ final class WatchedSchedule {
   int started;
 
   int finished;
+
+  /// When its handler began to wait for children, or null.
+  @Nullable Instant suspendedAt;
 
   private final HttpWorker http;
 
@@ -147,6 +153,18 @@ final class WatchedSchedule {
         report(lease.getString("token"), "complete", "");
       }
     }
+  }
+
+  /// Creates a child from each set of fields, and suspends with the fields of `wait`.
+  void awaitChildren(String token, String wait, String... children) {
+    report(
+        token,
+        "children",
+        IntStream.range(0, children.length)
+            .mapToObj(i -> "{'key':'" + i + "'," + children[i] + "}")
+            .collect(Collectors.joining(",", "{'name':'g','jobs':[", "]}")));
+    report(token, "suspend", "{'children':'g'" + wait + "}");
+    suspendedAt = scheduler().now();
   }
 
   void finish(String token) {

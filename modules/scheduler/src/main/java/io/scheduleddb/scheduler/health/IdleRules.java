@@ -167,17 +167,27 @@ final class IdleRules {
     if (waits.stream().noneMatch(wait -> wait.kind() == StoredStep.Kind.CHILDREN)) {
       return null;
     }
-    if (seen.openChildren >= 0 && seen.openChildren != records.state().openChildren) {
+    if (seen.openChildren < 0) {
+      seen.working = latest(seen.working, possibleProgress(waits));
+    } else if (seen.openChildren != records.state().openChildren) {
       seen.working = now;
     }
     seen.openChildren = records.state().openChildren;
     Idle children = children(open);
-    Instant activeAt =
-        waits.stream()
-            .flatMap(wait -> Stream.ofNullable(wait.group().activeAt()))
-            .max(Instant::compareTo)
-            .orElse(null);
-    return children == null ? null : children.after(seen.working, activeAt);
+    return children == null ? null : children.after(seen.working);
+  }
+
+  /// Returns the latest time at which a child may have ended before this leader first looked, or
+  /// null. A group's `activeAt` is only an upper bound for that: it also advances once a day while
+  /// a pause, a key or a limit holds the children, so that the group doesn't time out.
+  private @Nullable Instant possibleProgress(List<StoredStep> waits) {
+    return waits.stream()
+        .map(StoredStep::group)
+        .filter(group -> group.current().open() < group.current().total())
+        .flatMap(group -> Stream.ofNullable(group.activeAt()))
+        .map(at -> at.isAfter(now) ? now : at)
+        .max(Instant::compareTo)
+        .orElse(null);
   }
 
   /// Returns the state of the first open child, if all that are examined are idle.
