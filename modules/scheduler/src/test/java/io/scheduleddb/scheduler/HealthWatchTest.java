@@ -111,6 +111,28 @@ class HealthWatchTest {
   }
 
   @Test
+  void aSkippedDependentIsOverdueOnlyAfterARollingUpgrade() {
+    simulation.format = LogFormat.VERSION_1_4;
+    create(Duration.ofMinutes(10), 400);
+    JobDraft dependent =
+        JobSamples.draft("b", in(5))
+            .with(JobSchema.TIMESTAMP, null)
+            .with(JobSchema.AFTER, List.of("a"))
+            .with(
+                JobSchema.ON_FAILURE,
+                new NotificationRule(
+                    1, new NotificationDestination(ALARMS + "b"), Duration.ofMinutes(1)));
+    simulation.ask(jobs -> jobs.create(dependent));
+    simulation.advance(Duration.ofMinutes(5));
+    assertEquals(List.of("failed"), events());
+
+    simulation.format = LogFormat.NEWEST;
+    simulation.advance(Duration.ofMinutes(10));
+
+    assertEquals(List.of("failed", "overdue"), events());
+  }
+
+  @Test
   @Tag("extended")
   void aNewLeaderDoesNotCountALongLeaseAsWaiting() {
     LeaseFixture workers = new LeaseFixture(simulation);

@@ -60,6 +60,51 @@ class OverdueDependentsTest extends HealthFixture {
   }
 
   @Test
+  void aJobWithADeadlineReportsTheFirstFailureThatSkipsIt() {
+    respond("dump", 400);
+    create("dump", NIGHTLY + WEBHOOK);
+    create("load", "'after':['dump']" + WEBHOOK + RULE);
+    create("report", "'after':['load']" + WEBHOOK + DEADLINE);
+    create("rollback", "'after':['load'],'after_outcome':'failed'" + WEBHOOK + DEADLINE);
+    create("verify", "'after':['rollback']" + WEBHOOK + DEADLINE);
+    minutes(65);
+
+    assertHas(
+        "its predecessor \"load\" was skipped after a failure upstream",
+        expect("overdue report").getFirst().getString("text"));
+    assertEquals(
+        List.of("healthy", "blocked", "healthy", "healthy"),
+        List.of(health("load"), health("report"), health("rollback"), health("verify")));
+
+    respond("dump", 200);
+    http.send(202, "POST", "/jobs/dump/executions/2026-01-02T05:00:00Z/redeliver", "");
+    minutes(5);
+    expect("recovered report");
+  }
+
+  @Test
+  void aFailureIsNotReportedTwiceToOneDestination() {
+    respond("dump", 400);
+    create("dump", NIGHTLY + WEBHOOK + RULE);
+    create("report", "'after':['dump']" + WEBHOOK + DEADLINE);
+    minutes(125);
+
+    expect("failed dump");
+    assertEquals("blocked", health("report"));
+  }
+
+  @Test
+  void aPausedPredecessorSkipsAJobWithADeadlineQuietly() {
+    create("dump", NIGHTLY + WEBHOOK);
+    create("report", "'after':['dump']" + WEBHOOK + DEADLINE);
+    worker.post("/jobs/dump/pause", "{'until':'90m'}");
+    minutes(125);
+
+    expect();
+    assertEquals("healthy", health("report"));
+  }
+
+  @Test
   @Tag("extended")
   void aGraphThatIsDoneInTimeIsQuiet() {
     pipeline(NIGHTLY, rule("'overdue_after':'3h'"));

@@ -184,7 +184,7 @@ public enum LogFeature {
   /// The statistics leave out the outcomes of notification jobs.
   UNCOUNTED_NOTIFICATIONS(VERSION_1_5),
 
-  /// A job can be overdue while it waits for its predecessors.
+  /// A job can be overdue while it waits for its predecessors, or because one has failed.
   OVERDUE_DEPENDENTS(VERSION_1_5),
 
   /// An execution that waits for a later one of its job blocks no other job with its key.

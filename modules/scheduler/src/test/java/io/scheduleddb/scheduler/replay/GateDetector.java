@@ -59,6 +59,7 @@ public final class GateDetector implements Predicate<String> {
           "HealthWatchTest#aNamespaceHasOneOverflowJobDuringARollingUpgrade",
           "HealthWatchTest#anOlderRunRecoversAJobDuringARollingUpgrade",
           "HealthWatchTest#aWaitingDependentIsOverdueOnlyAfterARollingUpgrade",
+          "HealthWatchTest#aSkippedDependentIsOverdueOnlyAfterARollingUpgrade",
           "HealthWatchTest#healthIsShownOnlyAfterARollingUpgrade",
           "Format21UpgradeTest#anyStepResetsTheBudgetAndNoMarksAreOfferedDuringARollingUpgrade",
           "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",
