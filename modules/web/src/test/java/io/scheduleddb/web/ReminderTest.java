@@ -65,6 +65,21 @@ class ReminderTest extends HealthFixture {
 
   @Test
   @Tag("extended")
+  void aReminderOfAFailureNamesALaterStall() {
+    create("a", HOURLY + WORKER + REPEATED);
+    minutes(61);
+    worker.fail(worker.take());
+    minutes(5);
+    expect("failed a");
+    worker.post("/queues/q/pause", "");
+    hours(4);
+
+    String text = received().getLast().getString("text");
+    assertTrue(text.matches("Reminder: .* failed.*; now its execution .* is paused.*"), text);
+  }
+
+  @Test
+  @Tag("extended")
   void aReminderDoesNotRepeatAPauseThatHasEnded() {
     createFailing("a", NIGHTLY + REPEATED + ",'pause_after_failures':1");
     hours(4);

@@ -81,7 +81,8 @@ public record NotificationJobFactory(
     NotificationText news =
         NotificationText.of(
             notification, job, StepRecords.parentOf(reader.notes(), job), execution, open);
-    NotificationText text = isReminder(notification, job) ? news.asReminder() : news;
+    NotificationText text =
+        isReminder(notification, job) ? news.asReminder(notification.kind(), job) : news;
     NotificationMessage message =
         new NotificationMessageFactory(origin)
             .of(

@@ -90,8 +90,12 @@ record NotificationText(String title, String text) {
     };
   }
 
-  NotificationText asReminder() {
-    return new NotificationText(title, "Reminder: " + text);
+  /// Adds a stall that has followed a failure, because that sends no event of its own.
+  NotificationText asReminder(Notification.Kind kind, Job job) {
+    Stall stall = job.healthRecord().stall();
+    boolean isFailure = kind == Notification.Kind.FAILED || kind == Notification.Kind.MISSED;
+    String since = isFailure && stall != null ? "; now " + stall.detail() : "";
+    return new NotificationText(title, "Reminder: " + text + since);
   }
 
   static NotificationText closed(JobId job) {
