@@ -110,6 +110,23 @@ final class PauseLossesTest extends HealthFixture {
   }
 
   @Test
+  void theAdviceForAWaitingExecutionRunsIt() {
+    create("a", NIGHTLY + WORKER + FIRE_ALL);
+    hours(2);
+
+    assertEquals(
+        new Report(
+            1,
+            "299 - \"a pause skips executions that were already waiting (a), whatever the misfire_policy; to run them, redeliver them\""),
+        post("/jobs/a/pause", "{'until':'30m'}"));
+    http.send(202, "POST", "/jobs/a/executions/2026-01-02T05:00:00Z/redeliver", "");
+    minutes(31);
+    work();
+
+    assertEquals(1, executions("job=a&status=completed").size());
+  }
+
+  @Test
   void aBulkResumeAndItsDryRunAddUpAllJobs() {
     create("a", HOURLY + WEBHOOK);
     create("b", NIGHTLY + WEBHOOK + FIRE_ALL);

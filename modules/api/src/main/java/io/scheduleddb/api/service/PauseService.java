@@ -46,10 +46,14 @@ public interface PauseService {
   /// Returns the scheduled times of a job's first 1,000 open executions. Reads the local store.
   List<Instant> openTimes(Job job);
 
-  /// Returns how many scheduled times a pause drops, up to `limit`. While the pause has no end,
-  /// that includes only the waiting executions that it has ended.
+  /// Returns how many waiting executions a pause has ended.
+  ///
+  /// @param wereOpen the result of [#openTimes] before the pause
+  int endedTimes(Job job, List<Instant> wereOpen);
+
+  /// Returns how many scheduled times within a pause its policy drops, up to `limit`. That is 0
+  /// while the pause has no end.
   ///
   /// @param job the result of [#pause] or [#resume]
-  /// @param wereOpen the result of [#openTimes] before the pause
-  int droppedTimes(Job job, List<Instant> wereOpen, int limit);
+  int droppedTimes(Job job, int limit);
 }

@@ -85,8 +85,12 @@ public record ReplicatedPauseService(
   }
 
   @Override
-  public int droppedTimes(Job job, List<Instant> wereOpen, int limit) {
-    DroppedTimes dropped = new DroppedTimes(commandClient.reader(), dueTimes);
-    return Math.min(limit, dropped.ended(job, wereOpen) + dropped.inPause(job, limit));
+  public int endedTimes(Job job, List<Instant> wereOpen) {
+    return new DroppedTimes(commandClient.reader(), dueTimes).ended(job, wereOpen);
+  }
+
+  @Override
+  public int droppedTimes(Job job, int limit) {
+    return new DroppedTimes(commandClient.reader(), dueTimes).inPause(job, limit);
   }
 }

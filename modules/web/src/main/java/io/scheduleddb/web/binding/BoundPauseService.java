@@ -35,7 +35,12 @@ record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseServi
   }
 
   @Override
-  public int droppedTimes(Job job, List<Instant> wereOpen, int limit) {
-    return all.droppedTimes(job, wereOpen, limit);
+  public int endedTimes(Job job, List<Instant> wereOpen) {
+    return all.endedTimes(job, wereOpen);
+  }
+
+  @Override
+  public int droppedTimes(Job job, int limit) {
+    return all.droppedTimes(job, limit);
   }
 }

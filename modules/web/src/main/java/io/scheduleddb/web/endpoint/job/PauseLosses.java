@@ -28,11 +28,11 @@ final class PauseLosses {
 
   private enum Warning {
     PAUSE_IGNORES_JOB_POLICY(
-        "a pause drops scheduled times even if the job has misfire_policy fire_all (%s); to run them, repeat the pause with misfire_policy: fire_all, or use jobs backfill afterward"),
+        "a pause drops scheduled times even if the job has misfire_policy fire_all (%s); to run the times within the pause, repeat it with misfire_policy: fire_all, or use jobs backfill afterward"),
     RESUME_IGNORES_JOB_POLICY(
         "a resume drops the scheduled times of the pause even if the job has misfire_policy fire_all (%s); to run them, use jobs backfill"),
     ALREADY_WAITING(
-        "the misfire_policy of a pause doesn't keep executions that were already waiting (%s); to run them, redeliver them"),
+        "a pause skips executions that were already waiting (%s), whatever the misfire_policy; to run them, redeliver them"),
     DEPENDENT(
         "the misfire_policy of a pause or resume doesn't apply to a recurring dependent job (%s), which misses its runs during the pause; to run them, redeliver them");
 
@@ -57,7 +57,9 @@ final class PauseLosses {
     Job before = find(id);
     List<Instant> wereOpen = before == null ? List.of() : node.pauses().openTimes(before);
     Job job = pause.get();
-    reviewPause(job, count(job, wereOpen));
+    int ended = node.pauses().endedTimes(job, wereOpen);
+    add(ended);
+    reviewPause(job, ended, count(job));
     return job;
   }
 
@@ -71,7 +73,7 @@ final class PauseLosses {
 
   /// Notes the warnings that a pause without an end and without a policy would cause.
   void previewPause(Job job) {
-    reviewPause(job.with(null), 0);
+    reviewPause(job.with(null), 0, 0);
   }
 
   /// Notes what a resume without a policy would drop now.
@@ -80,22 +82,26 @@ final class PauseLosses {
     reviewResume(job.with(new Pause(node.clock().instant(), ofPause)), null, ofPause);
   }
 
-  private void reviewPause(Job job, int dropped) {
+  /// @param ended the waiting executions that it has skipped, which no policy brings back
+  /// @param dropped the times within the pause
+  private void reviewPause(Job job, int ended, int dropped) {
     Pause pause = job.pause();
     Misfire requested = policyOfPause(job);
     if (cannotApply(requested, job)) {
       warn(Warning.DEPENDENT, job);
-    } else if (requested == Misfire.FIRE_ALL && dropped > 0) {
+      return;
+    }
+    boolean ignoresJobPolicy = requested == null && asksForAll(job);
+    if (ended > 0 && (requested == Misfire.FIRE_ALL || ignoresJobPolicy)) {
       warn(Warning.ALREADY_WAITING, job);
-    } else if (requested == null
-        && asksForAll(job)
-        && (dropped > 0 || pause == null || !pause.ends())) {
+    }
+    if (ignoresJobPolicy && (dropped > 0 || pause == null || !pause.ends())) {
       warn(Warning.PAUSE_IGNORES_JOB_POLICY, job);
     }
   }
 
   private void reviewResume(Job job, @Nullable Misfire requested, @Nullable Misfire ofPause) {
-    int dropped = count(job, List.of());
+    int dropped = count(job);
     if (cannotApply(requested, job)) {
       warn(Warning.DEPENDENT, job);
     } else if (requested == null && ofPause == null && asksForAll(job) && dropped > 0) {
@@ -131,9 +137,9 @@ final class PauseLosses {
     }
   }
 
-  private int count(Job job, List<Instant> wereOpen) {
+  private int count(Job job) {
     try {
-      int dropped = node.pauses().droppedTimes(job, wereOpen, limit());
+      int dropped = node.pauses().droppedTimes(job, limit());
       add(dropped);
       return dropped;
     } catch (ProblemException e) {
