@@ -162,6 +162,24 @@ final class ReassignmentTest {
   }
 
   @Test
+  void aPatchOfTheQueueWarnsLikeAReassignment() {
+    http.send(201, "PUT", "/queues/q", "{'on_failure':{'url':'https://example.com/a'}}");
+    worker.create("a", "");
+    worker.create("b", "");
+
+    assertEquals(
+        reassign(http.client(), "q=a", "'queue':'other'", "'done':1"),
+        patchWarnings("{'queue':'other'}"));
+    assertEquals("", patchWarnings("{'queue':'q'}"));
+    assertEquals("", patchWarnings("{'queue':'other','on_failure':'https://example.com/b'}"));
+  }
+
+  private String patchWarnings(String patch) {
+    var response = http.client().expect(200, "PATCH", "/jobs/b", patch);
+    return String.join("\n", response.headers().allValues("Warning"));
+  }
+
+  @Test
   void aRuleIsLostUnlessTheJobOrTheNewQueueReplacesAllOfIt() {
     http.send(
         201,

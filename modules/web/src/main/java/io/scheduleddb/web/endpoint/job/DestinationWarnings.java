@@ -106,15 +106,10 @@ final class DestinationWarnings {
       return Stream.empty();
     }
     return Stream.of(
-        "jobs that move to queue %s lose %s, which they inherited from queue %s"
-            .formatted(
-                NamespaceName.local(losing.getFirst().to.queue),
-                list(losing.stream().flatMap(move -> move.lostSettings.stream())),
-                list(losing.stream().map(move -> NamespaceName.local(move.from.queue)))));
-  }
-
-  private static String list(Stream<String> names) {
-    return names.distinct().collect(Collectors.joining(", "));
+        InheritedSettings.warning(
+            losing.stream().flatMap(move -> move.lostSettings.stream()),
+            losing.stream().map(move -> move.from.queue),
+            losing.getFirst().to.queue));
   }
 
   private Stream<String> ofHolds(Move move) {

@@ -207,6 +207,19 @@ public final class DraftReview {
     if (isScheduled && change.repeatsWork()) {
       new StepWarnings(exchange).ofFailure(change.before(), null).forEach(this::warn);
     }
+    warnOfLostSettings(change);
+  }
+
+  private void warnOfLostSettings(JobChange change) {
+    String from = change.before().spec().placement().name();
+    String to = change.after().placement().name();
+    List<String> lost =
+        from.equals(to)
+            ? List.of()
+            : InheritedSettings.lost(change.after(), queues.settings(from), queues.settings(to));
+    if (!lost.isEmpty()) {
+      warn(InheritedSettings.warning(lost.stream(), Stream.of(from), to));
+    }
   }
 
   /// Warns if the job of a dry run has a key that another job holds.

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.endpoint.job;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Queue;
@@ -8,6 +9,8 @@ import io.scheduleddb.web.resource.QueueField;
 import io.scheduleddb.web.resource.QueueSchema;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the queue settings that a job loses in another queue. It reads [QueueSchema], so a new
@@ -31,6 +34,16 @@ final class InheritedSettings {
             })
         .map(QueueField::name)
         .toList();
+  }
+
+  /// Returns the warning about lost settings. The names of the queues are qualified.
+  static String warning(Stream<String> settings, Stream<String> from, String to) {
+    return "jobs that move to queue %s lose %s, which they inherited from queue %s"
+        .formatted(NamespaceName.local(to), list(settings), list(from.map(NamespaceName::local)));
+  }
+
+  private static String list(Stream<String> names) {
+    return names.distinct().collect(Collectors.joining(", "));
   }
 
   /// Returns null if the queue has the default.
