@@ -48,9 +48,12 @@ export const Status = ({ of }) =>
 
 /**
  * Shows a job's status with the end of its sleep, or the number and time of its next retry.
- * @param {{job: Api.Job}} props
+ * @param {{job: Api.Job, hasRunning?: boolean}} props a recurring job stays pending while its executions run
  */
-export function JobStatus({ job }) {
+export function JobStatus({ job, hasRunning }) {
+  if (hasRunning && job.status === 'pending') {
+    return html`<${Status} of="running" />`;
+  }
   if (job.sleeping && job.status !== 'paused') {
     const end = { event: 'an event arrives', children: 'its children end' }[String(job.waiting_for)]
       ?? (job.resumes_at && timeOfDay(job.resumes_at));

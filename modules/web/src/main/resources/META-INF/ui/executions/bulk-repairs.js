@@ -4,7 +4,7 @@ import { Affected } from '../components/affected.js';
 import { amount, report, send, warningsOf } from '../components/bulk-requests.js';
 import { confirmAction } from '../components/dialogs.js';
 import { withTimeRange } from '../components/filters.js';
-import { OUTCOMES } from '../components/status.js';
+import { FAILURES, OUTCOMES } from '../components/status.js';
 import { count, plural } from '../lib/format.js';
 import { pathOf } from '../lib/namespace.js';
 import { childCount } from './steps.js';
@@ -91,14 +91,18 @@ async function confirmRedeliveries(targets, onChange, subject, hints = []) {
   });
 }
 
+/** @type {(filter: Filter) => View} the API doesn't tell which executions were acknowledged */
+const acknowledgedHint = filter => outcomesOf(filter).split(',').some(each => FAILURES.includes(each)) && html`
+  <p class="notice">Acknowledged failures run again too, even if someone has done their work by hand.</p>`;
+
 /** @type {(filter: Filter, onChange: () => void, subject?: View) => Promise<void>} takes the finished matches */
-export const redeliverAll = async (filter, onChange, subject) =>
-  confirmRedeliveries(targetsOf(filter), onChange, subject, await doubtfulHints(filter));
+export const redeliverAll = async (filter, onChange, subject) => confirmRedeliveries(
+  targetsOf(filter), onChange, html`${subject}${acknowledgedHint(filter)}`, await doubtfulHints(filter));
 
 /** @type {(jobs: Api.Job[], onChange: () => void) => Promise<void>} redelivers failed one-time jobs */
 export const redeliverJobs = (jobs, onChange) => confirmRedeliveries(jobs.map(job => ({
   path: pathOf(job, '/executions/redeliver'),
-  filter: { job: job.id, status: 'failed,timeout,missed,unknown,skipped' },
+  filter: { job: job.id, status: [...FAILURES, 'skipped'].join() },
 })), onChange);
 
 /** @type {(filter: Filter, onChange: () => void, subject?: View) => Promise<void>} takes the retrying matches */

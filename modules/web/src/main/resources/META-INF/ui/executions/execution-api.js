@@ -1,4 +1,5 @@
 // Loads an execution and its steps. Payloads and results are kept as JSON text, so numbers keep all their digits.
+import { FAILURES } from '../components/status.js';
 import { exchange, hasStatus } from '../lib/api.js';
 import { elements, members } from '../lib/json-text.js';
 import { executionPath, query } from '../lib/links.js';
@@ -37,7 +38,7 @@ export async function loadSteps(path) {
 
 /** @type {(parent: string) => Promise<Api.SettledExecution[]>} a sample that starts with those that need attention */
 export async function loadChildren(parent) {
-  const pages = await Promise.all(['failed,timeout', 'open', 'completed'].map(status =>
+  const pages = await Promise.all([FAILURES.join(), 'open', 'completed'].map(status =>
     scanList('/executions', 'executions', { parent, status }, { size: MAX_CHILDREN_PER_STATUS })));
   return [...new Map(pages.flatMap(page => page.items).map(child => [child.execution_id, child])).values()];
 }

@@ -9,9 +9,9 @@ import { loaded, Page, Panel } from '../components/page.js';
 import { stateOf, Status } from '../components/status.js';
 import { DependencyGraph } from '../jobs/dependency-graph.js';
 import { loadExplanation } from '../jobs/explain.js';
-import { post } from '../lib/api.js';
+import { get, post } from '../lib/api.js';
 import { dateTime, inLocalTime, readableLimits, relative } from '../lib/format.js';
-import { executionPath, jobLink, query, queuePath } from '../lib/links.js';
+import { executionPath, jobLink, jobPath, query, queuePath } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
 import { Waterfall } from '../waterfall/waterfall.js';
 import { AttemptDetails, traceOf } from './attempts.js';
@@ -22,6 +22,7 @@ import {
   childRepairLabel, confirmChildRepair, confirmRedelivery, confirmRestart, repairableChildren,
 } from './redelivery.js';
 import { childCount, confirmEvent, confirmWake, ParentNotice } from './steps.js';
+import { loadCauses } from './wait-causes.js';
 
 const REFRESH_SECONDS = 3;
 
@@ -38,17 +39,21 @@ async function load(id, at) {
   ]);
   const children = steps.some(step => step.total) ? await loadChildren(execution.execution_id) : [];
   const lease = leases.find(each => each.execution_id === execution.execution_id);
-  return { latest, execution, steps, children, lease };
+  // The details name the queue of a worker job only.
+  const queue = execution.input?.queue
+    ?? (execution.waiting_for === 'queue' ? (await get(jobPath(id))).queue : undefined);
+  const queued = { ...execution, queue };
+  return { latest, execution, steps, children, lease, wait: describeWait(queued, await loadCauses([queued])) };
 }
 
 /** @param {PageProps} props */
 export function ExecutionPage({ route: { rest: [id, at = ''] }, can }) {
   const source = useData(() => load(id, at), [id, at], REFRESH_SECONDS);
   const [selected, setSelected] = useState(/** @type {number|null} */ (null));
-  const content = loaded(source, ({ latest, execution, steps, children, lease }) => {
+  const content = loaded(source, ({ latest, execution, steps, children, lease, wait }) => {
     const index = Math.min(selected ?? Infinity, execution.attempts.length - 1);
     return html`
-      <${Summary} execution=${execution} />
+      <${Summary} execution=${execution} wait=${wait} />
       ${execution.parent && html`<${ParentNotice} parent=${execution.parent} />`}
       <${Waterfall} history=${{ execution, steps, children }} selected=${index} onSelect=${setSelected} />
       <div class="columns main-wide">
@@ -70,10 +75,10 @@ export function ExecutionPage({ route: { rest: [id, at = ''] }, can }) {
     <${Page} title="Execution of ${name}" parent=${['Executions', '#/executions']} actions=${actions}>${content}<//>`;
 }
 
-/** @param {{execution: Api.ExecutionDetails}} props */
-function Summary({ execution }) {
+/** @param {{execution: Api.ExecutionDetails, wait?: string}} props */
+function Summary({ execution, wait }) {
   const { job_id: id, execution_id: executionId, scheduled_at: scheduledAt, input } = execution;
-  const note = describeWait(execution) ?? readableLimits(execution.reason);
+  const note = wait ?? readableLimits(execution.reason);
   return html`
     <div class="panel"><div class="body summary">${facts([
       ['State', html`<${Status} of=${stateOf(execution)} /> ${note && html`<bdi class="muted">${note}</bdi>`}`],

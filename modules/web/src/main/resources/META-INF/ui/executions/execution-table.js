@@ -4,15 +4,17 @@ import { ActionButton } from '../components/controls.js';
 import { briefError, muted, namespaceColumn, relativeTime, table } from '../components/data.js';
 import { titleOf } from '../components/job-summary.js';
 import { Empty } from '../components/page.js';
-import { stateOf, Status } from '../components/status.js';
+import { FAILURES, stateOf, Status } from '../components/status.js';
 import { dateTime, elapsed, exactName, humanize, percent, readableLimits, relative } from '../lib/format.js';
 import { executionLink, query } from '../lib/links.js';
 import { linkOf } from '../lib/namespace.js';
 import { confirmRedelivery } from './redelivery.js';
-import { confirmWake } from './steps.js';
+import { confirmWake, useParent } from './steps.js';
+import { causeOf, useCauses } from './wait-causes.js';
 
 /**
  * @import { Column } from '../components/data.js'
+ * @import { Causes } from './wait-causes.js'
  * @typedef {Api.SettledExecution & {lease?: Api.Lease}} ExecutionRow
  */
 
@@ -32,13 +34,14 @@ const WAITING_REASONS = {
 export const resultOf = ({ http_status: status, error_type: type, error_message: message }) =>
   readableLimits(message) || (status ? `HTTP ${status}` : humanize(type ?? 'completed'));
 
-/** @type {(execution: ExecutionRow) => string|undefined} what an open execution is waiting for */
-export function describeWait({ waiting_for: reason, next_attempt_at: nextAttempt, resumes_at: resumesAt }) {
+/** @type {(execution: ExecutionRow, causes?: Causes) => string|undefined} what an open execution is waiting for */
+export function describeWait(execution, causes) {
+  const { waiting_for: reason, next_attempt_at: nextAttempt, resumes_at: resumesAt } = execution;
   if (reason === 'sleep') {
     return resumesAt && `Wakes ${relative(resumesAt)}, ${dateTime(resumesAt)}`;
   }
   if (reason) {
-    return WAITING_REASONS[reason] ?? `Waiting for ${reason.replaceAll('_', ' ')}`;
+    return causeOf(execution, causes) ?? WAITING_REASONS[reason] ?? `Waiting for ${reason.replaceAll('_', ' ')}`;
   }
   return nextAttempt && `Next attempt ${Date.parse(nextAttempt) > Date.now() ? relative(nextAttempt) : 'is due'}`;
 }
@@ -50,11 +53,11 @@ const describeLease = ({ leased_at: start, worker, heartbeat_at: heartbeat, prog
   heartbeat && `heartbeat ${relative(heartbeat, 'narrow')}`,
 ].filter(Boolean).join(' · ');
 
-/** @type {(execution: ExecutionRow) => View} */
-function details(execution) {
+/** @type {(execution: ExecutionRow, causes?: Causes) => View} */
+function details(execution, causes) {
   const last = execution.sleeping ? undefined : execution.attempts.at(-1);
   const result = last?.error_type || last?.http_status ? resultOf(last) : '';
-  const wait = execution.lease ? describeLease(execution.lease) : describeWait(execution);
+  const wait = execution.lease ? describeLease(execution.lease) : describeWait(execution, causes);
   const reason = readableLimits(execution.reason);
   const text = [wait, result, reason].filter(Boolean).join(' · ');
   return text ? html`<div class="one-line ${last?.error_type ? '' : 'muted'}">${briefError(text)}</div>` : null;
@@ -66,6 +69,14 @@ export const rowKey = row => `${row.namespace}/${row.execution_id}`;
 /** @type {(row: ExecutionRow) => string} */
 const hrefOf = row => linkOf(row, executionLink(row.job_id, row.scheduled_at));
 
+/** @param {{row: ExecutionRow}} props */
+function ParentLink({ row }) {
+  const parent = useParent(row);
+  return parent && html`
+    <span class="muted"> of </span>
+    <a href=${linkOf(row, executionLink(parent.job_id, parent.scheduled_at))}>${parent.job_id}</a>`;
+}
+
 /** @type {(row: ExecutionRow) => View} */
 function jobOf(row) {
   const { job_id: id, job_name: name, handler, child_key: key, payload_preview: payload } = row;
@@ -74,6 +85,7 @@ function jobOf(row) {
     <div class="one-line">
       <a class="main" href=${hrefOf(row)} title=${id}><bdi>${title}</bdi></a>
       ${[handler !== title && handler, key].map(text => text && html` <bdi class="muted">${text}</bdi>`)}
+      ${key !== undefined && FAILURES.includes(row.outcome ?? '') && html`<${ParentLink} row=${row} />`}
       ${payload && html`<code title=${payload}>${payload}</code>`}
     </div>`;
 }
@@ -97,6 +109,7 @@ const filterColumn = (rows, label, name) => rows.some(row => row[name]) && {
  * @param {() => void} [props.onChange] called after either
  */
 export function ExecutionTable({ executions, empty, showsJob = true, zone, can, onChange }) {
+  const causes = useCauses(executions);
   if (executions.length === 0) {
     return html`<${Empty}>${empty}<//>`;
   }
@@ -115,7 +128,7 @@ export function ExecutionTable({ executions, empty, showsJob = true, zone, can, 
     },
     showsJob && namespaceColumn(),
     { label: 'State', class: 'tight', cell: row => html`<${Status} of=${stateOf(row)} />` },
-    { label: 'Details', class: 'text', cell: details },
+    { label: 'Details', class: 'text', cell: row => details(row, causes) },
     showsJob && filterColumn(executions, 'Queue', 'queue'),
     showsJob && filterColumn(executions, 'Key', 'concurrency_key'),
     !showsJob && executions.some(row => row.attempts.at(-1)?.worker)

@@ -2,11 +2,12 @@
 import { html } from '../standalone.module.js';
 import { confirmAction, toast } from '../components/dialogs.js';
 import { statusColor, statusLabel } from '../components/status.js';
-import { post } from '../lib/api.js';
+import { get, post } from '../lib/api.js';
 import { count } from '../lib/format.js';
 import { objectText } from '../lib/json-text.js';
 import { executionLink, executionPath, jobLink, jobPath, query } from '../lib/links.js';
 import { pathOf } from '../lib/namespace.js';
+import { useData } from '../lib/use-data.js';
 
 const CHILD_STATES =
   /** @type {const} */ (['completed', 'failed', 'timeout', 'cancelled', 'missed', 'skipped', 'unknown', 'open']);
@@ -59,6 +60,15 @@ export const confirmWake = (execution, onChange) => confirmAction({
       : 'The sleep was ended.');
   },
 });
+
+/**
+ * Loads the parent of a child, which only the details of its execution name.
+ * @type {(child: {job_id: string, scheduled_at: string, namespace?: string}) => Api.ExecutionDetails['parent']}
+ */
+export function useParent(child) {
+  const path = pathOf(child, executionPath(child.job_id, child.scheduled_at));
+  return useData(() => get(path), [path]).data?.parent;
+}
 
 /** @param {{parent: NonNullable<Api.ExecutionDetails['parent']>}} props */
 export const ParentNotice = ({ parent }) => html`

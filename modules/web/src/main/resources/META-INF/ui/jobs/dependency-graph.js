@@ -4,15 +4,17 @@ import { Tabs } from '../components/controls.js';
 import { table } from '../components/data.js';
 import { loaded, Panel } from '../components/page.js';
 import { Status, statusColor, statusLabel } from '../components/status.js';
-import { get } from '../lib/api.js';
+import { describeWait } from '../executions/execution-table.js';
+import { find, get } from '../lib/api.js';
 import { count, dateTime } from '../lib/format.js';
-import { executionLink, jobLink, jobPath, query } from '../lib/links.js';
+import { executionLink, executionPath, jobLink, jobPath, query } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
 import { layOutGraph, NODE_HEIGHT, NODE_WIDTH } from './graph-layout.js';
 
 const REFRESH_SECONDS = 3;
 const MAX_NAME_CHARS = 17;
 const MAX_LISTED_IDS = 5;
+const MAX_CHECKED_JOBS = 20;
 
 /** @type {(ids?: readonly string[]) => string} */
 export const listIds = (ids = []) => ids.slice(0, MAX_LISTED_IDS).join(', ')
@@ -25,6 +27,25 @@ const detailOf = job => job.waiting_for?.length ? `Waiting for ${listIds(job.wai
 const hrefOf = job => job.scheduled_at && !['idle', 'waiting', 'scheduled'].includes(job.state)
   ? executionLink(job.id, job.scheduled_at)
   : jobLink(job.id);
+
+/** @type {(job: Api.GraphJob) => Promise<Api.GraphJob>} */
+async function withWait(job) {
+  /** @type {Api.ExecutionDetails|null} */
+  const execution = job.scheduled_at ? await find(executionPath(job.id, job.scheduled_at)) : null;
+  return execution?.state === 'waiting' ? { ...job, state: 'waiting', reason: describeWait(execution) } : job;
+}
+
+/**
+ * The API's graph calls a due execution running, even if a delivery pause or a lack of capacity holds it back.
+ * @type {(id: string, scheduledAt?: string) => Promise<Api.JobGraph>}
+ */
+async function loadGraph(id, scheduledAt) {
+  /** @type {Api.JobGraph} */
+  const graph = await get(`${jobPath(id)}/graph${query({ scheduled_at: scheduledAt })}`);
+  const running = graph.jobs.length < 2 ? [] : graph.jobs.filter(job => job.state === 'running');
+  const checked = await Promise.all(running.slice(0, MAX_CHECKED_JOBS).map(withWait));
+  return { ...graph, jobs: graph.jobs.map(job => checked.find(each => each.id === job.id) ?? job) };
+}
 
 /** @param {{node: import('./graph-layout.js').GraphNode, current: string}} props */
 function NodeBox({ node: { x, y, jobs }, current }) {
@@ -49,8 +70,7 @@ function NodeBox({ node: { x, y, jobs }, current }) {
 export function DependencyGraph({ id, scheduledAt }) {
   const [view, setView] = useState('graph');
   /** @type {Source<Api.JobGraph>} */
-  const source = useData(
-    () => get(`${jobPath(id)}/graph${query({ scheduled_at: scheduledAt })}`), [id, scheduledAt], REFRESH_SECONDS);
+  const source = useData(() => loadGraph(id, scheduledAt), [id, scheduledAt], REFRESH_SECONDS);
   if (!source.data || source.data.jobs.length < 2) {
     return null;
   }

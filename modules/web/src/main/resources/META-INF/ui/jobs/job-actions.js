@@ -1,5 +1,6 @@
 // The buttons of a job's page.
 import { html } from '../standalone.module.js';
+import { send as sendBulk, warningsOf } from '../components/bulk-requests.js';
 import { ActionButton } from '../components/controls.js';
 import { confirmAction, toast } from '../components/dialogs.js';
 import { describeDropped, pause, retryNow } from '../components/job-controls.js';
@@ -138,6 +139,17 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
     action: 'Acknowledge',
     run: () => send('acknowledge', 'acknowledged'),
   });
+  const resume = async () => {
+    const preview = await sendBulk([{ path: '/jobs/bulk', ids: [job.id] }], { action: 'resume' }, true);
+    const run = () => send('resume', 'resumed');
+    return preview.dropped === 0 ? run() : confirmAction({
+      title: `Resume ${name}?`,
+      text: html`<p>${describeDropped(preview.dropped)}</p>${warningsOf(preview)}`,
+      action: 'Resume job',
+      risky: true,
+      run,
+    });
+  };
   const remove = () => confirmAction({
     title: `Delete ${name}?`,
     text: 'The job and its history are permanently deleted.',
@@ -156,7 +168,7 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
     ? button('Retry now', () => report(retryNow(job.id, can), 'retry started'))
     : button('Run now', trigger);
   const toggle = job.status === 'paused'
-    ? button('Resume', () => send('resume', 'resumed'))
+    ? button('Resume', resume)
     : button('Pause', () => report(pause(`${path}/pause`), 'paused'));
   return html`
     ${can.trigger && job.status !== 'cancelled' && html`

@@ -5,13 +5,13 @@ import { muted, relativeTime } from '../components/data.js';
 import { titleOf } from '../components/job-summary.js';
 import { loaded, Page, Panel } from '../components/page.js';
 import { usePages } from '../components/paging.js';
-import { JobStatus, Status } from '../components/status.js';
+import { JobStatus } from '../components/status.js';
 import { ExecutionTable } from '../executions/execution-table.js';
 import { LeaseTable, loadLeases } from '../executions/leases.js';
-import { ParentNotice } from '../executions/steps.js';
+import { ParentNotice, useParent } from '../executions/steps.js';
 import { get } from '../lib/api.js';
 import { dateTime, relative } from '../lib/format.js';
-import { executionPath, jobPath, query } from '../lib/links.js';
+import { jobPath, query } from '../lib/links.js';
 import { scanList } from '../lib/scan.js';
 import { displayZone, offsetName } from '../lib/time.js';
 import { useData } from '../lib/use-data.js';
@@ -62,14 +62,12 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
         .map(each => inHistoryOf(job, each)),
     ];
     const times = next.map(each => each.scheduled_at).filter(time => !started.includes(time));
-    // A recurring job stays pending while its executions run.
-    const isRunning = job.status === 'pending' && open.some(each => each.state === 'running');
     return html`
       <${MissingSecrets} job=${job} />
       ${job.health?.status === 'unhealthy' && html`<${UnhealthyNotice} health=${job.health} zone=${zone} />`}
       ${failure && html`<${LastFailure} job=${job} execution=${failure} />`}
       <div class="row">
-        ${isRunning ? html`<${Status} of="running" />` : html`<${JobStatus} job=${job} />`}
+        <${JobStatus} job=${job} hasRunning=${open.some(each => each.state === 'running')} />
         <span><code>${id}</code><${CopyButton} text=${id} label="the job ID" /></span>
         ${job.reason && html`<bdi class="muted">${job.reason}</bdi>`}
         ${job.paused_until && muted(`until ${dateTime(job.paused_until, zone)}`)}
@@ -106,9 +104,9 @@ export function JobPage({ route: { rest: [id] }, user, can }) {
   return html`<${Page} title=${titleOf(job ?? { id })} parent=${['Jobs', '#/jobs']} actions=${actions}>${content}<//>`;
 }
 
-/** @param {{id: string, at: string}} props links a child job to its parent, which only its execution names */
+/** @param {{id: string, at: string}} props */
 function Parent({ id, at }) {
-  const parent = useData(() => get(executionPath(id, at)), [id, at]).data?.parent;
+  const parent = useParent({ job_id: id, scheduled_at: at });
   return parent ? html`<${ParentNotice} parent=${parent} />` : null;
 }
 

@@ -63,6 +63,14 @@ function valueView(field, json, zone) {
   }
 }
 
+/** @type {(job: Api.Job, summary?: string) => View} */
+const retryOutlook = (job, summary) => html`
+  <div>${summary}</div>
+  ${job.type !== 'one_time' && !job.manual && job.work_timeout && html`
+    <div class="sub">
+      Retries that end at the next scheduled time leave room for the work timeout, so a long one means fewer attempts.
+    </div>`}`;
+
 /** @param {import('./job-api.js').StoredJob & {zone: string, retries: string|undefined}} props */
 export function JobSettings({ job, settings, schema, zone, retries }) {
   const names = [...new Set([...FIELD_ORDER.filter(name => settings.has(name)), ...settings.keys()])];
@@ -71,7 +79,7 @@ export function JobSettings({ job, settings, schema, zone, retries }) {
     const json = settings.get(name) ?? 'null';
     const field = schema.fields.find(each => each.name === name);
     const view = VIEWS[name]?.(JSON.parse(json), job) ?? valueView(field, json, zone);
-    return [field?.label ?? humanize(name), name === 'retry' ? html`<div>${retries}</div>${view}` : view];
+    return [field?.label ?? humanize(name), name === 'retry' ? html`${retryOutlook(job, retries)}${view}` : view];
   });
   const schedule = describeSchedule(job);
   return facts([

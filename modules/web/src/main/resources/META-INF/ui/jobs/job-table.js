@@ -6,7 +6,9 @@ import { JobSummary } from '../components/job-summary.js';
 import { JobStatus } from '../components/status.js';
 import { exactName, hostOf, plural } from '../lib/format.js';
 import { jobLink } from '../lib/links.js';
-import { linkOf } from '../lib/namespace.js';
+import { linkOf, pathOf } from '../lib/namespace.js';
+import { scanList } from '../lib/scan.js';
+import { useData } from '../lib/use-data.js';
 import { unhealthyLabel } from './job-health.js';
 import { describeSchedule } from './schedule-text.js';
 
@@ -18,6 +20,14 @@ function nextExecution(job) {
   const hasStarted = job.retrying || job.sleeping || job.status === 'in_progress';
   const isHidden = job.status === 'paused' || (hasStarted && job.type === 'one_time');
   return job.next_due && !isHidden ? relativeTime(job.next_due) : null;
+}
+
+/** @param {{job: Api.Job}} props */
+function ScheduleStatus({ job }) {
+  const path = pathOf(job, '/executions');
+  const running = useData(() => scanList(path, 'executions', { job: job.id, status: 'running' }, { size: 1 }),
+    [path, job.id, job.revision]);
+  return html`<${JobStatus} job=${job} hasRunning=${Boolean(running.data?.items.length)} />`;
 }
 
 /** @param {{jobs: JobRow[], selected: JobRow[], onSelect: ((jobs: JobRow[]) => void)|false}} props */
@@ -53,7 +63,7 @@ export function JobTable({ jobs, selected, onSelect }) {
       label: 'Status',
       class: 'status',
       cell: job => html`
-        <${JobStatus} job=${job} />
+        <${job.type !== 'one_time' && job.status === 'pending' ? ScheduleStatus : JobStatus} job=${job} />
         ${job.health?.status === 'unhealthy' && html`
           <div><span class="state bad" title=${job.health.detail}>${unhealthyLabel(job.health)}</span></div>`}
         ${job.type !== 'one_time' && job.consecutive_failures && html`

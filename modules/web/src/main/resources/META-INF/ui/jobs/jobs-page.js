@@ -3,6 +3,7 @@ import { html, useState } from '../standalone.module.js';
 import { ActionButton } from '../components/controls.js';
 import { loaded, Page } from '../components/page.js';
 import { NoItems } from '../components/paging.js';
+import { FAILURES } from '../components/status.js';
 import { redeliverJobs } from '../executions/bulk-repairs.js';
 import { count } from '../lib/format.js';
 import { filterOf, query } from '../lib/links.js';
@@ -104,7 +105,7 @@ function Redeliver({ selected, filter, onChange }) {
   }
   // Executions have no equivalent of the other filters.
   const { queue, handler, label, concurrency_key, unique_key, worker, q, parent } = filter;
-  const failures = { status: FAILED.join(), queue, handler, label, concurrency_key, unique_key, worker };
+  const failures = { status: FAILURES.join(), queue, handler, label, concurrency_key, unique_key, worker };
   return selectsFailures(filter) && !q && !parent && html`
     <a class="button first" href="#/executions${query(failures)}">
       Review and redeliver

@@ -4,6 +4,7 @@ import { LoadedCalendarWarnings } from '../calendars/calendar-warnings.js';
 import { namespaceColumn, relativeTime, table, Tile } from '../components/data.js';
 import { Empty, loaded, Page, Panel } from '../components/page.js';
 import { emptyText, useExcerpt } from '../components/paging.js';
+import { FAILURES } from '../components/status.js';
 import { ExecutionTable } from '../executions/execution-table.js';
 import { AttemptsChart, DurationChart, RangeTabs, successBasis, successRate } from '../charts/stats-charts.js';
 import { StateTiles } from '../executions/state-counts.js';
@@ -88,10 +89,11 @@ export function OverviewPage({ route, user, can }) {
 const totalWaiting = queues => queues.reduce((sum, queue) => sum + queue.waiting, 0);
 
 function LatestFailures() {
-  const source = useExcerpt('/executions', 'executions', {}, MAX_FAILURES);
+  const filter = { status: FAILURES.join() };
+  const source = useExcerpt('/executions', 'executions', filter, MAX_FAILURES);
   return html`
     <${Panel} title="Latest failures" flush
-      actions=${html`<a href="#/executions?status=failed,timeout">All failures</a>`}>
+      actions=${html`<a href="#/executions${query(filter)}">All failures</a>`}>
       ${loaded(source, list => html`
         <${ExecutionTable} executions=${list.items} empty=${emptyText(list, 'No failed executions.')} />`)}
     <//>`;

@@ -1,8 +1,10 @@
 // Loads what schedules have done recently, and what they are doing now.
-import { get, getIfAllowed } from '../lib/api.js';
-import { jobPath, query } from '../lib/links.js';
+import { loadCauses } from '../executions/wait-causes.js';
+import { find, get, getIfAllowed } from '../lib/api.js';
+import { executionPath, jobPath, query } from '../lib/links.js';
 import { pathOf } from '../lib/namespace.js';
 import { scanList } from '../lib/scan.js';
+import { dueTime } from './open-work.js';
 import { dependencyLoader } from './predecessors.js';
 
 export const MAX_RUNS = 10;
@@ -12,6 +14,8 @@ export const MAX_RUNS = 10;
  * @property {Api.Execution[]} runs the latest recorded executions, oldest first
  * @property {Api.SettledExecution[]} open oldest first. Those without an attempt can be missing from `runs`
  * @property {boolean} hasMoreOpen
+ * @property {import('../executions/wait-causes.js').Causes} causes
+ * @property {string} [startsAt] when a due execution starts, if a delay or jitter postpones it
  * @property {Api.Lease[]} leases
  * @property {import('./predecessors.js').Dependency} dependency
  */
@@ -26,12 +30,17 @@ async function loadActivity(job, pending) {
     scanList(pathOf(job, '/executions'), 'executions', { job: job.id, status: 'open' }, { size: MAX_RUNS }),
     pending,
   ]);
+  open.sort(byTime);
   const page = open.some(each => each.state === 'running')
     && await getIfAllowed(pathOf(job, `/leases${query({ job: job.id, limit: MAX_RUNS })}`));
+  const due = open.length === 0 && !dependency.node?.waiting_for?.length && dueTime(job, dependency);
+  const postponed = due && await find(pathOf(job, executionPath(job.id, due)));
   return {
     runs: history.executions.toReversed(),
-    open: open.sort(byTime),
+    open,
     hasMoreOpen: Boolean(next),
+    causes: await loadCauses(open.slice(0, 1)),
+    startsAt: postponed?.next_attempt_at,
     leases: page ? page.leases : [],
     dependency,
   };

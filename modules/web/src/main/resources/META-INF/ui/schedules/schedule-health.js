@@ -75,7 +75,10 @@ export function ScheduleHealth({ job, activity }) {
   }
   const { paused } = activity.dependency;
   const concern = paused ? behindPause(job, paused) : undoneWork(job, activity.runs);
-  return concern || work
-    ? html`${concern}${work}`
-    : html`<span class="state good">${statusIcon('completed')}Healthy</span>`;
+  if (concern || work) {
+    return html`${concern}${work}`;
+  }
+  return job.last_outcome || job.health?.last_success_at || activity.runs.some(run => run.outcome)
+    ? html`<span class="state good">${statusIcon('completed')}Healthy</span>`
+    : html`<span class="state calm">${statusIcon('pending')}No runs yet</span>`;
 }

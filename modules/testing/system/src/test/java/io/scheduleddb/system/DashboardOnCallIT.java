@@ -278,11 +278,18 @@ class DashboardOnCallIT {
   void aScheduleIsHealthyOnlyAfterItsRunHasAnOutcome() throws Exception {
     create("orders-export", "orders", "'manual':true");
     create("orders-load", "orders", "'after':['orders-export']");
+    browser.open("schedules?queue=orders").sees("No runs yet");
+    post("/queues/orders/pause", "{}");
     post("/jobs/orders-export/trigger", "{}");
+    for (String page : List.of("schedules", "executions")) {
+      browser.open(page + "?queue=orders").sees("The queue orders is paused");
+    }
+    post("/queues/orders/resume", "{}");
     browser.open("schedules?queue=orders").sees("Waiting for a worker");
 
     String export = lease("orders");
     browser.open("jobs/orders-export").sees("Running\norders-export");
+    browser.open("jobs?queue=orders").click("Running", "orders-export").sees("In progress");
     browser.open("schedules?queue=orders").sees("Running for ").sees("Waiting for orders-export");
     assertFalse(browser.text().contains("Healthy"), browser::text);
     assertEquals(List.of(), browser.accessibilityViolations());
@@ -302,6 +309,8 @@ class DashboardOnCallIT {
 
     assertFalse(browser.has("Acknowledge"));
     browser.go("schedules?queue=tax").sees("No unhealthy schedules").sees("and acknowledged");
+    browser.go("failures?queue=tax").click("Redeliver all");
+    browser.sees("Acknowledged failures run again too").confirm("Back");
   }
 
   @Test
@@ -318,6 +327,9 @@ class DashboardOnCallIT {
                 .contains("dropped_times"));
 
     browser.open("jobs/meter-once").click("Resume").sees("The pause drops 1 scheduled time.");
+    assertEquals("paused", status("meter-once"));
+    browser.confirm("Resume job").sees("meter-once: resumed.");
+    browser.open("now").sees("Latest failures").sees("the job was paused");
     browser.go("errors?queue=meter").sees("the job was paused");
     browser.go("failures?queue=meter").sees("Missed").click("Redeliver all");
     browser.sees("1 execution with the outcome missed").confirm("Back");
@@ -503,6 +515,7 @@ class DashboardOnCallIT {
     browser
         .click("1 failed")
         .sees("Children of a failed parent")
+        .sees("of nightly")
         .click("Failed", "account")
         .sees("This is the child a")
         .click("nightly");
