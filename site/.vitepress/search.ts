@@ -1,7 +1,8 @@
 import type { DefaultTheme } from 'vitepress';
 
 /** Design notes, the changelog and pages that only point to another would displace the manual's search results. */
-const UNSEARCHED = /^(modules\/|jlink\/|CHANGELOG|docs\/(index|disk|integrity|metrics|typescript)\.md)/;
+const UNSEARCHED =
+  /^(modules\/|jlink\/|CHANGELOG|docs\/(index|disk|integrity|metrics|typescript|reference\/typescript-replay)\.md)/;
 
 // The functions in `miniSearch` reach the browser as source text, so they can't refer to anything outside themselves.
 export const searchOptions: DefaultTheme.LocalSearchOptions = {
