@@ -29,6 +29,8 @@ record DatabaseUrl(String address, Map<String, String> properties) {
               + ("(?<hosts>" + HOST + "(?:," + HOST + "){0,15})")
               + "/(?<database>[^/?@]+)(?:\\?(?<query>.*))?");
 
+  private static final Pattern COMMENT = Pattern.compile("\\s#");
+
   /// The parameters that the JDBC driver names differently.
   private static final Map<String, String> RENAMED =
       Map.of(
@@ -75,6 +77,9 @@ record DatabaseUrl(String address, Map<String, String> properties) {
 
   static DatabaseUrl parse(String text, Map<String, String> environment) {
     Matcher url = URL.matcher(text);
+    if (COMMENT.matcher(text).find(text.indexOf('@') + 1)) {
+      throw invalid("it ends with a comment; put that on its own line, or write # as %23");
+    }
     if (!url.matches()) {
       throw invalid(
           "expected postgresql://[USER[:PASSWORD]@]HOST[:PORT]/DATABASE[?NAME=VALUE&...], with"

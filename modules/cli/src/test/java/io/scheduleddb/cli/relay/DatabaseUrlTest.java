@@ -53,6 +53,8 @@ class DatabaseUrlTest {
         "postgresql://u:secret@h/d?ssl_mode=require",
         "postgresql://h/d?password=a&secret",
         "postgresql://u:secret@/d?host=/run/postgresql",
+        "postgresql://u:secret@h/d  # the shop",
+        "postgresql://h/d?password=secret # the shop",
         "host=h password=secret"
       })
   void rejectsWhatItWouldMisreadWithoutShowingThePassword(String url) {

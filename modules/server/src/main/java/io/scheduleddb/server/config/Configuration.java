@@ -174,7 +174,9 @@ public record Configuration(
         new Logging(
             settings.choice(Setting.LOG_LEVEL, Level.INFO, Level.class),
             settings.choice(Setting.LOG_FORMAT, Format.TEXT, Format.class)),
-        Stream.concat(tracing.warnings().stream(), egress.warnings().stream()).toList());
+        Stream.of(settings.warnings(), tracing.warnings(), egress.warnings())
+            .flatMap(List::stream)
+            .toList());
   }
 
   /// Port 0 selects any free port.

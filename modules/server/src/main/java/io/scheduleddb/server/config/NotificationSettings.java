@@ -14,11 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the default notification rules, which a namespace, queue or job can override.
 final class NotificationSettings {
+  private static final Pattern USER_INFO = Pattern.compile("\\w+://[^/?]*@");
+
   private NotificationSettings() {}
 
   static JobNotifications read(SettingSource settings) {
@@ -132,12 +135,22 @@ final class NotificationSettings {
 
   private static @Nullable String url(SettingSource settings, Setting setting) {
     String value = settings.get(setting);
-    if (value != null) {
-      try {
-        HttpUrl.of(value);
-      } catch (IllegalArgumentException e) {
-        throw InvalidSettingException.ofSecret(setting, "an http or https URL");
-      }
+    if (value == null) {
+      return null;
+    }
+    try {
+      HttpUrl.of(value);
+    } catch (IllegalArgumentException e) {
+      throw InvalidSettingException.ofSecret(setting, "an http or https URL");
+    }
+    // A call would drop these parts.
+    if (value.contains("#")) {
+      throw InvalidSettingException.ofSecret(
+          setting, "a URL without a comment or a fragment, with %23 for each # that is part of it");
+    }
+    if (USER_INFO.matcher(value).lookingAt()) {
+      throw InvalidSettingException.ofSecret(
+          setting, "a URL without a user name or password, which belong in a header");
     }
     return value;
   }

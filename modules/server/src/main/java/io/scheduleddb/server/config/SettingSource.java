@@ -31,6 +31,8 @@ public final class SettingSource {
 
   private static final Pattern SIZE = Pattern.compile("(\\d{1,9})\\s*(B|KB|MB)?");
 
+  private static final Pattern COMMENT = Pattern.compile("\\s#");
+
   private final Map<Setting, String> values = new EnumMap<>(Setting.class);
   private final Set<Setting> flags = EnumSet.noneOf(Setting.class);
   private final Map<String, String> environment;
@@ -66,6 +68,17 @@ public final class SettingSource {
         values.put(setting, value.strip());
       }
     }
+  }
+
+  /// Returns a warning for each variable that seems to end with a comment. The environment files of
+  /// systemd and Docker have no such comments, so it is part of the value.
+  List<String> warnings() {
+    return values.entrySet().stream()
+        .filter(each -> !isFlag(each.getKey()) && COMMENT.matcher(each.getValue()).find())
+        .map(each ->
+            each.getKey()
+                + ": the text from # onward is part of the value; put a comment on its own line")
+        .toList();
   }
 
   private static boolean isServiceLink(String name, String value) {

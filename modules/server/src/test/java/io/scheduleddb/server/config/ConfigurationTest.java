@@ -189,4 +189,39 @@ class ConfigurationTest {
             "SCHEDULED_DB_PORT_8080_TCP_ADDR", "10.0.0.1",
             "SCHEDULED_DB_HEADLESS_SERVICE_HOST", "None"));
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ON_FAILURE_URL",
+        "ON_SUCCESS_URL",
+        "PUBLIC_URL",
+        "LOG_URL_TEMPLATE",
+        "TRACE_URL_TEMPLATE",
+        "OIDC_ISSUER",
+        "EGRESS_PROXY",
+        "HTTP_ALLOWED_ORIGINS"
+      })
+  void refusesAUrlWithAComment(String name) {
+    String url = "http://a.test" + (name.startsWith("TRACE") ? "/{trace_id}" : "/");
+    assertTrue(refusal(Map.of(name, url + "  # the operators' channel")).contains(name));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http://a.test/SECRET#1", "https://me:SECRET@a.test/"})
+  void refusesANotificationUrlWithAPartThatIsNeverSent(String url) {
+    String message = refusal(Map.of("ON_FAILURE_URL", url));
+    assertTrue(message.contains("a URL without") && !message.contains("SECRET"), message);
+    assertEquals(List.of(), read(Map.of("ON_FAILURE_URL", "http://a.test/@a?b=c d")).warnings());
+  }
+
+  @Test
+  void warnsOfACommentInAnyOtherVariable() {
+    assertEquals(
+        List.of(
+            "DATA_DIR: the text from # onward is part of the value; put a comment on its own line"),
+        read(Map.of("DATA_DIR", "/var/lib/jobs # on the SSD")).warnings());
+    assertEquals(List.of(), read(Map.of("DATA_DIR", "/var/lib/jobs#1")).warnings());
+    assertEquals(List.of(), read(Map.of(), "--data-dir=/var/lib/jobs #1").warnings());
+  }
 }
