@@ -6,24 +6,14 @@ import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.job.JobDocuments;
 import io.scheduleddb.cli.terminal.CliException;
-import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Terminal;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// The `apply` command, which updates the server to match a set of files.
 public final class ApplyCommand {
-  private static final int MAX_BULK_IDS = 1_000;
-
   private final Invocation invocation;
   private final Terminal terminal;
   private final boolean dryRun;
@@ -66,8 +56,9 @@ public final class ApplyCommand {
       planner.refusals().forEach(terminal::say);
       throw new CliException(CliException.REFUSED, "nothing was changed");
     }
+    PrunePlanner pruning = new PrunePlanner(invocation, resources);
     List<String> obsolete =
-        set != null && invocation.has("--prune") ? obsolete(set, resources) : List.of();
+        set != null && invocation.has("--prune") ? pruning.obsolete(set) : List.of();
     if (resources.isEmpty()) {
       terminal.say("The files contain no jobs, queues or calendars.");
     }
@@ -76,10 +67,11 @@ public final class ApplyCommand {
       apply(changes.get(i));
     }
     if (dryRun && !obsolete.isEmpty()) {
-      previewDeletion(obsolete, resources);
+      pruning.previewDeletion(obsolete);
     }
     for (int i = 0; i < obsolete.size(); i++) {
       terminal.progress("Pruning", i, obsolete.size());
+      pruning.warnOfOpenWork(obsolete.get(i));
       delete(obsolete.get(i));
     }
     return failed ? CliException.REFUSED : 0;
@@ -137,78 +129,6 @@ public final class ApplyCommand {
 
   private void report(String title, String verb) {
     terminal.out().println(title + " " + verb + (dryRun ? " (dry run)" : ""));
-  }
-
-  /// Returns the IDs of the set's jobs that are not in the files. Files that define no job at all
-  /// are treated as a mistake, because pruning would delete the whole set.
-  private List<String> obsolete(String set, List<Resource> resources) {
-    Set<String> kept =
-        resources.stream()
-            .filter(each -> each.kind() == Resource.Kind.JOB)
-            .map(Resource::name)
-            .collect(Collectors.toSet());
-    if (kept.isEmpty()) {
-      throw CliException.badData(
-          "the files contain no jobs, so --prune would delete the whole set; nothing was changed");
-    }
-    Map<String, JsonObject> obsolete = new LinkedHashMap<>();
-    RequestUrl url = RequestUrl.of("jobs").with("label", ChangePlanner.SET_LABEL + ":" + set);
-    invocation
-        .server()
-        .forEach(
-            url,
-            "jobs",
-            Long.MAX_VALUE,
-            job -> {
-              String id = JsonFields.text(job, "id");
-              if (!kept.contains(id)) {
-                obsolete.put(
-                    id,
-                    JsonDocuments.JSON
-                        .createObjectBuilder()
-                        .add("after", job.getOrDefault("after", JsonValue.NULL))
-                        .build());
-              }
-            });
-    for (Resource job : resources) {
-      for (String id : JobDocuments.names(job.body(), "after")) {
-        if (obsolete.containsKey(id)) {
-          throw CliException.badData(
-              job.title()
-                  + " runs after "
-                  + id
-                  + ", which --prune would delete; nothing was changed");
-        }
-      }
-    }
-    // Dependents go first, because the deletion of a predecessor can make them run.
-    List<String> sorted = DependencyOrder.of(obsolete);
-    return obsolete.values().stream().anyMatch(job -> !JobDocuments.names(job, "after").isEmpty())
-        ? sorted.reversed()
-        : sorted;
-  }
-
-  /// Shows the server's warnings about schedules that pruning would end. The jobs in the files
-  /// don't count, because they would no longer depend on a pruned job.
-  private void previewDeletion(List<String> obsolete, List<Resource> resources) {
-    Stream.concat(
-            obsolete.stream(),
-            resources.stream().filter(each -> each.kind() == Resource.Kind.JOB).map(Resource::name))
-        .forEach(id -> invocation.server().ignoreWarnings("the schedule of job " + id + " ends"));
-    try {
-      for (List<String> ids :
-          obsolete.stream().gather(Gatherers.windowFixed(MAX_BULK_IDS)).toList()) {
-        JsonObject body =
-            JsonDocuments.JSON
-                .createObjectBuilder()
-                .add("action", "delete")
-                .add("ids", JsonDocuments.JSON.createArrayBuilder(ids))
-                .build();
-        invocation.server().send("POST", RequestUrl.of("jobs", "bulk").with("dry_run", true), body);
-      }
-    } catch (RefusedException e) {
-      terminal.say("Could not check for dependents of the pruned jobs: " + e.detail());
-    }
   }
 
   private void delete(String id) {

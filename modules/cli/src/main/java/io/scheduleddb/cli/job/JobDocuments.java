@@ -40,11 +40,14 @@ public final class JobDocuments {
 
   /// Warns if the definition of a job that will run describes it as paused.
   public static void warnIfPaused(JsonObject job, Terminal terminal) {
-    if (JsonFields.isTrue(job, "paused")) {
+    boolean hasFlag = JsonFields.isTrue(job, "paused");
+    if (hasFlag || JsonFields.text(job, "status").equals("paused")) {
       String id = JsonFields.text(job, "id");
       terminal.say(
-          "Warning: paused: true was not applied to %s; run jobs pause to keep it from running"
-              .formatted(id.isEmpty() ? "the job" : "job/" + id));
+          "Warning: %s was not applied to %s; run jobs pause to keep it from running"
+              .formatted(
+                  hasFlag ? "paused: true" : "status: paused",
+                  id.isEmpty() ? "the job" : "job/" + id));
     }
   }
 }
