@@ -29,9 +29,13 @@ class ServerWarningsTest extends CommandLineTest {
     for (int i = 0; i < 150; i++) {
       warnings.add("299 - \"" + i + "\"");
     }
+    warnings.add("299 - \"further warnings were omitted: 7\"");
     assertEquals(0, run("queues", "list"), this::err);
     assertTrue(
-        err().contains("Warning: 99\nWarning: further warnings are omitted\nNo queues"), err());
+        err()
+            .endsWith(
+                "Warning: 99\nNo queues found.\nWarning: further warnings were omitted: 57\n"),
+        err());
   }
 
   @Test

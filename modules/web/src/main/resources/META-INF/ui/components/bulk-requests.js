@@ -10,6 +10,15 @@ import { describeDropped, pause } from './job-controls.js';
 const MAX_COUNTED = 10_000;
 const MAX_LISTED_REFUSALS = 3;
 const MAX_WARNINGS = 10;
+const OMITTED = 'further warnings were omitted: ';
+
+/** @type {(all: string[]) => string[]} the first few, and a count of the rest and of those that the server omitted */
+function firstWarnings(all) {
+  const texts = [...new Set(all.filter(text => !text.startsWith(OMITTED)))];
+  const omitted = all.filter(text => text.startsWith(OMITTED))
+    .reduce((sum, text) => sum + Number(text.slice(OMITTED.length)), texts.slice(MAX_WARNINGS).length);
+  return [...texts.slice(0, MAX_WARNINGS), ...omitted > 0 ? [OMITTED + omitted] : []];
+}
 
 /**
  * @typedef {{path: string, filter?: Record<string, any>, ids?: string[]}} Target the items of one paged request
@@ -36,10 +45,13 @@ export async function send(targets, body, dryRun) {
     done: 0, skipped: 0, recurring: 0, sleeping: 0, completedSince: 0, paused: 0, dropped: 0, refusals: [],
     affected: [], warnings: [],
   };
+  /** @type {string[]} those of at most MAX_COUNTED items */
+  const allWarnings = [];
   /** @type {typeof post} */
   const collectWarnings = async (url, content) => {
     const { json, warnings } = await exchange('POST', url, content);
-    totals.warnings = [...new Set([...totals.warnings, ...warnings])].slice(0, MAX_WARNINGS);
+    allWarnings.push(...warnings);
+    totals.warnings = firstWarnings(allWarnings);
     return JSON.parse(json);
   };
   const transport = dryRun ? collectWarnings : post;

@@ -3,7 +3,8 @@ import { html, useLayoutEffect, useRef, useState } from '../standalone.module.js
 import { ErrorNotice } from './page.js';
 
 const TOAST_MS = 8_000;
-const MAX_WARNINGS = 5;
+const MAX_SHOWN_WARNINGS = 5;
+const MAX_KEPT_WARNINGS = 1_000;
 
 /**
  * @typedef {object} InputOptions
@@ -44,7 +45,7 @@ export function Toasts() {
   const [warnings, setWarnings] = useState(/** @type {string[]} */ ([]));
   /** @type {(all: string[], text: string) => string[]} */
   const without = (all, text) => all.filter(each => each !== text);
-  mounted.showWarning = text => setWarnings(all => [...without(all, text), text].slice(-MAX_WARNINGS));
+  mounted.showWarning = text => setWarnings(all => [...without(all, text), text].slice(-MAX_KEPT_WARNINGS));
   mounted.showToast = text => {
     const added = { text };
     setToasts(all => [...all, added]);
@@ -52,7 +53,12 @@ export function Toasts() {
   };
   return html`
     <div class="toasts" role="status" aria-live="polite">
-      ${warnings.map(text => html`
+      ${warnings.length > MAX_SHOWN_WARNINGS && html`
+        <div class="warning">
+          <span>Earlier warnings: ${warnings.length - MAX_SHOWN_WARNINGS}</span>
+          <button onClick=${() => setWarnings([])}>Dismiss all</button>
+        </div>`}
+      ${warnings.slice(-MAX_SHOWN_WARNINGS).map(text => html`
         <div key=${text} class="warning">
           <span>Warning: ${text}</span>
           <button onClick=${() => setWarnings(all => without(all, text))}>Dismiss</button>

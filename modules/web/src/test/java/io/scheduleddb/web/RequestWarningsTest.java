@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requests that succeed without having the intended effect say so, and others don't warn.
 @Tag("extended")
@@ -287,9 +289,40 @@ final class RequestWarningsTest {
     String paused = CRON.replace("{", "{'paused':true,");
     assertWarns("paused is read-only", 200, "PUT /jobs/a?dry_run", paused);
     assertWarns("paused is read-only", 201, "PUT /jobs/a", paused);
+    assertWarns(
+        "status is read-only", 200, "PUT /jobs/a", CRON.replace("{", "{'status':'paused',"));
+    assertWarns("is read-only", 200, "PUT /jobs/a", paused.replace("{", "{'status':'paused',"));
     assertQuiet(
         200, "PUT /jobs/a", CRON.replace("{", "{'paused':false,'payload':{'paused':true},"));
     assertQuiet(200, "POST /jobs/a/pause", "");
     assertWarns("stays paused", 200, "PUT /jobs/a", paused);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'delay':'1h','id':'idle-%d'",
+        "'delay':'1h','webhook_url':'http://a.test/{secret:s%d}'",
+        "'timestamp':'20%02d-01-01T00:00:00Z'," + TARGET
+      })
+  void aBatchCountsTheWarningsThatItOmits(String fields) {
+    String batch =
+        IntStream.range(0, fields.contains("timestamp") ? 25 : 150)
+            .mapToObj(i -> "{" + fields.formatted(i) + "}")
+            .collect(Collectors.joining(",", "[", "]"));
+    List<String> warnings = warnings(200, "POST /jobs/batch", batch);
+    int omitted = (fields.contains("timestamp") ? 25 : 150) - (warnings.size() - 1);
+    assertEquals("299 - \"further warnings were omitted: " + omitted + "\"", warnings.getLast());
+  }
+
+  @Test
+  void aPatchThatSkipsTheCurrentMonthNamesBothTimes() {
+    assertQuiet(201, "PUT /jobs/a", CRON.replace("0 2 *", "0 9 15"));
+    assertQuiet(200, "PATCH /jobs/a", "{'time_zone':'Europe/Berlin'}");
+    assertWarns(
+        "current month, because the new schedule replaces 2026-01-15T08:00:00Z with 2026-01-31T23:00:00Z",
+        200,
+        "PATCH /jobs/a",
+        "{'cron_expression':'@monthly'}");
   }
 }

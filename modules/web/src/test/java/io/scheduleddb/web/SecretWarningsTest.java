@@ -1,6 +1,7 @@
 package io.scheduleddb.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.access.TokenAudiences;
 import io.scheduleddb.api.job.JobNotifications;
@@ -86,10 +87,10 @@ final class SecretWarningsTest {
   void theNumberOfWarningsIsBounded() {
     String value =
         IntStream.range(0, 100).mapToObj(i -> "{secret:s" + i + "}").collect(Collectors.joining());
-    assertEquals(
-        10,
-        warnings(201, "POST", "/jobs", JOB.formatted(",'webhook_headers':{'X':'" + value + "'}"))
-            .size());
+    List<String> warnings =
+        warnings(201, "POST", "/jobs", JOB.formatted(",'webhook_headers':{'X':'" + value + "'}"));
+    assertEquals(29, warnings.size());
+    assertTrue(warnings.getLast().contains("warnings were omitted: 72"), warnings::toString);
   }
 
   @Test

@@ -240,6 +240,7 @@ public final class ServerConnection implements AutoCloseable {
 
   @Override
   public void close() {
+    warnings.finish();
     transport.close();
   }
 }

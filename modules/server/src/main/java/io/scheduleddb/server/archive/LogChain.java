@@ -23,6 +23,7 @@ final class LogChain {
   private final BackupFormat.Contents contents;
   private final List<ArchiveFile> files = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private int omittedWarnings;
   private LogPosition position;
   private LogChunk.@Nullable Entry lastEntry;
   private Instant reached;
@@ -71,6 +72,8 @@ final class LogChain {
       }
       if (warnings.size() < MAX_WARNINGS) {
         warnings.add(e.getMessage() + "; the restore doesn't need this file");
+      } else {
+        omittedWarnings++;
       }
       return;
     }
@@ -139,6 +142,10 @@ final class LogChain {
   }
 
   List<String> warnings() {
-    return warnings;
+    List<String> all = new ArrayList<>(warnings);
+    if (omittedWarnings > 0) {
+      all.add("further warnings were omitted: " + omittedWarnings);
+    }
+    return all;
   }
 }

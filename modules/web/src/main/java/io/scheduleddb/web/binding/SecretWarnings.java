@@ -17,14 +17,12 @@ import java.util.Set;
 /// These aren't errors, because a deployment may create its jobs before it stores their secrets.
 /// Not thread-safe.
 public final class SecretWarnings {
-  /// Bounds the size of the response's headers.
-  private static final int MAX_WARNINGS = 10;
-
   private final SecretService secrets;
   private final NamespaceName namespace;
   private final Set<String> checked = new HashSet<>();
   private final Set<String> checkedForSigning = new HashSet<>();
   private final List<String> warnings = new ArrayList<>();
+  private boolean hasCaughtUp;
 
   public SecretWarnings(SecretService secrets, NamespaceName namespace) {
     this.secrets = secrets;
@@ -48,14 +46,14 @@ public final class SecretWarnings {
 
   private void check(SecretReferences references) {
     for (String name : references.all()) {
-      if (warnings.size() < MAX_WARNINGS && checked.add(name) && isMissing(name)) {
+      if (checked.add(name) && isMissing(name)) {
         warnings.add(
             "secret '%s' doesn't exist; calls that need it fail until you store it"
                 .formatted(name));
       }
     }
     String signing = references.signing();
-    if (signing != null && warnings.size() < MAX_WARNINGS && checkedForSigning.add(signing)) {
+    if (signing != null && checkedForSigning.add(signing)) {
       String defect = secrets.signingDefect(namespace.qualify(signing));
       if (defect != null) {
         warnings.add("secret '" + signing + "' " + defect);
@@ -66,7 +64,10 @@ public final class SecretWarnings {
   /// Returns whether the secret doesn't exist. If it is missing locally, checks again after
   /// catching up with the leader, because a new secret may not have reached this node yet.
   private boolean isMissing(String name) {
-    return isMissing(name, Consistency.LOCAL) && isMissing(name, Consistency.LEADER);
+    boolean isMissing =
+        isMissing(name, Consistency.LOCAL) && (hasCaughtUp || isMissing(name, Consistency.LEADER));
+    hasCaughtUp |= isMissing;
+    return isMissing;
   }
 
   private boolean isMissing(String name, Consistency consistency) {

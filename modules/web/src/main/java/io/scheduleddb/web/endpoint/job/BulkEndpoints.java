@@ -165,10 +165,10 @@ public final class BulkEndpoints {
         .warning(warnings)
         .warning(queueWarnings)
         .warning(destination.except(refusals.keySet(), workers))
-        .warning(StepWarnings.except(repeatedSteps, refusals.keySet()))
         .warning(losses.warnings())
         .warning(pauser.warnings())
-        .warning(JobWarnings.ofDeletion(ended, refusals.keySet()));
+        .warning(JobWarnings.ofDeletion(ended, refusals.keySet()))
+        .warning(StepWarnings.except(repeatedSteps, refusals.keySet()));
   }
 
   private static Map<JobId, List<String>> stepWarnings(

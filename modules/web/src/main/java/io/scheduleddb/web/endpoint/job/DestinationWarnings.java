@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Warns if reassigned jobs escape a pause, lose a setting of their queue, or may find no worker.
 final class DestinationWarnings {
-  /// Leaves room in the response for the warnings about steps.
-  private static final int MAX_WARNINGS = 5;
-
   private final ApiRequest request;
   private final Map<JobId, Move> moves = new LinkedHashMap<>();
   private final Map<String, Queue> queues = new HashMap<>();
@@ -89,7 +86,6 @@ final class DestinationWarnings {
             made.stream().filter(Move::mayKeepHandler).map(DestinationWarnings::ofRunning))
         .flatMap(texts -> texts)
         .distinct()
-        .limit(MAX_WARNINGS)
         .toList();
   }
 

@@ -23,6 +23,7 @@ import io.scheduleddb.web.http.ApiResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -34,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 /// Warnings judge the request. A change therefore doesn't get those that the stored job's settings
 /// already had, and gets one about the job's status only if it expects the job to run.
 public final class DraftReview {
-  /// Warnings are headers, so a large batch gets only this many.
-  private static final int MAX_WARNINGS = 5;
-
   /// Reviewing a job's settings repeats its validation, which counts toward the request's work.
   private static final int MAX_REVIEWED_JOBS = 100;
 
@@ -56,7 +54,9 @@ public final class DraftReview {
   private @Nullable Job before;
   private boolean isPatch;
   private int reviewed;
-  private final List<String> warnings = new ArrayList<>();
+
+  /// Grows with the request, by a few texts per job. The response counts those that it omits.
+  private final Set<String> warnings = new LinkedHashSet<>();
 
   public DraftReview(ApiRequest exchange) {
     this.exchange = exchange;
@@ -134,9 +134,7 @@ public final class DraftReview {
   }
 
   private void warn(String warning) {
-    if (warnings.size() < MAX_WARNINGS && !warnings.contains(warning)) {
-      warnings.add(warning);
-    }
+    warnings.add(warning);
   }
 
   /// Warns if a create has the ID of a job that won't run, and returns the reply. That of a
@@ -184,6 +182,7 @@ public final class DraftReview {
   void previewedReplacement(Job stored, JobService.Preview preview) {
     JobChange change = new JobChange(stored, preview.spec(), false);
     review(change, !preview.outlook().next().isEmpty());
+    SkippedPeriod.of(change, () -> preview.outlook().next(), exchange.parts()).forEach(this::warn);
     if (change.expectsRun() && !(stored.status().isFinal() && change.reschedules())) {
       JobWarnings.ofStatus(stored).forEach(this::warn);
     }
@@ -244,6 +243,11 @@ public final class DraftReview {
             : new JobChange(before, jobs.withWholeJob(stored).job().spec(), isPatch);
     if (change != null) {
       review(change, !job.status().isFinal());
+      SkippedPeriod.of(
+              change,
+              () -> jobs.outlook(job, SkippedPeriod.COMPARED_TIMES).next(),
+              exchange.parts())
+          .forEach(this::warn);
     }
     // A repeated request finds the job as its first try has left it, which may have run since.
     if (stored.match() != Reply.Match.IDEMPOTENCY_KEY && (change == null || change.expectsRun())) {

@@ -74,14 +74,20 @@ final class JobWarnings {
             in,
             new FieldErrors(),
             name -> {
-              if (name.equals("paused") && in.event() == Event.VALUE_TRUE) {
+              if (warnings.isEmpty() && describesPause(name, in)) {
                 warnings.add(
-                    "paused is read-only and was ignored; pause the job to keep it from running");
+                    name + " is read-only and was ignored; pause the job to keep it from running");
               }
             });
       }
     }
     return warnings;
+  }
+
+  private static boolean describesPause(String name, JsonInput in) {
+    return name.equals("paused")
+        ? in.event() == Event.VALUE_TRUE
+        : name.equals("status") && in.event() == Event.VALUE_STRING && in.text().equals("paused");
   }
 
   /// Omits a generated ID, so that clients recognize the same warning about their next job.

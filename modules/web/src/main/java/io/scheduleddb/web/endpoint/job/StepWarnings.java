@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Warns if a request repeats stored steps, or leaves behind an execution that could continue.
 record StepWarnings(Services services, JobService jobs) {
-  private static final int MAX_NAMED_JOBS = 5;
-
   StepWarnings(ApiRequest exchange) {
     this(exchange.parts().services(), exchange.parts().scheduling());
   }
@@ -47,14 +45,14 @@ record StepWarnings(Services services, JobService jobs) {
     }
   }
 
-  /// Returns [#ofTrigger] for the first few jobs that have warnings.
+  /// Returns [#ofTrigger] for the jobs that have warnings.
   Map<JobId, List<String>> ofTriggers(List<JobId> ids) {
-    return ofFirstJobs(ids, id -> ofTrigger(id, null));
+    return byJob(ids, id -> ofTrigger(id, null));
   }
 
-  /// Returns warnings for the first few jobs whose steps stay with their current handler.
+  /// Returns warnings for the jobs whose steps stay with their current handler.
   Map<JobId, List<String>> ofNewHandler(List<JobId> ids, String handler) {
-    return ofFirstJobs(
+    return byJob(
         ids,
         id -> {
           try {
@@ -84,12 +82,11 @@ record StepWarnings(Services services, JobService jobs) {
             .toList();
   }
 
-  private static Map<JobId, List<String>> ofFirstJobs(
+  private static Map<JobId, List<String>> byJob(
       List<JobId> ids, Function<JobId, List<String>> warnings) {
     return ids.stream()
         .map(id -> Map.entry(id, warnings.apply(id)))
         .filter(each -> !each.getValue().isEmpty())
-        .limit(MAX_NAMED_JOBS)
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
