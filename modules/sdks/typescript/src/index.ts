@@ -34,8 +34,11 @@ export {
   JobStoppedError,
   type LeasedJob,
   type Middleware,
+  StepFailedError,
 } from './tasks/leased-job.js';
 export {
+  type AnyEventOptions,
+  type AnyEventResult,
   type CallOptions,
   type ChildGroup,
   type ChildJob,
@@ -45,6 +48,7 @@ export {
   JobSuspension,
   type StepContext,
   type Stored,
+  type TryStepOptions,
 } from './tasks/resumable.js';
 export { defineTask, type Task } from './tasks/task.js';
 export type { TaskDefinition } from './tasks/task-definition.js';

@@ -140,7 +140,7 @@ async function check(seed: number, run: (tools: Tools) => Promise<unknown>, faul
     failing ? [true] : [],
   );
   assert.deepEqual([...(fault === 'a kill' ? new Set(effects) : effects)].sort(), [...names].sort());
-  assert.doesNotMatch(warnings.join(), /stopped waiting|after a race/);
+  assert.doesNotMatch(warnings.join(), /stopped waiting|, but not /);
   assert.ok(longestStallMs <= (seed % 2 ? 6000 : 2500), `a pass has stalled for ${longestStallMs} ms`);
 }
 

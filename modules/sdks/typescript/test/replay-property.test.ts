@@ -70,7 +70,7 @@ async function check(seed: number, { hasFaults, hasOutages, hasHelpers, deployme
   assert.deepEqual([...(hasFaults ? new Set(effects) : effects)].sort(), expected.effects);
   assert.deepEqual(execution.reports.at(-1)?.result, expected.result);
   if (deployment !== 'removes') {
-    assert.doesNotMatch(execution.reports.map(({ log }) => log).join(), /stopped waiting|after a race/);
+    assert.doesNotMatch(execution.reports.map(({ log }) => log).join(), /stopped waiting|, but not /);
   }
 }
 

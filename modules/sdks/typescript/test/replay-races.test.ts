@@ -80,7 +80,7 @@ describe('a race that a read has decided', () => {
   it('fails before new work if a timer takes over, and keeps its winner in the retry', async () => {
     const slowOnce: Part = (_, world) => world.read(world.pass === 2 ? 3000 : 20);
     const { effects, errors } = await simulate(race([[read(1000)], [step('b'), slowOnce]]));
-    assert.match(errors.join(), /^the handler reached step\("win A"\) after a race, but not the step "win B"/);
+    assert.match(errors.join(), /^the handler reached step\("win A"\), but not the step "win B"/);
     assert.equal(pathOf(effects), 'win B,end B');
   });
 
@@ -97,7 +97,7 @@ describe('a race that a read has decided', () => {
 
   it('warns if a branch takes over before any has made a call', async () => {
     const { warnings } = await simulate(race([[slow], [fast, step('b')]]));
-    assert.match(warnings.join(), /reached step\("win A"\).* after a race, but not .*the step "win B"/);
+    assert.match(warnings.join(), /reached step\("win A"\).*, but not .*the step "win B"/);
   });
 });
 
@@ -142,7 +142,7 @@ function check(title: string, generated: Generated, count: number, moreSeeds: nu
     for (const seed of [...Array.from({ length: count }, (_, index) => FIRST_SEED + index), ...moreSeeds]) {
       const { effects, errors, warnings, longestStallMs } = await runGenerated(seed, generated);
       const hasOnePath = /^win (.),end \1$/.test(pathOf(effects)) && errors.length === 0;
-      const isReported = generated.first === callbackRace && /after a race|didn't reach/.test(warnings.join());
+      const isReported = generated.first === callbackRace && /, but not |didn't reach/.test(warnings.join());
       const isQuiet = warnings.length === 0 && longestStallMs < PERIOD_MS / 2;
       if (!(generated.stored ? hasOnePath && isQuiet : hasOnePath || isReported)) {
         failures.push(`seed ${seed}: ${effects} ${longestStallMs} ms ${errors} ${warnings}`);

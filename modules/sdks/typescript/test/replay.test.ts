@@ -331,7 +331,7 @@ describe('a caught failure that a step follows', () => {
       await node().advance('1h');
       await worker.stop();
       assert.deepEqual([seen.join(', '), (await execution()).outcome], [expected, 'completed']);
-      assert.equal(/"a" will run again.*final: true/.test(warnings.join()), rule.startsWith('is retried'));
+      assert.equal(/"a" will run again.*tryStep/.test(warnings.join()), rule.startsWith('is retried'));
     });
   }
 

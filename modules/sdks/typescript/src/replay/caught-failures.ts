@@ -140,8 +140,8 @@ export class CaughtFailures {
     if (call) {
       const predicate =
         `${action} after the step "${call.name}" has failed and later steps have run. "${call.name}" will run again, ` +
-        'but no stored step will. If the later steps undo or replace work, throw a JobFailure with final: true after ' +
-        'them. If they release a lock, take and release it inside the step that needs it';
+        'but no stored step will. If the later steps undo or replace work, or release a lock, run the step with ' +
+        'tryStep, and catch only StepFailedError';
       this.pass.warn('retry', predicate);
     }
   }

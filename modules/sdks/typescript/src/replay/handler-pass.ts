@@ -100,11 +100,8 @@ export class HandlerPass extends PassState {
   }
 
   #requireActive(call: Pick<Call, 'kind' | 'name'>): void {
-    const step = call.kind === 'step' ? undefined : enclosingStep(this);
-    if (step !== undefined) {
-      throw this.reject(
-        `${describe(call)} was called inside the step "${step}", whose work would run again; wait between steps`,
-      );
+    if (call.kind !== 'step') {
+      this.requireOutsideStep(describe(call));
     }
     this.throwIfFailed();
     if (this.suspended) {
@@ -128,8 +125,8 @@ export class HandlerPass extends PassState {
     const state = this.names.next(name, kind !== 'step');
     if (kind === 'event' && (state.pending || (state.use > 1 && !this.journal.find(name, state.use - 1)?.timed_out))) {
       throw this.reject(
-        `the name "${name}" is used twice, but an event has one value; use a new name such as "${name}-2", ` +
-          'or keep the promise and await it again',
+        `the name "${name}" is used twice, but an event has one value; use a new name such as "${name}-2" for ` +
+          'another value, or waitForAny to race or await the same event again',
       );
     }
     if (kind === 'event' && state.use > 1 && !this.marks.isSupported) {
@@ -171,6 +168,9 @@ export class HandlerPass extends PassState {
 
   protected turn(): void {
     const { queue } = this;
+    for (const { anyWait } of this.isOver ? [] : queue.pending) {
+      anyWait?.check();
+    }
     const next = this.failure ? undefined : this.#pacer.next();
     const isRefused = (call: Call) => !call.isRunning && (this.failure || this.mustRepeat || call.isHeld);
     const refused = this.isOver ? [...queue.pending].filter(isRefused) : [];

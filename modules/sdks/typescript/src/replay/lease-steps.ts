@@ -1,14 +1,14 @@
-import { types } from 'node:util';
 import type * as Api from '../api/schemas.js';
 import { summaryOf } from '../errors/error-text.js';
 import { messageOf } from '../errors/errors.js';
 import { decode, encode } from '../json/json.js';
-import { JobFailure } from '../tasks/leased-job.js';
-import type { ChildGroup, ChildrenOptions, EventOptions, StepContext } from '../tasks/resumable.js';
+import { JobFailure, StepFailedError } from '../tasks/leased-job.js';
+import type { ChildGroup, ChildrenOptions, StepContext } from '../tasks/resumable.js';
 import { isUnread, setSuspended, watchSuspended } from '../tasks/suspended-flag.js';
 import type { UntypedTask } from '../tasks/task.js';
 import { CaughtFailures } from './caught-failures.js';
 import { type ChildJobs, childGroup, encodedChildren } from './child-groups.js';
+import { EventWaits } from './event-waits.js';
 import { HandlerPass, isSuspension } from './handler-pass.js';
 import { sha256 } from './marks.js';
 import { OpenWaits } from './open-waits.js';
@@ -18,20 +18,20 @@ import { type Entry, keyOf } from './step-journal.js';
 import { LARGE_VALUE_ADVICE, StepRequests } from './step-requests.js';
 import { enclosingStep, insideStep } from './step-work.js';
 import { withParsedResults } from './task-children.js';
-import { clampedDuration } from './wait-durations.js';
+import { TriedSteps } from './tried-steps.js';
+import { clampedDuration, MIN_WAIT_MS, sleepEnd } from './wait-durations.js';
 import { MAX_NOTES, MAX_STEPS, NESTED_NOTE } from './worker-notes.js';
 
 const MAX_VALUE_BYTES = 256 << 10;
-/** The server's minimum for snoozes and timeouts. */
-const MIN_WAIT_MS = 1000;
 const MIN_QUOTA_SNOOZE_MS = 30_000;
 /** Each pass sends the group again, so a large one snoozes longer in a full namespace. */
 const SNOOZE_MS_PER_CHILD = 10;
-const ISO_DATE = /^\d{4}-\d\d-\d\d/;
 
 /** Runs the steps and waits of one lease. It is created when the handler first uses one. */
 export class LeaseSteps {
   readonly pass: HandlerPass;
+  readonly events: EventWaits;
+  readonly tries: TriedSteps;
   readonly #requests: StepRequests;
   readonly #waits: OpenWaits;
   readonly #caught: CaughtFailures;
@@ -55,6 +55,8 @@ export class LeaseSteps {
     this.#requests = new StepRequests(this.pass);
     this.#waits = new OpenWaits(this.pass, this.#requests);
     this.#caught = new CaughtFailures(this.pass, this.#requests);
+    this.events = new EventWaits(this.pass, this.#requests, this.#caught);
+    this.tries = new TriedSteps(this.pass);
     if (lease.at_most_once) {
       this.pass.reject(
         "a job with delivery at_most_once can't use steps or waits, because resuming runs its handler again",
@@ -89,6 +91,7 @@ export class LeaseSteps {
   }
 
   step(name: string, work: (step: StepContext) => unknown): Promise<unknown> {
+    this.tries.checkNesting(name);
     const start = (call: Call) => this.#run(call, work);
     const outer = enclosingStep(this.pass);
     return this.pass.call('step', name, start, (entry) => {
@@ -104,12 +107,6 @@ export class LeaseSteps {
   #storeDecisions(call: Call): Promise<unknown> | undefined {
     const storing = this.#caught.storeBefore(call);
     return this.pass.order.mustFlush(call) ? Promise.resolve(storing).then(() => this.#requests.flush()) : storing;
-  }
-
-  /** Blocks a call on a wait of the server. */
-  async #begin(call: Call, wait: Api.Wait): Promise<void> {
-    await this.#caught.storeBefore(call);
-    call.wait = wait;
   }
 
   async #run(call: Call, work: (step: StepContext) => unknown): Promise<void> {
@@ -173,12 +170,10 @@ export class LeaseSteps {
   }
 
   sleep(name: string, duration: string | number | Date): Promise<unknown> {
-    const start = (call: Call) => {
-      if (types.isDate(duration)) {
-        return this.#begin(call, { name, until: duration.toJSON() ?? String(duration) });
-      }
-      const isInstant = typeof duration === 'string' && ISO_DATE.test(duration);
-      return this.#begin(call, isInstant ? { name, until: duration } : { name, delay: clampedDuration(duration, 0) });
+    const start = async (call: Call) => {
+      const wait = { name, ...sleepEnd(duration, 0) };
+      await this.#caught.storeBefore(call);
+      call.wait = wait;
     };
     return this.pass.call('sleep', name, start, () => {});
   }
@@ -186,17 +181,6 @@ export class LeaseSteps {
   snooze(delay: string | number): Promise<unknown> {
     const start = (call: Call) => Object.assign(call, { delay: clampedDuration(delay, MIN_WAIT_MS) });
     return this.pass.call('snooze', '', start, () => {});
-  }
-
-  waitForEvent(name: string, options: EventOptions): Promise<unknown> {
-    this.pass.requireOrdered('waitForEvent');
-    if (options?.timeout === undefined) {
-      throw this.pass.reject(`waitForEvent("${name}") has no timeout; expected options such as { timeout: '3d' }`);
-    }
-    const wait = { event: name, timeout: clampedDuration(options.timeout, MIN_WAIT_MS) };
-    const read = (entry: Entry) =>
-      entry.timed_out ? { timedOut: true } : { timedOut: false, value: entry.result ?? null };
-    return this.pass.call('event', name, (call) => this.#begin(call, wait), read);
   }
 
   /** @param convert replaces the group as the value of the call */
@@ -258,7 +242,13 @@ export class LeaseSteps {
     const isOwn = isHandler && thrown !== undefined && this.pass.isOwn(thrown.error);
     try {
       await this.pass.settle(isHandler, thrown);
+      if (isHandler && !this.pass.suspension) {
+        this.tries.throwIfUnhandled();
+      }
     } catch (error) {
+      if (isHandler && error instanceof StepFailedError) {
+        this.host.job.log(`The tries of the step "${error.step}" are stored, so only a restart runs it again`);
+      }
       if (isHandler && this.pass.hasStepAfterFailure && this.host.budget.isFinal(error)) {
         this.host.job.log(
           'Steps have run after a caught failure. If they undid work, redeliver with restart, because any other ' +

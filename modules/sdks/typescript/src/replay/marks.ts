@@ -16,7 +16,10 @@ const LIMITS = {
   since: ORDINARY,
   /** ID: the call holds nothing back, because it has lost a race or a deployment has serialized it. */
   free: ORDINARY,
-  /** ID: the work of a step has made the call, so later passes don't repeat it. */
+  /**
+   * ID [1]: the work of a step has made the call, or `waitForAny` has begun the wait, so later passes don't repeat it. The
+   * 1 stands for an event that it has left open.
+   */
   nested: ORDINARY,
   /** ID FENCE: the call was new in this lease while earlier ones were missing. */
   added: ORDINARY,

@@ -141,7 +141,7 @@ export class MissingCalls {
 
   describeDetour(reached: string, unreached: Interval[]): string {
     const advice = 'unless its code has changed, do the work that decides a race inside steps';
-    return `reached ${reached} after a race, but not ${describeFirst(unreached)}; ${advice}`;
+    return `reached ${reached}, but not ${describeFirst(unreached)}; ${advice}`;
   }
 }
 

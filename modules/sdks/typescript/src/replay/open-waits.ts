@@ -2,6 +2,7 @@ import type * as Api from '../api/schemas.js';
 import { startTimer } from '../http/timing.js';
 import type { HandlerPass } from './handler-pass.js';
 import { type Call, describe } from './pending-call.js';
+import { keyOf } from './step-journal.js';
 import type { StepRequests } from './step-requests.js';
 
 const MIN_CHECK_MS = 20;
@@ -26,14 +27,14 @@ export class OpenWaits {
     const isNeeded = added.length > 0 || (this.#isDue && waiting.length > 0);
     if (isNeeded && this.pass.journal.isOrdered && !this.#isSending && !this.#isClosed) {
       added.forEach((call) => this.#begun.add(call));
-      this.pass.queue.track(this.#send(added).catch((error: unknown) => this.pass.fail(error)));
+      this.pass.queue.track(this.#send(waitsOf(added, waiting)).catch((error: unknown) => this.pass.fail(error)));
     }
   }
 
-  async #send(added: Call[]): Promise<void> {
+  async #send(waits: Api.Wait[]): Promise<void> {
     this.#cancelTimer();
     [this.#isSending, this.#isDue] = [true, false];
-    const checkAfterMs = await this.requests.beginWaits(waitsOf(added));
+    const checkAfterMs = await this.requests.beginWaits(waits);
     this.#isSending = false;
     if (checkAfterMs !== undefined && !this.#isClosed) {
       this.#cancelTimer = startTimer(Math.max(MIN_CHECK_MS, checkAfterMs), () => {
@@ -66,6 +67,9 @@ export class OpenWaits {
   }
 }
 
-function waitsOf(calls: Call[]): Api.Wait[] {
-  return calls.flatMap(({ wait, use }) => (wait ? [use > 1 ? { ...wait, use } : wait] : []));
+function waitsOf(calls: Call[], pending = calls): Api.Wait[] {
+  const waits = calls.flatMap(({ wait, use, anyWait }) => anyWait?.begin(pending) ?? (wait ? [{ ...wait, use }] : []));
+  // Several calls of `waitForAny` can share an event, which a report must not repeat.
+  const unique = new Map(waits.map((wait) => [wait.event === undefined ? wait : keyOf(wait.event, wait.use), wait]));
+  return [...unique.values()].map(({ use = 1, ...wait }) => (use > 1 ? { ...wait, use } : wait));
 }

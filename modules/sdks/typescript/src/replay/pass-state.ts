@@ -6,6 +6,7 @@ import type { Call } from './pending-call.js';
 import { guard } from './rejection-guard.js';
 import type { StepHost } from './step-host.js';
 import { StepJournal } from './step-journal.js';
+import { enclosingStep } from './step-work.js';
 
 const MAX_NAME_LENGTH = 128;
 
@@ -65,12 +66,22 @@ export abstract class PassState {
     return count;
   }
 
-  checkName(subject: string, name: string): void {
-    if (typeof name !== 'string' || name.length === 0 || name.length > MAX_NAME_LENGTH || name.includes('\0')) {
+  /** @param suffix is added to the name of a sleep that belongs to the call */
+  checkName(subject: string, name: string, suffix = ''): void {
+    const maxLength = MAX_NAME_LENGTH - suffix.length;
+    if (typeof name !== 'string' || name.length === 0 || name.length > maxLength || name.includes('\0')) {
       throw this.reject(
-        `the ${subject} is ${inspect(name).slice(0, 200)}; expected a string of 1 to ${MAX_NAME_LENGTH} characters ` +
+        `the ${subject} is ${inspect(name).slice(0, 200)}; expected a string of 1 to ${maxLength} characters ` +
           'other than NUL',
       );
+    }
+  }
+
+  /** Fails the execution if the work of a step has made a call that can wait. */
+  requireOutsideStep(call: string): void {
+    const step = enclosingStep(this);
+    if (step !== undefined) {
+      throw this.reject(`${call} was called inside the step "${step}", whose work would run again; wait between steps`);
     }
   }
 

@@ -46,6 +46,8 @@ export class Call {
   isRunning?: boolean;
   /** Set once the call is blocked on a wait of the server. */
   wait?: Api.Wait | undefined;
+  /** Set while `waitForAny` is blocked. It begins all of its waits in place of `wait`, and stores the first to end. */
+  anyWait?: { begin(pending: Call[]): Api.Wait[]; check(): void } | undefined;
   /** Set once the call is blocked until the next pass, which should begin after this delay. */
   delay?: string;
   /** Set once it has thrown. The rank places it among the orders of the steps that have finished. */

@@ -1,5 +1,5 @@
 import type { LeasedJob } from '../tasks/leased-job.js';
-import type { CallOptions, ChildJob } from '../tasks/resumable.js';
+import type { AnyEventOptions, CallOptions, ChildJob } from '../tasks/resumable.js';
 import { checkTask, type UntypedTask } from '../tasks/task.js';
 import type { TaskChild } from '../tasks/task-options.js';
 import { onlyResult } from './child-groups.js';
@@ -9,7 +9,7 @@ import { childJobs } from './task-children.js';
 
 export type Resumable = Pick<
   LeasedJob,
-  'step' | 'sleep' | 'snooze' | 'waitForEvent' | 'children' | 'call' | 'suspended'
+  'step' | 'tryStep' | 'sleep' | 'snooze' | 'waitForEvent' | 'waitForAny' | 'children' | 'call' | 'suspended'
 >;
 
 export interface ResumableHost {
@@ -20,11 +20,14 @@ export interface ResumableHost {
 
 /** Returns the methods of a job. They reject instead of throwing, and the rejection can't end the process. */
 export function resumable(host: ResumableHost): Resumable {
-  return {
+  const methods: Resumable = {
     step: (name, work) => refusing(host, name, () => host.steps().step(name, work)),
+    tryStep: (name, work, options) => refusing(host, name, () => host.steps().tries.run(methods, name, work, options)),
     sleep: (name, duration) => refusing(host, name, () => host.steps().sleep(name, duration)),
     snooze: (delay) => refusing(host, '', () => host.steps().snooze(delay)),
-    waitForEvent: (name, options) => refusing(host, name, () => host.steps().waitForEvent(name, options)),
+    waitForEvent: (name, options) => refusing(host, name, () => host.steps().events.waitForEvent(name, options)),
+    waitForAny: (name: string, options: AnyEventOptions) =>
+      refusing(host, name, () => host.steps().events.waitForAny(name, options)),
     children: (name: string, source: object, ...rest: (object | undefined)[]) =>
       refusing(host, name, () => {
         if (Symbol.iterator in source) {
@@ -43,6 +46,7 @@ export function resumable(host: ResumableHost): Resumable {
       }),
     suspended: false,
   };
+  return methods;
 }
 
 function refusing(host: ResumableHost, name: string, call: () => Promise<unknown>): Promise<never> {

@@ -45,6 +45,11 @@ export class StepNames {
     return state;
   }
 
+  /** Returns the use of a step whose result the handler has just received. */
+  lastUse(name: string): number {
+    return (this.#states.get(name)?.use ?? 1) - 1;
+  }
+
   /** Returns the next try of a stored failure. */
   replay(state: NameState, entry: Entry): { rank: number; error: Partial<StoredError> } {
     const { ranks, earlier, ...last }: Partial<StoredFailure> = Object(entry.result);

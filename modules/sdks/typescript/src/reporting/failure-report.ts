@@ -4,7 +4,7 @@ import { messageOf } from '../errors/errors.js';
 import { encode } from '../json/json.js';
 import { JobFailure } from '../tasks/leased-job.js';
 import type { Report } from './lease-reporter.js';
-import { retryDelay } from './retry-after.js';
+import { ignoredNote, retryDelay } from './retry-after.js';
 
 const MAX_MESSAGE_CHARACTERS = 1024;
 const MAX_LISTED_WAITS = 5;
@@ -14,11 +14,10 @@ const DEFAULT_RATE_LIMIT_DELAY = '30s';
 export function failureFields(error: unknown, isShuttingDown: boolean, hasShutdownReturns: boolean): Partial<Report> {
   const options = error instanceof JobFailure ? error.options : {};
   const { final, rateLimited, wholeQueue } = options;
-  const requested = retryDelay(options.retryAfter);
-  const retryAfter = requested ?? (rateLimited ? DEFAULT_RATE_LIMIT_DELAY : undefined);
+  const retryAfter = retryDelay(options.retryAfter) ?? (rateLimited ? DEFAULT_RATE_LIMIT_DELAY : undefined);
   const isShutdown = isShuttingDown && !final && retryAfter === undefined;
   const prefix = isShutdown ? 'the worker shut down: ' : '';
-  const note = options.retryAfter != null && requested === undefined ? ignored(options.retryAfter) : '';
+  const note = ignoredNote(options.retryAfter);
   return {
     error: shortenedMessage(error instanceof JobFailure ? messageOf(error) + note : prefix + summaryOf(error)),
     shutdown: (isShutdown && hasShutdownReturns) || undefined,
@@ -27,11 +26,6 @@ export function failureFields(error: unknown, isShuttingDown: boolean, hasShutdo
     rate_limited: rateLimited === true || undefined,
     whole_queue: (rateLimited === true && wholeQueue === true) || undefined,
   };
-}
-
-function ignored(retryAfter: unknown): string {
-  const shown = typeof retryAfter === 'string' || typeof retryAfter === 'number' ? retryAfter : typeof retryAfter;
-  return ` (retryAfter "${shown}" was ignored; expected a duration, milliseconds or a Retry-After header)`;
 }
 
 /** Reduces a rejected report to one that the server may accept, or returns undefined if nothing is left to drop. */

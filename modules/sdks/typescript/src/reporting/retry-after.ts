@@ -14,8 +14,31 @@ const DATE = /^[A-Z][a-z]+, .* GMT$|^\d{4}-\d\d-\d\dT.*(Z|[+-]\d\d:\d\d)$/;
  * The value often comes from another service, and must not get the report rejected.
  */
 export function retryDelay(value: unknown): string | undefined {
+  const ms = retryDelayMs(value);
+  return ms === undefined ? undefined : `PT${ms / 1000}S`;
+}
+
+export function retryDelayMs(value: unknown): number | undefined {
   const ms = milliseconds(value);
-  return Number.isNaN(ms) ? undefined : `PT${Math.ceil(Math.min(Math.max(ms, 0), MAX_MS)) / 1000}S`;
+  return Number.isNaN(ms) ? undefined : Math.ceil(Math.min(Math.max(ms, 0), MAX_MS));
+}
+
+/** Returns the text to add to an error whose `retryAfter` is unusable, and otherwise an empty string. */
+export function ignoredNote(retryAfter: unknown): string {
+  if (retryAfter == null || retryDelayMs(retryAfter) !== undefined) {
+    return '';
+  }
+  const shown = typeof retryAfter === 'string' || typeof retryAfter === 'number' ? retryAfter : typeof retryAfter;
+  return ` (retryAfter "${shown}" was ignored; expected a duration, milliseconds or a Retry-After header)`;
+}
+
+/** Parses a duration such as `1h 30m` or `PT90M`. Anything else is NaN. */
+export function durationMs(text: string): number {
+  if (text.length > MAX_CHARACTERS || !(UNITS.test(text) || ISO_DURATION.test(text))) {
+    return NaN;
+  }
+  const parts = [...text.matchAll(PART)];
+  return parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (UNIT_MS[unit.toLowerCase()] ?? NaN), 0);
 }
 
 function milliseconds(value: unknown): number {
@@ -26,9 +49,5 @@ function milliseconds(value: unknown): number {
   if (SECONDS.test(text)) {
     return Number(text) * 1000;
   }
-  if (UNITS.test(text) || ISO_DURATION.test(text)) {
-    const parts = [...text.matchAll(PART)];
-    return parts.reduce((sum, [, amount, unit = '']) => sum + Number(amount) * (UNIT_MS[unit.toLowerCase()] ?? NaN), 0);
-  }
-  return DATE.test(text) ? Date.parse(text) - Date.now() : NaN;
+  return DATE.test(text) ? Date.parse(text) - Date.now() : durationMs(text);
 }

@@ -2,6 +2,8 @@ import type { Predecessor } from '../api/schemas.js';
 import { identify } from '../errors/error-identity.js';
 import { ScheduledDbError } from '../errors/errors.js';
 import type {
+  AnyEventOptions,
+  AnyEventResult,
   CallOptions,
   ChildGroup,
   ChildJob,
@@ -10,6 +12,7 @@ import type {
   EventResult,
   StepContext,
   Stored,
+  TryStepOptions,
 } from './resumable.js';
 import type { TaskDefinition } from './task-definition.js';
 import type { Fixed, TaskArguments, TaskChild } from './task-options.js';
@@ -61,6 +64,14 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
    */
   step<T>(name: string, work: (step: StepContext) => T): Promise<Stored<Awaited<T>>>;
   /**
+   * Runs a step with its own retries, which share an idempotency key and use none of the job's attempts. Use it if the
+   * handler acts on the step's failure. A `JobFailure` from `work` can set `final` or `retryAfter`. The backoff is a
+   * sleep, so the call can't be inside a step, and `work` can't contain steps.
+   *
+   * @throws StepFailedError once the last try has failed. Catch only this class, and rethrow everything else
+   */
+  tryStep<T>(name: string, work: (step: StepContext) => T, options?: TryStepOptions): Promise<Stored<Awaited<T>>>;
+  /**
    * Waits for a duration such as `7d`, a number of milliseconds, or until a `Date` or an ISO instant. Like every wait, it
    * suspends the execution once nothing else can continue, and it can't be inside a step.
    */
@@ -74,6 +85,19 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
    * but a wait that has timed out can be repeated.
    */
   waitForEvent<T = unknown>(name: string, options: EventOptions): Promise<EventResult<T>>;
+  /**
+   * Waits for the first of several events, or for the timeout, and stores the winner under `name`. The events stay open
+   * afterward, so a loop can repeat the call. They aren't consumed: one that has arrived wins again.
+   */
+  waitForAny<Name extends string>(
+    name: string,
+    options: AnyEventOptions<Name>,
+  ): Promise<AnyEventResult<Record<Name, unknown>>>;
+  /** Takes the type of each event's value, as in `waitForAny<{ paid: Payment; withdrawn: null }>`. */
+  waitForAny<Values extends object>(
+    name: string,
+    options: AnyEventOptions<keyof Values & string>,
+  ): Promise<AnyEventResult<Values>>;
   /**
    * Runs a task as one child, and resolves to its result.
    *
@@ -144,6 +168,24 @@ export class JobFailure extends ScheduledDbError {
     readonly options: FailureOptions = {},
   ) {
     super(message, options);
+  }
+}
+
+/**
+ * Thrown by `tryStep` after the last try. Every later pass gets the same error, so it is safe to undo work or to fall back.
+ * Unless it is caught, the execution fails without a retry.
+ */
+export class StepFailedError extends JobFailure {
+  static {
+    identify(StepFailedError, 'StepFailedError');
+  }
+
+  /** @param reason the stored summary of the last try's error */
+  constructor(
+    readonly step: string,
+    readonly reason: string,
+  ) {
+    super(`the step "${step}" failed: ${reason}`, { final: true });
   }
 }
 

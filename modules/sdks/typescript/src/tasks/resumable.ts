@@ -43,6 +43,34 @@ export interface EventOptions {
 export type EventResult<T = unknown> =
   { readonly timedOut: false; readonly value: Stored<T> } | { readonly timedOut: true; readonly value?: undefined };
 
+export interface AnyEventOptions<Name extends string = string> {
+  /** The names of 1 to 100 events. */
+  events: readonly Name[];
+  /** How long to wait: a duration such as `3d` or a number of milliseconds, or until a `Date` or an ISO instant. */
+  timeout: string | number | Date;
+}
+
+/** The first event to arrive, unless the timeout came before it. Nothing checks the types of the values. */
+export type AnyEventResult<Values extends object = Record<string, unknown>> =
+  | {
+      [Name in keyof Values & string]: {
+        readonly timedOut: false;
+        readonly event: Name;
+        readonly value: Stored<Values[Name]>;
+      };
+    }[keyof Values & string]
+  | { readonly timedOut: true; readonly event?: undefined; readonly value?: undefined };
+
+export interface TryStepOptions {
+  /** How often the work can be tried, from 1 to 100. Default: 3. */
+  attempts?: number | undefined;
+  /**
+   * The delay after the first try: a duration such as `5s`, or a number of milliseconds. It doubles up to an hour.
+   * Default: `1s`.
+   */
+  backoff?: string | number | undefined;
+}
+
 /** The number of children by outcome, once all have ended or the group has timed out. */
 export interface ChildGroup<Result = unknown> {
   readonly total: number;

@@ -7,6 +7,9 @@ export const HOUR = 3_600_000;
 const UNIT_MS: Record<string, number> = { s: 1000, m: 60_000, h: HOUR, d: 24 * HOUR };
 
 function millisecondsOf(duration = ''): number {
+  if (duration.startsWith('PT')) {
+    return Math.round(Number.parseFloat(duration.slice(2)) * 1000);
+  }
   return Number.parseInt(duration, 10) * (UNIT_MS[duration.slice(-1)] ?? assert.fail(duration));
 }
 
@@ -38,6 +41,9 @@ export class ModelExecution {
       token: String(++this.passes),
       fence: this.passes,
       attempt: this.#attempt,
+      scheduled_at: new Date(0).toISOString(),
+      expires_at: this.#time(HOUR),
+      work_timeout: 'PT1H',
       failures,
       last_attempt: failures + 1 >= this.maxAttempts,
       steps: structuredClone(this.steps),
@@ -107,12 +113,13 @@ export class ModelExecution {
     return entry;
   }
 
-  #begin({ event, name = event ?? '', use, timeout, delay = timeout }: Api.Wait): Api.Step {
+  #begin({ event, name = event ?? '', use, timeout, until, delay = timeout }: Api.Wait): Api.Step {
     const entry = this.#entry(name, use, event ? 'event' : 'sleep');
     const answer = this.answers.get(name);
     if (!entry.done && !entry.until) {
-      entry.until = this.#time(millisecondsOf(delay));
-      this.clock.after(millisecondsOf(delay), () => this.#finish(entry, event ? { timed_out: true } : {}));
+      const ms = until ? Date.parse(until) - this.clock.now : millisecondsOf(delay);
+      entry.until = this.#time(ms);
+      this.clock.after(Math.max(0, ms), () => this.#finish(entry, event ? { timed_out: true } : {}));
       if (answer !== undefined) {
         this.clock.after(answer, () => this.send(name));
       }
