@@ -124,7 +124,7 @@ def test_a_changed_winner_that_cannot_be_kept_is_named_in_both_logs(monkeypatch,
             await follow(job, execution, winner)
 
     execution, warnings = Execution(), []
-    monkeypatch.setattr("scheduled_db._steps.path_check.warn", warnings.append)
+    monkeypatch.setattr("scheduled_db._steps.inference.path_check.warn", warnings.append)
     [line] = execution.run(handler).log
     text = ('called "win a"' if has_steps else "ended") + ' where an earlier pass called "win b"'
     assert text in line and text in warnings[0]

@@ -12,9 +12,9 @@ import pytest
 from concurrency import alongside, consumer, heartbeat, with_semaphore, with_workers
 from simulation import DAY, HOUR, Execution, now, run_virtually
 
-from scheduled_db._steps.activity import Activity
 from scheduled_db._steps.handler_pass import HandlerPass
-from scheduled_db._steps.order import Order
+from scheduled_db._steps.inference.activity import Activity
+from scheduled_db._steps.inference.order import Order
 
 SEEDS = range(*map(int, os.getenv("REPLAY_SEEDS", "0:60").split(":")))
 # Replays make an execution late, by less than this. Programs with closer races are discarded.

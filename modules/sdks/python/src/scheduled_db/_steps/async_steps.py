@@ -8,10 +8,10 @@ from typing import Any, TypeVar
 
 from .._errors import JobFailure, JobStopped, JobSuspension
 from .._threads import post
-from .branches import Branch, Timeout
 from .calls import Call
-from .driver import Driver
 from .handler_pass import HandlerPass
+from .inference.branches import Branch, Timeout
+from .inference.driver import Driver
 from .waits import Wait
 
 T = TypeVar("T")

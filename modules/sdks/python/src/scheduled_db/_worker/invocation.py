@@ -31,7 +31,7 @@ from .._logs import keep_pace, warn_once
 from .._send_buffer import handler_sends
 from .._steps import outcomes
 from .._steps.async_steps import AsyncSteps
-from .._steps.states import frames_of
+from .._steps.inference.states import frames_of
 from .._task import AsyncTask, BaseTask
 from .._threads import WORK
 from .._values import encode

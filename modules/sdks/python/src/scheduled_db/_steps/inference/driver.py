@@ -19,13 +19,13 @@ from collections.abc import Callable, Coroutine
 from itertools import takewhile
 from typing import Any, cast
 
-from .._errors import JobStopped, chain_of
-from .._threads import WORK
+from ..._errors import JobStopped, chain_of
+from ..._threads import WORK
+from ..calls import Call
+from ..handler_pass import HandlerPass
+from ..journal import Key
 from .activity import PERIOD_SECONDS, Activity
 from .branches import Branch, Branches
-from .calls import Call
-from .handler_pass import HandlerPass
-from .journal import Key
 from .order import Hold, Order, Record
 from .path_check import PathCheck
 from .races import Races

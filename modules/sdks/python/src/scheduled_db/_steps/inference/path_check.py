@@ -1,11 +1,11 @@
 """Checks, before new work starts or the handler ends, that the pass is still on the path of the earlier ones."""
 
-from .._errors import JobFailure
-from .._logs import warn
+from ..._errors import JobFailure
+from ..._logs import warn
+from ..calls import Call
+from ..handler_pass import HandlerPass
+from ..marks import id_of
 from .branches import Branch, Branches
-from .calls import Call
-from .handler_pass import HandlerPass
-from .marks import id_of
 from .order import Order, Record
 from .races import Races
 

@@ -12,8 +12,8 @@ from itertools import takewhile
 from types import BuiltinMethodType, FrameType
 from typing import Any
 
-from .calls import Call, running_step
-from .marks import id_of
+from ..calls import Call, running_step
+from ..marks import id_of
 from .references import References
 from .states import State, frames_of, managers_of, primitive_of, sleep_of, state_of
 

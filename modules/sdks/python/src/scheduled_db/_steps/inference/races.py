@@ -4,10 +4,10 @@ import asyncio
 import math
 from itertools import islice
 
-from .._errors import chain_of
+from ..._errors import chain_of
+from ..handler_pass import HandlerPass
+from ..marks import id_of
 from .branches import Branch, Branches
-from .handler_pass import HandlerPass
-from .marks import id_of
 from .order import Order
 from .states import State
 

@@ -8,11 +8,11 @@ import math
 from collections.abc import Collection, Iterator
 from functools import cached_property
 
-from .._wire import parse_iso_duration
+from ..._wire import parse_iso_duration
+from ..calls import Call
+from ..handler_pass import HandlerPass
 from .background import is_background, is_behind_call
 from .branches import Branch, Branches
-from .calls import Call
-from .handler_pass import HandlerPass
 from .order import Record, time_of
 from .states import State, is_variable
 

@@ -14,11 +14,11 @@ from datetime import datetime
 from operator import itemgetter
 from typing import NamedTuple
 
-from .._wire import Json
+from ..._wire import Json
+from ..calls import Call
+from ..journal import NESTING, RETRY_NOTE, Journal, rank_of
+from ..marks import Word, id_of
 from .branches import Branch, Branches
-from .calls import Call
-from .journal import NESTING, RETRY_NOTE, Journal, rank_of
-from .marks import Word, id_of
 
 # Early events follow their call in their own order. They precede the next end, and all ends precede the next failure.
 _EARLY_EVENT_SPACING = 1e-10
