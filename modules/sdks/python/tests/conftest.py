@@ -2,7 +2,7 @@ import inspect
 
 import pytest
 from postgres import postgres_server, postgres_url  # noqa: F401
-from support import python, until
+from support import as_handler, execution_of, python, until
 
 from scheduled_db import App, _logs, current_job
 
@@ -27,14 +27,34 @@ def effect():
     return Effects()
 
 
+def enqueue(app, function, **options):
+    async def call():
+        return await function(current_job())
+
+    handler = call if inspect.iscoroutinefunction(function) else lambda: function(current_job())
+    return app.task(name="flow", **options)(handler).enqueue()
+
+
+@pytest.fixture(params=["function", "coroutine"])
+def kind(request):
+    return request.param
+
+
+@pytest.fixture
+def start(app, kind):
+    """Enqueue a flow that is written with the asynchronous methods, as each kind of handler."""
+    return lambda flow: enqueue(app, as_handler(kind, flow))
+
+
+@pytest.fixture
+def steps_of(app):
+    return lambda handle: app.executions.steps(execution_of(app, handle)["execution_id"])
+
+
 @pytest.fixture
 def run(app, scheduled_db):
     def run(function, max_attempts=4):
-        async def call():
-            return await function(current_job())
-
-        handler = call if inspect.iscoroutinefunction(function) else lambda: function(current_job())
-        handle = app.task(name="flow", retry={"max_attempts": max_attempts})(handler).enqueue()
+        handle = enqueue(app, function, retry={"max_attempts": max_attempts})
         scheduled_db.advance("10d", raise_errors=False)
         return handle.result()
 

@@ -45,8 +45,8 @@ def now():
     return asyncio.get_running_loop().time()
 
 
-def _timestamp():
-    return datetime.fromtimestamp(now(), UTC).isoformat(timespec="milliseconds")
+def _timestamp(at=None):
+    return datetime.fromtimestamp(now() if at is None else at, UTC).isoformat(timespec="milliseconds")
 
 
 def _seconds(text):
@@ -60,14 +60,24 @@ class Execution:
         events: When each event is sent.
         faults: "crash" or "shutdown" by the number of a point. There is one before and after each effect and request.
         outage: The start and end of a time without workers.
+        queued: Returns how long the next pass waits for a worker.
     """
 
     def __init__(
-        self, *, events=(), faults=(), outage=(0, 0), max_attempts=50, has_marks=True, work_timeout=HOUR, seed=0
+        self,
+        *,
+        events=(),
+        faults=(),
+        outage=(0, 0),
+        max_attempts=50,
+        has_marks=True,
+        work_timeout=HOUR,
+        seed=0,
+        queued=lambda: 0,
     ):
         self.events, self.faults, self.outage = dict(events), dict(faults), outage
         self.max_attempts, self.has_marks, self.work_timeout = max_attempts, has_marks, work_timeout
-        self.random = Random(seed)
+        self.random, self.queued = Random(seed), queued
         self.steps, self.marks, self.times = {}, set(), {}
         self.effects, self.requests, self.log, self.errors = [], [], [], []
         # The lines of the attempt's log that name a background task. They aren't warnings.
@@ -130,6 +140,8 @@ class Execution:
             self.loop.call_at(at, self._send_event, name)
         while not self.outcome:
             await asyncio.sleep(self.outage[1] - now() if self.outage[0] <= now() < self.outage[1] else 0.01)
+            if seconds := self.queued():
+                await asyncio.sleep(seconds)
             report = await self._run_pass(app)
             if report["action"] == "complete":
                 self.outcome, self.result = "completed", report.get("result")
@@ -148,6 +160,8 @@ class Execution:
             token=str(self.passes),
             fence=self.passes,
             attempt=self.attempt,
+            scheduled_at=_timestamp(0),
+            expires_at=_timestamp(now() + 60),
             failures=self.failures,
             last_attempt=self.failures + 1 >= self.max_attempts,
             work_timeout=f"PT{self.work_timeout}S",
@@ -208,10 +222,10 @@ class Execution:
         assert entry["kind"] == kind
         return entry
 
-    def _finish(self, entry, **fields):
+    def _finish(self, entry, at=None, **fields):
         if not entry["done"]:
             self.order += 1
-            entry.update(fields, done=True, order=self.order, ended_at=_timestamp())
+            entry.update(fields, done=True, order=self.order, ended_at=_timestamp(at))
             if "until" in entry:
                 self.failures = 0
                 self.woken.set()
@@ -238,10 +252,14 @@ class Execution:
         is_event = "event" in wait
         entry = self._entry(wait.get("event") or wait["name"], wait.get("use", 1), "event" if is_event else "sleep")
         if not entry["done"] and "until" not in entry:
-            entry["until"] = now() + _seconds(wait.get("timeout") or wait["delay"])
-            self.loop.call_at(entry["until"], lambda: self._finish(entry, timed_out=is_event))
+            if "until" in wait:
+                until = datetime.fromisoformat(wait["until"]).timestamp()
+            else:
+                until = now() + _seconds(wait.get("timeout") or wait["delay"])
+            entry["until"] = _timestamp(until)
+            self.loop.call_at(until, lambda: self._finish(entry, timed_out=is_event))
         return entry
 
     def _send_event(self, name):
         use = max((use for each, use in self.steps if each == name), default=1)
-        self._finish(self._entry(name, use, "event"), result=name)
+        self._finish(self._entry(name, use, "event"), self.events[name], result=name)

@@ -7,6 +7,8 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
+from scheduled_db import current_job
+
 PROGRAMS = Path(__file__).parent / "programs"
 SOURCES = Path(__file__).parents[1] / "src"
 PATIENCE = 120
@@ -44,3 +46,30 @@ def python(*arguments, url, **options):
 def execution_of(app, handle):
     [listed] = app.request("GET", f"/jobs/{handle.id}/executions")["executions"]
     return app.executions.get(listed["execution_id"])
+
+
+class SynchronousJob:
+    """Has the asynchronous methods of a job, but calls the synchronous ones."""
+
+    def __getattr__(self, name):
+        async def call(*args, **kwargs):
+            return getattr(current_job(), name[1:])(*args, **kwargs)
+
+        return call if name.startswith("a") and hasattr(current_job(), name[1:]) else getattr(current_job(), name)
+
+
+def run_synchronously(coroutine):
+    try:
+        coroutine.send(None)
+    except StopIteration as end:
+        return end.value
+    raise AssertionError("a synchronous handler has awaited something")
+
+
+def as_handler(kind, flow):
+    """Turn a coroutine function that takes a job into a handler of the kind "function" or "coroutine"."""
+
+    async def coroutine(job):
+        return await flow(job)
+
+    return coroutine if kind == "coroutine" else lambda _: run_synchronously(flow(SynchronousJob()))

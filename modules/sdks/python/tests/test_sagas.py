@@ -4,7 +4,7 @@ import itertools
 
 import pytest
 from simulation import Execution
-from support import execution_of
+from support import as_handler, execution_of
 
 from scheduled_db import JobFailedError, JobFailure, current_job
 
@@ -38,27 +38,9 @@ async def order_with_wait(job, effect, fails):
     await order(job, effect, fails, waits=True)
 
 
-class SynchronousJob:
-    """Runs these coroutines through the synchronous methods."""
-
-    is_last_attempt = property(lambda _: current_job().is_last_attempt)
-
-    async def astep(self, *args):
-        return current_job().step(*args)
-
-    async def asleep(self, *args):
-        current_job().sleep(*args)
-
-
 @pytest.fixture(params=["function", "coroutine"])
 def handler_of(request):
-    def handler_of(saga, *args):
-        async def coroutine(job):
-            await saga(job, *args)
-
-        return coroutine if request.param == "coroutine" else lambda _: list(saga(SynchronousJob(), *args).__await__())
-
-    return handler_of
+    return lambda saga, *args: as_handler(request.param, lambda job: saga(job, *args))
 
 
 @pytest.mark.parametrize("fault", ["crash", "shutdown"])

@@ -1,9 +1,10 @@
 """Checked by strict mypy, which fails if a line with "type: ignore" doesn't have that error."""
 
-from typing import assert_type
+from functools import partial
+from typing import Any, assert_type
 from uuid import UUID
 
-from scheduled_db import App, Job, JobHandle
+from scheduled_db import AnyEvent, App, Job, JobHandle
 
 app = App()
 
@@ -30,6 +31,11 @@ async def results_are_inferred(order: UUID, job: Job) -> None:
     assert_type(job.children("all", {"a": sync.job(7)}).results(), list[int])
     assert_type(job.children("all", [sync.job(7)]).results(), list[int])
     assert_type(job.wait_for_event("approval", bool, timeout="1d"), bool)
+    assert_type(job.try_step("bill", partial(invoice, order), attempts=5), str)
+    assert_type(await job.atry_step("sync", partial(sync, 7)), int)
+    assert_type(job.wait_for_any("answer", ["paid", "voided"], timeout="1d"), AnyEvent[Any])
+    assert_type(await job.await_for_any("answer", {"paid": UUID, "voided": UUID}, timeout="1d"), AnyEvent[UUID])
+    job.wait_for_any("answer", {"paid": UUID, "voided": str, "seen": Any}, timeout="1d")
 
 
 def mistakes_are_rejected(order: UUID, job: Job) -> None:
@@ -40,3 +46,4 @@ def mistakes_are_rejected(order: UUID, job: Job) -> None:
     invoice.using(retry={"attempts": 3})  # type: ignore[typeddict-unknown-key]
     sync.job("7")  # type: ignore[arg-type]
     job.step("bill", invoice, 7)  # type: ignore[arg-type]
+    job.try_step("bill", invoice)  # type: ignore[arg-type]

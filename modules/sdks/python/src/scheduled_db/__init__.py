@@ -11,6 +11,7 @@ from ._errors import (
     JobSuspension,
     ResultTooLargeError,
     ScheduledDbError,
+    StepFailedError,
     StopReason,
     UnavailableError,
     WaitTimeoutError,
@@ -20,6 +21,7 @@ from ._handle import JobHandle
 from ._job import Job, current_job
 from ._options import JobOptions, Retry, ScheduleOptions, TaskOptions
 from ._resources import Executions, Jobs
+from ._steps.any_event import AnyEvent
 from ._steps.groups import ChildGroup, JobOutcome
 from ._task import AsyncTask, NewJob, Task
 from ._webhooks import WebhookCall, WebhookVerifier
@@ -28,6 +30,7 @@ from ._worker.embedded import Worker
 
 __version__ = "1.4.0"
 __all__ = [
+    "AnyEvent",
     "ApiError",
     "App",
     "AsyncTask",
@@ -50,6 +53,7 @@ __all__ = [
     "Retry",
     "ScheduleOptions",
     "ScheduledDbError",
+    "StepFailedError",
     "StopReason",
     "Task",
     "TaskOptions",

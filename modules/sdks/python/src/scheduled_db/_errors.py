@@ -98,6 +98,26 @@ class JobFailure(Exception):
         self.whole_queue = whole_queue
 
 
+class StepFailedError(JobFailure, ScheduledDbError):
+    """`try_step` has given up. Every later pass gets the same error, so it is safe to undo work or to fall back.
+
+    Unless the handler catches it, the execution fails without a retry.
+
+    Attributes:
+        step: The step's name.
+        reason: The summary of the last try's error.
+    """
+
+    def __init__(self, step: str, reason: str) -> None:
+        super().__init__(step, final=True)
+        self.args = (step, reason)
+        self.step = step
+        self.reason = reason
+
+    def __str__(self) -> str:
+        return f'the step "{self.step}" failed: {self.reason}'
+
+
 class JobSuspension(BaseException):
     """Ends a synchronous handler at a wait. `except Exception` lets it pass."""
 
@@ -138,6 +158,13 @@ def summary_of(error: BaseException) -> str:
         return "; ".join(summary_of(each) for each in error.exceptions[:3])
     message = message_of(error)[:1024]
     return message if isinstance(error, JobFailure) else f"{type(error).__name__}: {message}".removesuffix(": ")
+
+
+def without_group(error: BaseException) -> BaseException:
+    """Return the only member of an exception group, as from a task group, or else the error itself."""
+    while isinstance(error, BaseExceptionGroup) and len(error.exceptions) == 1:
+        error = error.exceptions[0]
+    return error
 
 
 def chain_of(error: BaseException) -> list[BaseException]:

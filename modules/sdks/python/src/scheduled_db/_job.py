@@ -2,7 +2,7 @@
 
 import functools
 import threading
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Collection, Mapping
 from contextvars import ContextVar
 from datetime import datetime
 from typing import Any, ParamSpec, TypeVar, cast, overload
@@ -10,11 +10,13 @@ from typing import Any, ParamSpec, TypeVar, cast, overload
 from ._errors import StopReason
 from ._lease import Lease
 from ._steps import waits
+from ._steps.any_event import AnyEvent, AnyEventWait
 from ._steps.async_steps import AsyncSteps
 from ._steps.calls import running_step
 from ._steps.groups import ChildGroup, ChildJobs, JobOutcome
 from ._steps.handler_pass import HandlerPass
 from ._steps.sync_steps import SyncSteps
+from ._steps.tries import Tries
 from ._task import NewJob
 from ._threads import WORK
 from ._values import encode
@@ -158,6 +160,32 @@ class Job:
         """Like `step`. The function is called on the event loop, and its result is awaited if it is awaitable."""
         return await self._async.step(name, functools.partial(function, *args, **kwargs))
 
+    def try_step(self, name: str, function: Callable[[], T], /, *, attempts: int = 3, backoff: Duration = 1) -> T:
+        """Run a step with its own retries, and raise `StepFailedError` once its last failure is stored.
+
+        Args:
+            function: Takes no arguments; use `functools.partial`. All tries have the same `idempotency_key`.
+            attempts: From 1 to 100. A final `JobFailure` ends the tries at once.
+            backoff: The first delay, which doubles up to an hour. A failure's `retry_after` replaces it.
+        """
+        tries = Tries(self._open_pass(), name, attempts, backoff)
+        return cast(T, self._sync.try_step(name, functools.partial(function), tries))
+
+    @overload
+    async def atry_step(
+        self, name: str, function: Callable[[], Awaitable[T]], /, *, attempts: int = 3, backoff: Duration = 1
+    ) -> T: ...
+    @overload
+    async def atry_step(
+        self, name: str, function: Callable[[], T], /, *, attempts: int = 3, backoff: Duration = 1
+    ) -> T: ...
+    async def atry_step(
+        self, name: str, function: Callable[[], Any], /, *, attempts: int = 3, backoff: Duration = 1
+    ) -> Any:
+        """Like `try_step`. The function is called as by `astep`."""
+        tries = Tries(self._open_pass(), name, attempts, backoff)
+        return await self._async.try_step(name, functools.partial(function), tries)
+
     def sleep(self, name: str, duration: Duration | datetime) -> None:
         """Wait for a duration or until a time, without occupying a worker."""
         self._sync.wait(waits.Sleep(name, duration))
@@ -189,6 +217,35 @@ class Job:
     async def await_for_event(self, name: str, value_type: Any = Any, *, timeout: Duration) -> Any:
         """Like `wait_for_event`, for coroutine functions."""
         return await self._async.wait(waits.Event(name, value_type, timeout))
+
+    @overload
+    def wait_for_any(
+        self, name: str, events: Mapping[str, type[T]], *, timeout: Duration | datetime
+    ) -> AnyEvent[T]: ...
+    @overload
+    def wait_for_any(self, name: str, events: Collection[str], *, timeout: Duration | datetime) -> AnyEvent[Any]: ...
+    def wait_for_any(self, name: str, events: Collection[str], *, timeout: Duration | datetime) -> Any:
+        """Wait for the first of several events, or for the timeout, and store which it was.
+
+        The events stay open for later calls, and one that has arrived wins again.
+
+        Args:
+            events: Up to 100 names, or a mapping from each name to the type of its value.
+            timeout: A duration from the first time that the handler gets here, or a time.
+        """
+        return self._sync.wait(AnyEventWait(self._open_pass(), name, events, timeout))
+
+    @overload
+    async def await_for_any(
+        self, name: str, events: Mapping[str, type[T]], *, timeout: Duration | datetime
+    ) -> AnyEvent[T]: ...
+    @overload
+    async def await_for_any(
+        self, name: str, events: Collection[str], *, timeout: Duration | datetime
+    ) -> AnyEvent[Any]: ...
+    async def await_for_any(self, name: str, events: Collection[str], *, timeout: Duration | datetime) -> Any:
+        """Like `wait_for_any`, for coroutine functions."""
+        return await self._async.wait(AnyEventWait(self._open_pass(), name, events, timeout))
 
     def children(self, name: str, jobs: ChildJobs[T], *, timeout: Duration | None = None) -> ChildGroup[T]:
         """Create jobs, and wait until all have ended. Each is identified by its key in a mapping, or its position."""

@@ -3,8 +3,11 @@
 import json
 import math
 import re
+import time
+from contextlib import suppress
 from datetime import datetime, timedelta
 from decimal import Decimal
+from email.utils import parsedate_to_datetime
 from typing import Any, TypeAlias
 from urllib.parse import quote
 
@@ -57,6 +60,16 @@ def delay_text(name: str, value: Duration, minimum: float = 0) -> str:
         return duration_text(name, max(minimum, seconds(name, value)))
     except ValueError:
         return duration_text(name, value)
+
+
+def without_header_forms(delay: Duration) -> Duration:
+    """Convert the text of a `Retry-After` header to seconds."""
+    if isinstance(delay, str):
+        if re.fullmatch(r"\d+(\.\d+)?", delay.strip()):
+            return float(delay)
+        with suppress(ValueError):
+            return parsedate_to_datetime(delay).timestamp() - time.time()
+    return delay
 
 
 def time_text(name: str, value: datetime) -> str:

@@ -3,16 +3,20 @@
 import asyncio
 import inspect
 from collections.abc import Awaitable, Callable
+from contextlib import nullcontext
 from functools import partial
 from typing import Any, TypeVar
 
 from .._errors import JobFailure, JobStopped, JobSuspension
 from .._threads import post
-from .calls import Call
+from .any_event import resolved
+from .calls import Call, FailedTry
 from .handler_pass import HandlerPass
 from .inference.branches import Branch, Timeout
 from .inference.driver import Driver
-from .waits import Wait
+from .lost_waits import skip_if_expired
+from .tries import Tries
+from .waits import Event, Wait
 
 T = TypeVar("T")
 
@@ -67,7 +71,16 @@ class AsyncSteps:
     async def step(self, name: str, work: partial[Any]) -> Any:
         return await self._call("step", name, self._step, work)
 
+    async def try_step(self, name: str, work: partial[Any], tries: Tries) -> Any:
+        while type(value := await self._call("step", name, partial(self._step, tries=tries), work)) is FailedTry:
+            with tries.backoff(value) as sleep:
+                await self.wait(sleep)
+        return value
+
     async def wait(self, wait: Wait) -> Any:
+        if isinstance(wait, Event) and isinstance(wait.name, str) and (branch := self._driver.branches.current):
+            skip_if_expired(self._pass, self._driver.order, branch, wait.name)
+        wait = resolved(self._pass, wait)
         return await self._call(wait.kind, wait.name, self._wait, wait)
 
     async def _call(self, kind: str, name: str, perform: Callable[[Call, Branch, T], Awaitable[Any]], what: T) -> Any:
@@ -92,10 +105,11 @@ class AsyncSteps:
             driver.cancel()
             raise asyncio.CancelledError from None
 
-    async def _step(self, call: Call, branch: Branch, work: partial[Any]) -> Any:
+    async def _step(self, call: Call, branch: Branch, work: partial[Any], tries: Tries | None = None) -> Any:
+        call.is_try = bool(tries)
         self._pass.describe(call, work)
         if not self._journal.finished(call.key):
-            await self._run(call, branch, work)
+            await self._run(call, branch, work, tries)
         elif cancellation := self._pass.cancellation_of(call):
             await self._repeat_cancellation(call, branch, cancellation["timeout"])
             return self._pass.value_of(call)
@@ -112,10 +126,18 @@ class AsyncSteps:
             if call.is_new:
                 await self._driver.admission(call, branch)
             if not entry.get("done"):
-                wait.begin(self._pass, call)
+                self._begin(call, wait)
         if turn := self._driver.result(call, branch):
             await turn
         return wait.value(self._pass, self._journal.entries[call.key])
+
+    def _begin(self, call: Call, wait: Wait) -> None:
+        wait.begin(self._pass, call)
+        call.check = partial(self._begin, call, wait) if call.event_waits else None
+        if call.decision:
+            # The pass records an error of this request itself.
+            request = self._driver.request(self._pass.store_decision, call)
+            request.add_done_callback(lambda done: done.cancelled() or done.exception())
 
     async def _prepare(self, call: Call, branch: Branch) -> None:
         """Store caught failures and the order of concurrent results, before work begins that depends on them."""
@@ -129,14 +151,14 @@ class AsyncSteps:
             await asyncio.wait([self._flush])
             self._pass.require_active()
 
-    async def _run(self, call: Call, branch: Branch, work: Callable[[], Any]) -> None:
+    async def _run(self, call: Call, branch: Branch, work: Callable[[], Any], tries: Tries | None) -> None:
         driver = self._driver
         if not call.outer:
             await _untimed(branch, self._prepare(call, branch))
         timeouts = _timeouts_around(branch)
-        driver.working[call] = branch
+        driver.working[call], value = branch, None
         try:
-            with self._pass.working(call):
+            with self._pass.working(call), tries.catching(call) if tries else nullcontext():
                 try:
                     value = work()
                     if inspect.isawaitable(value):

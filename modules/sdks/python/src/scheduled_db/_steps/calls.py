@@ -3,16 +3,19 @@
 import hashlib
 import math
 from collections import Counter
+from collections.abc import Callable, Iterable
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any
+from typing import Any, NamedTuple
 
 from .._errors import chain_of
 from .._wire import Json, dumps
 from .journal import NESTING, Key
 
 MAX_NAME_LENGTH = 128
+# The only key of the value that all SDKs store for a failed try.
+FAILED_TRY = "(failed)"
 
 
 @dataclass
@@ -22,6 +25,13 @@ class Scope:
     uses: Counter[str] = field(default_factory=Counter)
     successes: Counter[str] = field(default_factory=Counter)
     pending: set[str] = field(default_factory=set)
+    # The waits for events that have ended without a result.
+    cancelled: set[Key] = field(default_factory=set)
+
+
+class FailedTry(NamedTuple):
+    key: Key
+    record: Json
 
 
 @dataclass(eq=False)
@@ -40,6 +50,13 @@ class Call:
     # What a blocked call needs: a wait in the API's form, or another pass after a delay.
     wait: Json | None = None
     delay: str | None = None
+    # For `wait_for_any`: its other waits, what it stores once one has ended, and a function that checks for that.
+    event_waits: dict[Key, Json] = field(default_factory=dict)
+    decision: Json | None = None
+    check: Callable[[], None] | None = None
+    # For `try_step`: whether this is one of its tries, and how that has failed.
+    is_try: bool = False
+    failed_try: Json | None = None
     # The marks that are stored with the step's own result.
     marks: set[str] = field(default_factory=set)
     # How a step has failed, at which of the pass's moments, and whether no retry was left.
@@ -48,7 +65,7 @@ class Call:
     failed_inner: "Call | None" = None
     failed_at: int = 0
     is_last: bool = False
-    # The call's place among concurrent ones; see `order.py`.
+    # The call's place among concurrent ones; see `inference/order.py`.
     since: float = 0
     rank: float = math.inf
     is_new: bool = False
@@ -70,11 +87,27 @@ class Call:
 running_step: ContextVar[Call | None] = ContextVar("scheduled_db.step", default=None)
 
 
+def waits_of(calls: Iterable[Call]) -> dict[Key, Json]:
+    """Return the waits of blocked calls, which can share an event."""
+    return {
+        key: wait for call in calls if call.wait for key, wait in (call.event_waits | {call.key: call.wait}).items()
+    }
+
+
+def failed_try_in(data: object) -> Json | None:
+    record = data.get(FAILED_TRY) if isinstance(data, dict) else None
+    return record if isinstance(record, dict) and record.keys() >= {"key", "reason", "last"} else None
+
+
+def is_too_long(name: str) -> bool:
+    return len(name.encode("utf-16-le", "replace")) > 2 * MAX_NAME_LENGTH
+
+
 def stored_name(name: str, outer: Call | None) -> str:
     """Qualify a nested step's name, because later passes skip it, and would number its other uses differently."""
     name = name.replace(NESTING, NESTING * 2)
     if outer:
         name = f"{outer.identity} {NESTING} {name}"
-    if len(name.encode("utf-16-le", "replace")) > 2 * MAX_NAME_LENGTH:
+    if is_too_long(name):
         return f"{name[:50]}…{hashlib.sha256(dumps(name)).hexdigest()[:24]}"
     return name

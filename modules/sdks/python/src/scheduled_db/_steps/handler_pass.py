@@ -23,7 +23,7 @@ from .._logs import warn_once
 from .._task import MAX_VALUE_BYTES
 from .._wire import Json, dumps, present
 from . import step_values, stored_errors, unstored_value
-from .calls import Call, Scope, running_step, stored_name
+from .calls import FAILED_TRY, Call, FailedTry, Scope, failed_try_in, running_step, stored_name
 from .journal import MAX_STEPS, NESTING, Journal, Key, rank_of
 from .marks import id_of
 
@@ -44,6 +44,8 @@ class HandlerPass:
         self.reads = 0
         self._scope = Scope()
         self.keys = set(self.journal.entries)
+        # The waits that `wait_for_event` has used, which keep their timeouts if `wait_for_any` shares them.
+        self.event_timeouts: dict[Key, str] = {}
         # The steps whose failures the handler has seen, those that no call has followed, and those that one has.
         self.failures: list[Call] = []
         self.unhandled: list[Call] = []
@@ -121,6 +123,10 @@ class HandlerPass:
             self.fail(JobStopped(self.lease.stop_reason))
             self.lease.raise_if_stopped()
 
+    def require_marks(self, subject: str) -> None:
+        if not self.journal.marks.are_supported:
+            raise self.fail(JobFailure(f"{subject} needs release 1.4 on all nodes of the cluster"))
+
     def _check(self, kind: str, name: str, outer: Call | None) -> None:
         self.require_active()
         if "last_order" not in self.lease.granted:
@@ -150,7 +156,8 @@ class HandlerPass:
         call = Call(kind, key, id_of(*key), identity, outer, len(self.failures))
         try:
             yield call
-            scope.successes[name] += 1
+            # All tries of one call have the same identity.
+            scope.successes[name] += not call.failed_try or call.failed_try["last"]
             if self.failures and self.failures[-1].key[0] == name:
                 self.failures[-1].is_last = False
         except BaseException as error:
@@ -158,6 +165,8 @@ class HandlerPass:
                 # Only a timeout ends a use. Until then, all waits for the event share it.
                 if isinstance(error, WaitTimeoutError):
                     scope.uses[name] = key[1]
+                else:
+                    scope.cancelled.add(key)
             elif (outer or call.is_withdrawn) and scope.uses[name] == key[1]:  # Neither is stored.
                 scope.uses[name] -= 1
             raise
@@ -167,7 +176,7 @@ class HandlerPass:
     def _next_key(self, kind: str, name: str, scope: Scope) -> Key:
         if kind == "event" and scope.successes[name]:
             raise self.reject(f'the event "{name}" is awaited twice, but has one value; use a name such as "{name}-2"')
-        if name in scope.pending and kind in ("step", "children"):
+        if name in scope.pending and kind in ("step", "children", "wait"):
             raise self.reject(f'the step name "{name}" is used twice at the same time; add an ID to the name')
         key = (name, scope.uses[name] + 1)
         while key in self.journal.revoked:
@@ -176,20 +185,42 @@ class HandlerPass:
             scope.uses[name] = key[1]
         elif key[1] > 1 and not self.journal.entries.get((name, 1), {}).get("timed_out"):
             key = (name, 1)
-        elif key[1] > 1 and not self.journal.marks.are_supported:
-            raise self.fail(
-                JobFailure(f'repeating the wait for "{name}" needs release 1.4 on all nodes of the cluster')
-            )
+        elif key[1] > 1:
+            self.require_marks(f'repeating the wait for "{name}"')
+        self.claim(key, "step" if kind == "wait" else kind, scope.uses[name])
+        scope.pending.add(name)
+        return key
+
+    def claim(self, key: Key, kind: str, uses: int = 0) -> None:
+        """Count a step or a wait toward the limit, and check that its name has kept its kind."""
+        name = key[0]
         stored_kind = self.journal.entries.get(key, {}).get("kind", kind)
         if stored_kind.replace("failure", "step") != kind:
             raise self.reject(
                 f'"{name}" was stored with the kind {stored_kind}, but is now {kind}; choose another name'
             )
         self.keys.add(key)
-        if len(self.keys) > MAX_STEPS or scope.uses[name] > MAX_STEPS:
+        if len(self.keys) > MAX_STEPS or uses > MAX_STEPS:
             raise self.reject(f'the step "{name}" exceeds the limit of {MAX_STEPS} steps; use children for more work')
-        scope.pending.add(name)
-        return key
+
+    def next_event_key(self, name: str) -> Key:
+        return name, self._scope.uses[name] + 1
+
+    def is_cancelled_wait(self, key: Key) -> bool:
+        return key in self._scope.cancelled and key[0] not in self._scope.pending
+
+    def end_use(self, key: Key) -> None:
+        self._scope.uses[key[0]] = key[1]
+
+    @contextmanager
+    def between_tries(self, key: Key, backoff_name: str) -> Iterator[None]:
+        """Keep other branches from using a step's name, and give its backoff the use of the failed try."""
+        self.end_use((stored_name(backoff_name, None), key[1] - 1))
+        self._scope.pending.add(key[0])
+        try:
+            yield
+        finally:
+            self._scope.pending.discard(key[0])
 
     def describe(self, call: Call, work: partial[Any]) -> None:
         """Read a step's return hint, and warn if the uses of its name have moved to other items."""
@@ -200,7 +231,8 @@ class HandlerPass:
                 marks.add("arguments", call.id, digest, into=call.marks)
             elif digest != marks["arguments"].get(call.id, digest):
                 self._changed_names.add(name)
-        if name in self._changed_names and ((name, 2) in self.journal.entries or self._scope.successes[name]):
+        is_repeated = self._scope.successes[name] or ((name, 2) in self.journal.entries and not call.is_try)
+        if name in self._changed_names and is_repeated:
             self._changed_names.discard(name)
             self.warn(
                 f'repeats the step "{name}" with other arguments than in an earlier pass, so it may skip or repeat '
@@ -271,6 +303,8 @@ class HandlerPass:
 
     def encoded(self, call: Call, value: object) -> Any:
         """Convert a step's value. A failure is final, because each retry would repeat the work."""
+        if call.failed_try:
+            return {FAILED_TRY: call.failed_try}
         if _open_writes.exist():
             self.warn(
                 "finishes a step while a SQLAlchemy transaction has uncommitted writes, so a rollback could undo work "
@@ -283,6 +317,8 @@ class HandlerPass:
             if not unstored_value.can_replace(value):
                 raise self.reject(str(error)) from None
             return unstored_value.record_of(value, str(error))
+        if call.is_try and isinstance(data, dict) and FAILED_TRY in data:
+            raise self.reject(f'{subject} has the key "{FAILED_TRY}", which marks a failed try; use another key')
         if (size := len(dumps(data))) > MAX_VALUE_BYTES:
             raise self.reject(
                 f"{subject} has {size} bytes; the limit is {MAX_VALUE_BYTES}, so return a reference to it"
@@ -294,6 +330,10 @@ class HandlerPass:
         self.has_progress = True
         self._is_budget_reset |= not self.journal.marks.are_supported
 
+    def store_decision(self, call: Call) -> None:
+        self.store_failures(self.unstored)
+        self.store(call, call.decision)
+
     def value_of(self, call: Call) -> Any:
         """Return a finished step's value, or raise its failure. The first pass gets the same copy as later ones."""
         if call.error:
@@ -301,6 +341,11 @@ class HandlerPass:
         entry = self.journal.entries[call.key]
         if entry["kind"] == "failure":
             raise self.note_failure(call, stored_errors.recreated(entry["result"]))
+        if record := failed_try_in(entry.get("result")):
+            if not call.is_try:
+                raise self.reject(f'"{call.key[0]}" is stored as a failed try, but is now a plain step; use try_step')
+            call.failed_try = record
+            return FailedTry(call.key, record)
         if unstored_value.is_record(entry.get("result")):
             return unstored_value.UnstoredValue(entry["result"], self.reject)
         try:
@@ -367,7 +412,7 @@ class HandlerPass:
                 if lost := stored_errors.lost_parts(error, record):
                     self.warn(
                         f"catches a {record['name']} from a step, which later passes get without {', '.join(lost)}; "
-                        "if it depends on that, catch the error inside the step and return a value"
+                        "if it depends on that, use try_step, or catch the error inside the step and return a value"
                     )
                 record |= present(
                     rank=call.rank, provisional=provisional, last=call.is_last or None, cancelled=call.cancellation

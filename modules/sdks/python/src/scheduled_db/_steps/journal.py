@@ -1,6 +1,8 @@
 """The steps that the server has stored for an execution, with the order in which they finished."""
 
+import math
 import threading
+from datetime import datetime
 
 from .._wire import Json
 from .marks import Marks
@@ -57,6 +59,10 @@ class Journal:
         """Return the uses of a name from this one on if all are failures, and otherwise none."""
         later = [each for each in self.entries if each[0] == key[0] and each[1] >= key[1]]
         return later if all(self.entries[each]["kind"] == "failure" for each in later) else []
+
+
+def time_of(entry: Json, field: str, default: float = -math.inf) -> float:
+    return datetime.fromisoformat(entry[field]).timestamp() if field in entry else default
 
 
 def rank_of(entry: Json) -> float:

@@ -1,7 +1,7 @@
 """The marks that a pass leaves for later ones.
 
 A mark is the prefix `p:`, a word, a subject and perhaps a value. Marks without the prefix belong to other SDKs, and are
-ignored. CALL and BRANCH are IDs, and `order.py` defines places.
+ignored. CALL and BRANCH are IDs, and `inference/order.py` defines places.
 
     call CALL PLACE BRANCH   The branch made the call, during or after concurrency.
     end BRANCH PLACE BRANCH  The branch ended while another could notice when.
@@ -17,6 +17,8 @@ ignored. CALL and BRANCH are IDs, and `order.py` defines places.
     endless ID               A branch spent a whole period at this position or site, so no pass waits there again.
     quiet ID [paused]        The same for the shorter wait of a task that seemed to lead to no call.
     arguments CALL DIGEST    The step's arguments.
+    open CALL                `wait_for_any` began this wait for an event, so it has no deadline of its own.
+    expired CALL             This wait for an event timed out after it was cancelled, so the next one is a new use.
 """
 
 import hashlib
@@ -26,7 +28,20 @@ from typing import Literal
 from .._wire import Json
 
 Word = Literal[
-    "call", "end", "wake", "rival", "added", "delay", "void", "instead", "slow", "endless", "quiet", "arguments"
+    "call",
+    "end",
+    "wake",
+    "rival",
+    "added",
+    "delay",
+    "void",
+    "instead",
+    "slow",
+    "endless",
+    "quiet",
+    "arguments",
+    "open",
+    "expired",
 ]
 _PREFIX = "p:"
 _MAX_MARKS = 3900

@@ -7,7 +7,7 @@ handler then raises the failure or snoozes, a note revokes it, and its step runs
 from .._errors import chain_of
 from .._logs import warn
 from .._wire import Json, present
-from .calls import Call
+from .calls import Call, waits_of
 from .handler_pass import HandlerPass
 from .journal import RETRY_NOTE, Key
 
@@ -36,7 +36,7 @@ def suspension_report(handler_pass: HandlerPass) -> Json:
     if revoked := _revoke(handler_pass, failures[handled:]):
         handler_pass.warn(
             f'snoozes after the step "{revoked[0][0]}" has failed and later steps have run. That step will run again, '
-            "but no stored step will. If the later steps replace it, catch its error inside the step"
+            "but no stored step will. If the later steps replace it, use try_step and catch StepFailedError"
         )
     if waiting and handler_pass.lease.granted.get("hold_key_unset"):
         handler_pass.warn(
@@ -44,7 +44,7 @@ def suspension_report(handler_pass: HandlerPass) -> Json:
             "set hold_key to True to keep the key, or to False to accept this"
         )
     delay = next(iter(delays), None)
-    waits = list({call.key: call.wait for call in waiting}.values())
+    waits = list(waits_of(waiting).values())
     marks = sorted(handler_pass.journal.marks.unsent) or None
     return present(action="suspend", waits=waits if waits or delay == "0s" else None, delay=delay, marks=marks)
 
@@ -74,7 +74,10 @@ def failure_report(handler_pass: HandlerPass, error: BaseException, report: Json
     if causes:
         key = causes[0].key
         if causes[0].error in raised and key in journal.entries and journal.is_permanent(key):
-            message = f'the step "{key[0]}" failed before a wait, so only a restart runs it again: {report["error"]}'
+            message = (
+                f'the step "{key[0]}" failed before a wait, so only a restart runs it again: {report["error"]}. '
+                "To retry a step before the handler sees its error, use try_step"
+            )
             return {"action": "fail", "final": True, "error": message, "stack_trace": report["stack_trace"]}
     if blamed:
         report["step"] = blamed.innermost_failure.key[0]
@@ -88,7 +91,7 @@ def failure_report(handler_pass: HandlerPass, error: BaseException, report: Json
     elif revoked:
         handler_pass.warn(
             "raises after a step has failed and later steps have run. The failed step will run again, but no "
-            "stored step will. If the later steps undo work, raise JobFailure(final=True) after them"
+            "stored step will. If the later steps undo work, use try_step and catch StepFailedError"
         )
         if any(map(is_old, revoked)):
             # This pass has only replayed the failure of an earlier attempt.

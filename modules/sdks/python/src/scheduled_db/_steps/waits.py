@@ -13,11 +13,24 @@ from .._wire import Duration, Json, delay_text, dumps, present, route, time_text
 from .calls import MAX_NAME_LENGTH, Call
 from .groups import ChildGroup, ChildJobs
 from .handler_pass import HandlerPass
+from .journal import Key, time_of
 
-_MIN_WAIT_SECONDS = 1
+MIN_WAIT_SECONDS = 1
+# A day less than an execution may wait, because a pass can outlast the expiry of its lease.
+_LIFETIME_SECONDS = 365 * 86_400
 _MAX_CHILDREN = 100_000
 _MAX_CHUNK_JOBS = 500
 _MAX_CHUNK_BYTES = 512 << 10
+
+
+def remaining_lifetime(handler_pass: HandlerPass) -> float:
+    """Return the seconds of a wait that the server is certain to accept. They can be negative."""
+    granted = handler_pass.lease.granted
+    return time_of(granted, "scheduled_at") + _LIFETIME_SECONDS - time_of(granted, "expires_at")
+
+
+def event_wait(key: Key, timeout: str) -> Json:
+    return present(event=key[0], timeout=timeout, use=key[1] if key[1] > 1 else None)
 
 
 class Wait:
@@ -50,7 +63,7 @@ class Snooze(Wait):
     kind = name = "snooze"
 
     def __init__(self, delay: Duration) -> None:
-        self._delay = delay_text("the delay", delay, _MIN_WAIT_SECONDS)
+        self._delay = delay_text("the delay", delay, MIN_WAIT_SECONDS)
 
     def begin(self, handler_pass: HandlerPass, call: Call) -> None:
         call.delay = self._delay
@@ -61,17 +74,17 @@ class Event(Wait):
 
     def __init__(self, name: str, hint: Any, timeout: Duration) -> None:
         self.name = name
-        self._hint = hint
-        self._timeout = delay_text("timeout", timeout, _MIN_WAIT_SECONDS)
+        self.hint = hint
+        self.timeout = delay_text("timeout", timeout, MIN_WAIT_SECONDS)
 
     def begin(self, handler_pass: HandlerPass, call: Call) -> None:
-        call.wait = present(event=self.name, timeout=self._timeout, use=call.key[1] if call.key[1] > 1 else None)
+        call.wait = event_wait(call.key, self.timeout)
 
     def value(self, handler_pass: HandlerPass, entry: Json) -> Any:
         if entry.get("timed_out"):
             raise handler_pass.settled(WaitTimeoutError(f'the event "{self.name}" did not arrive before its timeout'))
         try:
-            return decode_stored(entry.get("result"), self._hint, f'the value of the event "{self.name}"')
+            return decode_stored(entry.get("result"), self.hint, f'the value of the event "{self.name}"')
         except ConversionError as error:
             raise handler_pass.settled(error) from None
 
@@ -81,7 +94,7 @@ class Children(Wait):
 
     def __init__(self, name: str, jobs: ChildJobs[Any], timeout: Duration | None) -> None:
         self.name = name
-        self._timeout = None if timeout is None else delay_text("timeout", timeout, _MIN_WAIT_SECONDS)
+        self._timeout = None if timeout is None else delay_text("timeout", timeout, MIN_WAIT_SECONDS)
         self._jobs: dict[str, NewJob[Any]] = {}
         for given, job in jobs.items() if isinstance(jobs, Mapping) else enumerate(jobs):
             key = str(given)

@@ -4,10 +4,8 @@ import asyncio
 import contextvars
 import functools
 import inspect
-import re
 import sys
 import threading
-import time
 import traceback
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import (
@@ -16,15 +14,13 @@ from contextlib import (
     AsyncExitStack,
     ExitStack,
     contextmanager,
-    suppress,
 )
-from email.utils import parsedate_to_datetime
 from itertools import takewhile
 from types import TracebackType
 from typing import Any
 
 from .. import _contexts, _hooks, _open_writes
-from .._errors import ConversionError, JobFailure, JobStopped, JobSuspension, summary_of
+from .._errors import ConversionError, JobFailure, JobStopped, JobSuspension, summary_of, without_group
 from .._job import Job, running_job
 from .._lease import Lease
 from .._logs import keep_pace, warn_once
@@ -35,7 +31,7 @@ from .._steps.inference.states import frames_of
 from .._task import AsyncTask, BaseTask
 from .._threads import WORK
 from .._values import encode
-from .._wire import Duration, Json, delay_text, dumps, present, printable
+from .._wire import Json, delay_text, dumps, present, printable, without_header_forms
 from .arguments import ArgumentReader, Arguments
 from .bridge import Bridge, RunAsync
 from .incidents import Incident
@@ -212,8 +208,7 @@ class Invocation:
     def _failure(self, error: BaseException) -> Json:
         parts = (part if len(part) < 2000 else f"{part[:2000]}…\n" for part in traceback.format_exception(error))
         trace = printable("".join(parts))[-_MAX_TRACE_CHARACTERS:].rstrip()
-        while isinstance(error, BaseExceptionGroup) and len(error.exceptions) == 1:
-            error = error.exceptions[0]
+        error = without_group(error)
         report: Json = {"action": "fail", "error": printable(summary_of(error)), "stack_trace": trace}
         if isinstance(error, JobFailure):
             report |= _retry_fields(error)
@@ -241,16 +236,7 @@ def _retry_fields(failure: JobFailure) -> Json:
         return {"final": True}
     delay = 30 if failure.retry_after is None and failure.rate_limited else failure.retry_after
     return present(
-        retry_after=None if delay is None else delay_text("retry_after", _without_header_forms(delay)),
+        retry_after=None if delay is None else delay_text("retry_after", without_header_forms(delay)),
         rate_limited=failure.rate_limited or None,
         whole_queue=(failure.rate_limited and failure.whole_queue) or None,
     )
-
-
-def _without_header_forms(delay: Duration) -> Duration:
-    if isinstance(delay, str):
-        if re.fullmatch(r"\d+(\.\d+)?", delay.strip()):
-            return float(delay)
-        with suppress(ValueError):
-            return parsedate_to_datetime(delay).timestamp() - time.time()
-    return delay

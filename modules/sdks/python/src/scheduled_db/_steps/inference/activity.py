@@ -11,9 +11,10 @@ from functools import cached_property
 from ..._wire import parse_iso_duration
 from ..calls import Call
 from ..handler_pass import HandlerPass
+from ..journal import time_of
 from .background import is_background, is_behind_call
 from .branches import Branch, Branches
-from .order import Record, time_of
+from .order import Record
 from .states import State, is_variable
 
 PERIOD_SECONDS = 60

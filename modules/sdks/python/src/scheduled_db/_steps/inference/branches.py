@@ -25,7 +25,7 @@ _MAX_TIMERS = 16
 _MAX_REMEMBERED_BRANCHES = 2000
 # A longer timer belongs to a watchdog, and not to a read.
 MAX_PAUSE_SECONDS = 15
-_CALL_NAMES = {"astep", "asleep", "acall", "achildren", "await_for_event", "asnooze"}
+_CALL_NAMES = {"astep", "atry_step", "asleep", "acall", "achildren", "await_for_event", "await_for_any", "asnooze"}
 
 
 class WaitForLimit:

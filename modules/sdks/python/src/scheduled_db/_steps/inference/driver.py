@@ -21,7 +21,7 @@ from typing import Any, cast
 
 from ..._errors import JobStopped, chain_of
 from ..._threads import WORK
-from ..calls import Call
+from ..calls import Call, waits_of
 from ..handler_pass import HandlerPass
 from ..journal import Key
 from .activity import PERIOD_SECONDS, Activity
@@ -190,6 +190,9 @@ class Driver:
     def _advance(self) -> float:
         """Release a branch or suspend the handler. Return how long to wait for a change."""
         order, cursor = self.order, self._pass.journal.cursor
+        for call in self._waits:
+            if call.check:
+                call.check()
         for call in [each for each in self._waits if order.rank(each) < math.inf]:
             if (branch := self._waits.pop(call)).state is State.HELD:
                 order.hold(branch, call.rank)
@@ -275,7 +278,7 @@ class Driver:
 
     async def _watch(self) -> float:
         """Start the deadlines of new waits while other branches work, and find out when any has ended."""
-        waits = {call.key: call.wait for call in self._waits if call.wait}
+        waits = waits_of(self._waits)
         added = [wait for key, wait in waits.items() if key not in self._begun]
         if not waits:
             return math.inf

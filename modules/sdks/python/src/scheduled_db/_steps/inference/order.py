@@ -10,13 +10,12 @@ import heapq
 import itertools
 import math
 from collections.abc import Callable
-from datetime import datetime
 from operator import itemgetter
 from typing import NamedTuple
 
 from ..._wire import Json
 from ..calls import Call
-from ..journal import NESTING, RETRY_NOTE, Journal, rank_of
+from ..journal import NESTING, RETRY_NOTE, Journal, rank_of, time_of
 from ..marks import Word, id_of
 from .branches import Branch, Branches
 
@@ -40,10 +39,6 @@ class Hold(NamedTuple):
     branch: Branch
     # The end or wake that is held, if it is one.
     id: str
-
-
-def time_of(entry: Json, field: str) -> float:
-    return datetime.fromisoformat(entry[field]).timestamp() if field in entry else -math.inf
 
 
 class Order:

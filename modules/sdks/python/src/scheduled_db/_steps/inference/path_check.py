@@ -101,6 +101,9 @@ class PathCheck:
         return next((f'"{key[0]}"' for key in self._pass.keys if id_of(*key) == call_id), "a step that didn't finish")
 
     def _warn(self, predicate: str) -> None:
-        advice = "Unless a deployment caused this, a race has changed its winner; return the winner from a step"
+        advice = (
+            "Unless a deployment caused this, a race has changed its winner; "
+            "use await_for_any, or return the winner from a step"
+        )
         self._pass.lease.log(f"The handler {predicate}. {advice}")
         warn(f"The job {self._pass.lease.granted['job_id']} {predicate}. {advice}")

@@ -1,0 +1,76 @@
+"""The tries of `try_step`.
+
+Each try is a use of an ordinary step, and a failed one is stored as that step's value. It says whether it was the last,
+and how long the backoff is, so that no crash, snooze or deployment can change what a later pass sees.
+"""
+
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+
+from .._errors import JobFailure, StepFailedError, summary_of, without_group
+from .._wire import Duration, present, printable, seconds, without_header_forms
+from .calls import Call, FailedTry, running_step
+from .handler_pass import HandlerPass
+from .waits import Sleep, remaining_lifetime
+
+_MAX_ATTEMPTS = 100
+_MAX_BACKOFF_SECONDS = 3600
+_MAX_REASON_CHARACTERS = 512
+
+
+class Tries:
+    """One call of `try_step`."""
+
+    def __init__(self, handler_pass: HandlerPass, name: str, attempts: int, backoff: Duration) -> None:
+        self._pass, self._name, self._attempts = handler_pass, name, attempts
+        self._number = 1
+        subject = f'try_step("{name}")'
+        if outer := running_step.get():
+            raise handler_pass.reject(
+                f'{subject} is inside the step "{outer.key[0]}", but its backoff is a wait; call it between steps'
+            )
+        if type(attempts) is not int or not 1 <= attempts <= _MAX_ATTEMPTS:
+            raise handler_pass.reject(f"attempts of {subject} is {attempts!r}; expected 1 to {_MAX_ATTEMPTS}")
+        try:
+            self._backoff = seconds(f"backoff of {subject}", backoff)
+        except ValueError as error:
+            raise handler_pass.reject(str(error)) from None
+        if not 0 <= self._backoff <= _MAX_BACKOFF_SECONDS:
+            raise handler_pass.reject(f"backoff of {subject} is {backoff!r}; expected 0 seconds to 1 hour")
+
+    @contextmanager
+    def catching(self, call: Call) -> Iterator[None]:
+        """Turn an error of the step's work into the call's `failed_try`."""
+        try:
+            yield
+        except Exception as raised:
+            error = without_group(raised)
+            failure = error if isinstance(error, JobFailure) else JobFailure("")
+            if not self._pass.is_active or (failure.rate_limited and not failure.final):
+                raise
+            is_last = failure.final or self._number >= self._attempts
+            call.failed_try = present(
+                key=self._pass.idempotency_key(call.identity),
+                reason=printable(summary_of(error))[:_MAX_REASON_CHARACTERS],
+                last=bool(is_last),
+                delay_ms=None if is_last else round(self._delay(failure.retry_after) * 1000),
+            )
+            self._pass.lease.log(f'Try {self._number} of the step "{self._name}" failed: {call.failed_try["reason"]}')
+
+    def _delay(self, retry_after: Duration | None) -> float:
+        backoff = min(self._backoff * 2.0 ** (self._number - 1), _MAX_BACKOFF_SECONDS)
+        if retry_after is not None:
+            with suppress(ValueError):  # It may be a service's malformed header.
+                asked = seconds("retry_after", without_header_forms(retry_after))
+                return max(0, min(asked, max(_MAX_BACKOFF_SECONDS, remaining_lifetime(self._pass))))
+        return backoff
+
+    @contextmanager
+    def backoff(self, failed: FailedTry) -> Iterator[Sleep]:
+        """Provide the sleep before the next try, or raise `StepFailedError` after the last."""
+        if failed.record["last"]:
+            raise self._pass.settled(StepFailedError(self._name, failed.record["reason"]))
+        self._number += 1
+        sleep = Sleep(f"{self._name} (backoff)", failed.record["delay_ms"] / 1000)
+        with self._pass.between_tries(failed.key, sleep.name):
+            yield sleep

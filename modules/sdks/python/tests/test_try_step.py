@@ -1,0 +1,241 @@
+"""`try_step` against a real node. Each test runs as a function and as a coroutine."""
+
+import asyncio
+import pickle
+from contextlib import suppress
+from datetime import date, datetime, timedelta
+from functools import partial
+
+import pytest
+from simulation import Execution
+from support import as_handler, execution_of
+
+from scheduled_db import JobFailedError, JobFailure, StepFailedError, current_job
+
+
+def fail(error):
+    raise error
+
+
+def delays_of(steps):
+    sleeps = [each for each in steps if each["kind"] == "sleep"]
+    return [
+        (datetime.fromisoformat(s["until"]) - datetime.fromisoformat(s["started_at"])).total_seconds() for s in sleeps
+    ]
+
+
+@pytest.mark.parametrize(
+    ("fails", "expected"),
+    [(1, ["charge", "generate", "generate", "deliver"]), (3, ["charge", "generate", "generate", "generate", "refund"])],
+)
+def test_a_saga_delivers_or_refunds_but_never_both(start, scheduled_db, app, effect, fails, expected):
+    async def flow(job):
+        await job.astep("charge", effect, "charge")
+        try:
+            await job.atry_step("generate", partial(effect, "generate", fails))
+        except StepFailedError:
+            await job.astep("refund", effect, "refund")
+            raise
+        await job.astep("deliver", effect, "deliver")
+
+    handle = start(flow)
+    scheduled_db.advance("1d", raise_errors=False)
+    [attempt] = execution_of(app, handle)["attempts"]
+    reason = "ConnectionResetError: [Errno 104] generate"
+    assert effect == expected
+    assert attempt["log"] == [f'Try {n + 1} of the step "generate" failed: {reason}' for n in range(fails)]
+    assert attempt.get("error_message") == (f'the step "generate" failed: {reason}' if fails == 3 else None)
+
+
+def test_cleanup_follows_the_last_try(start, scheduled_db, effect):
+    async def flow(job):
+        await job.astep("sandbox", effect, "sandbox")
+        try:
+            await job.atry_step("build", partial(effect, "build", 1))
+        finally:
+            await job.astep("destroy", effect, "destroy")
+
+    start(flow)
+    scheduled_db.advance("1h")
+    assert effect == ["sandbox", "build", "build", "destroy"]
+
+
+def test_a_loop_retries_each_item_with_its_own_key_and_skips_those_that_keep_failing(start, scheduled_db, effect):
+    keys = {}
+
+    def sync(item):
+        keys.setdefault(item, set()).add(current_job().idempotency_key)
+        return effect(item, {"a": 9, "b": 1, "c": 0}[item])
+
+    async def flow(job):
+        done = []
+        for item in "abc":
+            with suppress(StepFailedError):
+                done.append(await job.atry_step("sync", partial(sync, item)))
+        return done
+
+    handle = start(flow)
+    scheduled_db.advance("1h")
+    assert (handle.result(), "".join(effect)) == (["b", "c"], "aaabbc")
+    assert [len(each) for each in keys.values()] == [1, 1, 1] and len(set.union(*keys.values())) == 3
+
+
+def test_a_failed_read_retries_the_attempt_instead_of_undoing(start, scheduled_db, effect):
+    async def flow(job):
+        try:
+            effect("read", fails=1)
+            await job.atry_step("generate", partial(effect, "generate"))
+        except StepFailedError:
+            await job.astep("refund", effect, "refund")
+
+    start(flow)
+    scheduled_db.advance("1h", raise_errors=False)
+    assert effect == ["read", "read", "generate"]
+
+
+def test_tries_are_stored_in_the_format_that_all_sdks_share(start, scheduled_db, app, steps_of):
+    keys = []
+
+    def book() -> date:
+        keys.append(current_job().idempotency_key)
+        return fail(JobFailure("x" * 600)) if len(keys) < 3 else date(2027, 1, 1)
+
+    async def flow(job):
+        assert await job.atry_step("flight", book) == date(2027, 1, 1)
+        await job.atry_step("flight", partial(fail, KeyError()), attempts=2)
+
+    handle = start(flow)
+    scheduled_db.advance("1h", raise_errors=False)
+    stored = {(each["name"], each.get("use", 1)): each.get("result") for each in steps_of(handle)}
+    failed = {"key": keys[0], "reason": "x" * 512, "last": False}
+    other = {"key": stored["flight", 4]["(failed)"]["key"], "reason": "KeyError"}
+    assert stored == {
+        ("flight", 1): {"(failed)": failed | {"delay_ms": 1000}},
+        ("flight (backoff)", 1): None,
+        ("flight", 2): {"(failed)": failed | {"delay_ms": 2000}},
+        ("flight (backoff)", 2): None,
+        ("flight", 3): "2027-01-01",
+        ("flight", 4): {"(failed)": other | {"last": False, "delay_ms": 1000}},
+        ("flight (backoff)", 4): None,
+        ("flight", 5): {"(failed)": other | {"last": True}},
+    }
+
+
+def test_the_backoff_doubles_up_to_an_hour_unless_a_failure_asks_for_a_delay(start, scheduled_db, steps_of):
+    asked = iter([None, "120", timedelta(hours=2), "soon", -5, "Wed, 21 Oct 2015 07:28:00 GMT", 1e12])
+    handle = start(
+        lambda job: job.atry_step(
+            "call", lambda: fail(JobFailure("busy", retry_after=next(asked))), attempts=9, backoff="20m"
+        )
+    )
+    scheduled_db.advance("1d")
+    *delays, longest = delays_of(steps_of(handle))
+    assert delays == [1200, 120, 7200, 3600, 0, 0]
+    assert 364 < longest / 86_400 < 365
+
+
+@pytest.mark.parametrize("error", [JobFailure("no", final=True), ExceptionGroup("", [JobFailure("no", final=True)])])
+def test_a_final_failure_ends_the_tries(start, effect, error):
+    async def flow(job):
+        try:
+            await job.atry_step("book", lambda: fail(effect(error)))
+        except StepFailedError as failed:
+            copy = pickle.loads(pickle.dumps(failed))
+            return [copy.step, copy.reason, copy.final, failed.__context__]
+
+    assert start(flow).result() == ["book", "no", True, None]
+    assert len(effect) == 1
+
+
+def test_a_rate_limit_uses_no_try(start, scheduled_db, effect):
+    def call():
+        return effect("call") if len(effect) == 2 else fail(effect(JobFailure("429", rate_limited=True)))
+
+    handle = start(lambda job: job.atry_step("call", call, attempts=1))
+    scheduled_db.advance("1h")
+    assert handle.result() == "call"
+
+
+def test_a_step_inside_is_stored_once_for_all_tries(run, effect):
+    def book():
+        current_job().step("reserve", effect, "reserve")
+        return current_job().step("pay", effect, "pay", fails=2)
+
+    async def abook():
+        await current_job().astep("reserve", effect, "areserve")
+        return await current_job().astep("pay", effect, "apay", fails=2)
+
+    assert run(lambda job: job.try_step("book", book)) == "pay"
+    execution = Execution().run(as_handler("coroutine", lambda job: job.atry_step("book", abook)))
+    assert effect == ["reserve", "pay", "pay", "pay", "areserve", "apay", "apay", "apay"]
+    assert (execution.result, len(execution.log)) == ("apay", 2)
+
+
+@pytest.mark.parametrize(
+    ("work", "options", "message"),
+    [
+        (list, {"attempts": 0}, 'attempts of try_step\\("a"\\) is 0; expected 1 to 100'),
+        (list, {"attempts": 101}, "is 101; expected 1 to 100"),
+        (list, {"attempts": "3"}, "is '3'; expected 1 to 100"),
+        (list, {"backoff": "soon"}, "backoff of .* is 'soon'; expected a timedelta"),
+        (list, {"backoff": "2h"}, "is '2h'; expected 0 seconds to 1 hour"),
+        (lambda: {"(failed)": 1}, {}, "marks a failed try"),
+        (lambda: current_job().try_step("b", list), {}, 'try_step\\("b"\\) is inside the step "a"'),
+    ],
+)
+def test_a_misuse_is_final_and_is_no_failed_try(start, scheduled_db, steps_of, work, options, message):
+    async def flow(job):
+        with suppress(Exception):
+            await job.atry_step("a", work, **options)
+
+    handle = start(flow)
+    scheduled_db.advance(raise_errors=False)
+    with pytest.raises(JobFailedError, match=message):
+        handle.result()
+    assert steps_of(handle) == []
+
+
+def test_a_plain_step_does_not_take_a_failed_try_for_its_value(start, scheduled_db, effect):
+    handle = start(lambda job: (job.astep if effect else job.atry_step)("a", partial(effect, "a", 1)))
+    scheduled_db.advance("1h", raise_errors=False)
+    with pytest.raises(JobFailedError, match="is stored as a failed try"):
+        handle.result()
+
+
+def test_another_branch_cannot_take_the_name_during_a_backoff(run, effect):
+    async def later(job):
+        await asyncio.sleep(0.2)
+        await job.atry_step("a", list)
+
+    async def flow(job):
+        await asyncio.gather(job.atry_step("a", partial(effect, "a", 1)), later(job))
+
+    with pytest.raises(JobFailedError, match="used twice at the same time"):
+        run(flow)
+
+
+def test_several_uncaught_errors_in_a_task_group_are_final(app, scheduled_db):
+    @app.task
+    async def flow():
+        calls = (current_job().atry_step(name, partial(fail, OSError()), attempts=1) for name in "ab")
+        raise ExceptionGroup("both", await asyncio.gather(*calls, return_exceptions=True))
+
+    handle = flow.enqueue()
+    scheduled_db.advance("1h", raise_errors=False)
+    assert len(execution_of(app, handle)["attempts"]) == 1
+
+
+def test_it_needs_no_marks(kind, effect):
+    execution = Execution(has_marks=False)
+    assert execution.run(as_handler(kind, lambda job: job.atry_step("a", partial(effect, "a", 2)))).result == "a"
+
+
+def test_the_warning_about_an_undo_after_a_plain_step_names_it(kind, effect):
+    async def flow(job):
+        try:
+            await job.astep("generate", effect, "generate", 1)
+        except OSError:
+            await job.astep("refund", list)
+            raise
+
+    assert "use try_step and catch StepFailedError" in Execution().run(as_handler(kind, flow)).log[-1]
