@@ -186,6 +186,15 @@ describe('tries', () => {
     assert.deepEqual([(await execution()).state, effects], ['completed', ['call']]);
   });
 
+  it('end a loop that catches their suspension', async () => {
+    const { effects, call } = services({ call: 1 });
+    const { warnings } = await simulate(async (job) => {
+      while (!(await job.tryStep('call', call('call')).catch(() => false)));
+    });
+    assert.deepEqual(effects, ['call']);
+    assert.match(warnings.join(), /keeps calling steps after its pass has ended/);
+  });
+
   it('need no marks, which release 1.3 lacks', async () => {
     const { effects, call } = services({ call: 2 });
     await simulate((job) => job.tryStep('call', call('call')), { lacksMarks: () => true });
@@ -203,6 +212,16 @@ describe('a failure that nothing awaits', () => {
       return call.catch((error: unknown) => onlyStepFailed(error).reason);
     }, '2h');
     assert.equal(done.result, '503');
+  });
+
+  it('fails the attempt if it outlasts the handler, unless it has lost a race', async () => {
+    for (const isRaced of [false, true]) {
+      const { errors } = await simulate(async (job, { read, act }) => {
+        const call = job.tryStep('call', () => read(100).then(fail));
+        await (isRaced ? Promise.race([call, act('quick')]) : act('quick'));
+      });
+      assert.deepEqual(errors, isRaced ? [] : ['the handler has ended without awaiting tryStep("call"): 503']);
+    }
   });
 
   it('fails the execution if it never is', async () => {

@@ -261,6 +261,11 @@ it('an attempt fails until a 1.3 cluster is upgraded', async () => {
   );
 });
 
+it('a call that is never awaited delays the completion only until it has a winner', async () => {
+  const { execution } = await simulate((job) => void answer(job), { answers: { paid: HOUR } });
+  assert.deepEqual([execution.state, execution.passes], ['completed', 2]);
+});
+
 it('the value of an ordinary step is not taken for a winner', async () => {
   const before = (job: LeasedJob) => job.step('answer', () => 7).then(() => job.sleep('pause', '1h'));
   await withOutage(before, () => node().advance('1h'), answer);

@@ -168,7 +168,7 @@ export class HandlerPass extends PassState {
 
   protected turn(): void {
     const { queue } = this;
-    for (const { anyWait } of this.isOver ? [] : queue.pending) {
+    for (const { anyWait } of this.failure || this.suspended ? [] : queue.pending) {
       anyWait?.check();
     }
     const next = this.failure ? undefined : this.#pacer.next();

@@ -43,7 +43,7 @@ interface Steps {
 export class TriedSteps {
   /** The names of the calls that haven't ended. */
   readonly #active = new Set<string>();
-  readonly #thrown: { error: StepFailedError; unhandled: UnhandledPromises }[] = [];
+  readonly #thrown: { error: JobFailure; unhandled: UnhandledPromises }[] = [];
 
   constructor(private readonly pass: HandlerPass) {}
 
@@ -97,7 +97,7 @@ export class TriedSteps {
   }
 
   async #repeat(steps: Steps, name: string, work: Work, policy: Policy): Promise<unknown> {
-    const { names } = this.pass;
+    const { names, queue } = this.pass;
     let firstKey: string | undefined;
     this.#active.add(name);
     try {
@@ -110,7 +110,10 @@ export class TriedSteps {
         }
         const { key, reason, last, delay_ms = 0 } = value[FAILED];
         if (last) {
-          throw this.#failure(name, reason);
+          throw this.#guarded(new StepFailedError(name, reason));
+        }
+        if (queue.isEnding) {
+          throw this.#guarded(new JobFailure(`the handler has ended without awaiting tryStep("${name}"): ${reason}`));
         }
         firstKey = key;
         // A backoff has the use of its try, also if a loop repeats the call.
@@ -156,10 +159,10 @@ export class TriedSteps {
   }
 
   /** The handler may await the call only later, so its rejection must not end the process. */
-  #failure(name: string, reason: string): StepFailedError {
-    const thrown = { error: new StepFailedError(name, reason), unhandled: new Set() };
+  #guarded(error: JobFailure): JobFailure {
+    const thrown = { error, unhandled: new Set() };
     this.#thrown.push(thrown);
-    return guard(thrown.error, thrown.unhandled);
+    return guard(error, thrown.unhandled);
   }
 }
 
