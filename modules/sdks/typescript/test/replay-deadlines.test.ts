@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { LeasedJob } from '../src/index.js';
-import { LONG_DELAY_MS, PERIOD_MS } from '../src/replay/idle-timer.js';
+import { LONG_DELAY_MS, PERIOD_MS } from '../src/replay/inference/idle-timer.js';
 import { semaphore, withHeartbeat } from './support/concurrency.js';
 import { HOUR } from './support/model-execution.js';
 import { type SimulatedHandler, Simulation, simulate, type World } from './support/simulation.js';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { LeasedJob } from '../src/index.js';
-import { PERIOD_MS } from '../src/replay/idle-timer.js';
+import { PERIOD_MS } from '../src/replay/inference/idle-timer.js';
 import { semaphore, type Work } from './support/concurrency.js';
 import { randomOf } from './support/random-handlers.js';
 import { simulate } from './support/simulation.js';

@@ -214,7 +214,7 @@ describe('a failure that nothing awaits', () => {
     assert.equal(done.result, '503');
   });
 
-  it('fails the attempt if it outlasts the handler, unless it has lost a race', async () => {
+  it('fails the execution if it outlasts the handler, unless it has lost a race', async () => {
     for (const isRaced of [false, true]) {
       const { errors } = await simulate(async (job, { read, act }) => {
         const call = job.tryStep('call', () => read(100).then(fail));

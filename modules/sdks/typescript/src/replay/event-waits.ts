@@ -1,9 +1,9 @@
 import { inspect } from 'node:util';
 import type { AnyEventOptions, AnyEventResult, EventOptions } from '../tasks/resumable.js';
 import { AnyWait, DEADLINE_SUFFIX, type Decision, LEFT_OPEN } from './any-wait.js';
-import { Branches } from './branches.js';
 import type { CaughtFailures } from './caught-failures.js';
 import type { HandlerPass } from './handler-pass.js';
+import { Branches } from './inference/branches.js';
 import { idOf } from './marks.js';
 import type { Call } from './pending-call.js';
 import type { Entry } from './step-journal.js';

@@ -2,21 +2,21 @@ import { chainOf, summaryOf } from '../errors/error-text.js';
 import { JobFailedError } from '../errors/outcome-errors.js';
 import { JobFailure } from '../tasks/leased-job.js';
 import { JobSuspension } from '../tasks/resumable.js';
-import { Branches } from './branches.js';
-import { IdleTimer } from './idle-timer.js';
+import { Branches } from './inference/branches.js';
+import { IdleTimer } from './inference/idle-timer.js';
+import { MissingCalls } from './inference/missing-calls.js';
+import { Pacer } from './inference/pacer.js';
+import { RaceGuard } from './inference/race-guard.js';
+import { ResultOrder } from './inference/result-order.js';
+import { Suspender } from './inference/suspender.js';
 import { idOf } from './marks.js';
-import { MissingCalls } from './missing-calls.js';
-import { Pacer } from './pacer.js';
 import { type PassListener, PassState } from './pass-state.js';
 import { Call, describe, isBlocked, isUnhandled, type NameState } from './pending-call.js';
-import { RaceGuard } from './race-guard.js';
-import { ResultOrder } from './result-order.js';
 import type { StepHost } from './step-host.js';
 import { keyOf } from './step-journal.js';
 import { advance, StepNames } from './step-names.js';
 import { comesFromStep, enclosingStep, stopTracking } from './step-work.js';
 import { forgetErrors, recreatedError } from './stored-errors.js';
-import { Suspender } from './suspender.js';
 import { MAX_STEPS } from './worker-notes.js';
 
 /**

@@ -1,5 +1,5 @@
 import type * as Api from '../api/schemas.js';
-import { CallPromise } from './call-promise.js';
+import { CallPromise } from './inference/call-promise.js';
 import type { UnhandledPromises } from './rejection-guard.js';
 import type { Entry } from './step-journal.js';
 

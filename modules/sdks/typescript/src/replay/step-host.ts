@@ -2,8 +2,8 @@ import type * as Api from '../api/schemas.js';
 import type { Transport } from '../http/transport.js';
 import type { Report, ReportResult } from '../reporting/lease-reporter.js';
 import type { LeasedJob } from '../tasks/leased-job.js';
-import type { Branches } from './branches.js';
 import type { HandlerState } from './handler-state.js';
+import type { Branches } from './inference/branches.js';
 import type { RetryBudget } from './retry-budget.js';
 
 /** Where a worker got a lease. A callback has no such origin. */

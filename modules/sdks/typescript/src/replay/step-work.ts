@@ -1,6 +1,6 @@
 // Tracks which code runs inside the work of a step.
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { Extension } from './tracked-promise.js';
+import { Extension } from './inference/tracked-promise.js';
 
 interface Work {
   owner: object;

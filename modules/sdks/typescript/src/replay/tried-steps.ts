@@ -113,7 +113,8 @@ export class TriedSteps {
           throw this.#guarded(new StepFailedError(name, reason));
         }
         if (queue.isEnding) {
-          throw this.#guarded(new JobFailure(`the handler has ended without awaiting tryStep("${name}"): ${reason}`));
+          const message = `the handler has ended without awaiting tryStep("${name}"): ${reason}`;
+          throw this.#guarded(new JobFailure(message, { final: true }));
         }
         firstKey = key;
         // A backoff has the use of its try, also if a loop repeats the call.

@@ -1,8 +1,10 @@
+// Frozen: see README.md in this folder.
+
 import { performance } from 'node:perf_hooks';
-import { startTimer } from '../http/timing.js';
-import { idOf } from './marks.js';
-import type { PassState } from './pass-state.js';
-import type { Call } from './pending-call.js';
+import { startTimer } from '../../http/timing.js';
+import { idOf } from '../marks.js';
+import type { PassState } from '../pass-state.js';
+import type { Call } from '../pending-call.js';
 
 /** Bounds every delay of a result or a suspension. It is the same in all SDKs. */
 export const PERIOD_MS = 60_000;

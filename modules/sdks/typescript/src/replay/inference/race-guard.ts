@@ -1,7 +1,9 @@
+// Frozen: see README.md in this folder.
+
+import { idOf, NO_KEY } from '../marks.js';
+import { type Call, describe, firstOf, follows, type Interval, isWorkingAfter } from '../pending-call.js';
 import type { RaceEnd } from './branches.js';
-import { idOf, NO_KEY } from './marks.js';
 import type { CheckedPass } from './missing-calls.js';
-import { type Call, describe, firstOf, follows, type Interval, isWorkingAfter } from './pending-call.js';
 
 interface Win extends RaceEnd {
   /** The key of its mark, if a result has caused it and it can be confirmed. */

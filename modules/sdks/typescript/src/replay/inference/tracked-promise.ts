@@ -1,4 +1,6 @@
-import type { Call } from './pending-call.js';
+// Frozen: see README.md in this folder.
+
+import type { Call } from '../pending-call.js';
 
 /** A promise that a handler has created outside steps. It is a subscription if `await` or `then` has created it. */
 export class TrackedPromise<Owner> {

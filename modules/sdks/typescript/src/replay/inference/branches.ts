@@ -1,10 +1,12 @@
+// Frozen: see README.md in this folder.
+
 import { performance } from 'node:perf_hooks';
 import { setImmediate, setTimeout } from 'node:timers';
 import v8 from 'node:v8';
-import { safely } from '../errors/error-text.js';
+import { safely } from '../../errors/error-text.js';
+import type { Call } from '../pending-call.js';
+import { StepSubscription } from '../step-work.js';
 import { CallPromise } from './call-promise.js';
-import type { Call } from './pending-call.js';
-import { StepSubscription } from './step-work.js';
 import { TrackedPromise, Tracking } from './tracked-promise.js';
 
 type Tracked = TrackedPromise<Branches>;

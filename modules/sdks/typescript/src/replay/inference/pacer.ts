@@ -1,8 +1,10 @@
+// Frozen: see README.md in this folder.
+
+import { idOf } from '../marks.js';
+import type { Call, Interval } from '../pending-call.js';
 import { HeadStarts } from './head-starts.js';
 import { GRACE_MS, PERIOD_MS } from './idle-timer.js';
-import { idOf } from './marks.js';
 import type { CheckedPass } from './missing-calls.js';
-import type { Call, Interval } from './pending-call.js';
 import type { RaceGuard } from './race-guard.js';
 
 /**

@@ -1,3 +1,5 @@
+// Frozen: see README.md in this folder.
+
 type Callback = ((value: unknown) => unknown) | null | undefined;
 
 const BY_PROMISE = new WeakMap<object, CallPromise>();

@@ -1,8 +1,10 @@
-import type * as Api from '../api/schemas.js';
-import { idOf } from './marks.js';
-import type { PassState } from './pass-state.js';
-import { type Call, type Interval, isWorkingAfter } from './pending-call.js';
-import { type Entry, isWait, keyOf } from './step-journal.js';
+// Frozen: see README.md in this folder.
+
+import type * as Api from '../../api/schemas.js';
+import { idOf } from '../marks.js';
+import type { PassState } from '../pass-state.js';
+import { type Call, type Interval, isWorkingAfter } from '../pending-call.js';
+import { type Entry, isWait, keyOf } from '../step-journal.js';
 
 /** Places early events directly after a rank, and before any failure. */
 const EARLY_EVENT_OFFSET = 2 ** -24;

@@ -1,8 +1,10 @@
-import { startTimer } from '../http/timing.js';
+// Frozen: see README.md in this folder.
+
+import { startTimer } from '../../http/timing.js';
+import { idOf } from '../marks.js';
+import { type Call, isWorkingAfter } from '../pending-call.js';
 import { GRACE_MS, PERIOD_MS } from './idle-timer.js';
-import { idOf } from './marks.js';
 import type { CheckedPass } from './missing-calls.js';
-import { type Call, isWorkingAfter } from './pending-call.js';
 
 const POLL_MS = 10;
 /** The number of consecutive reads from which a branch can be taken for a polling loop. */

@@ -1,10 +1,12 @@
+// Frozen: see README.md in this folder.
+
+import { idOf, NO_KEY } from '../marks.js';
+import type { PassState } from '../pass-state.js';
+import { type Call, describe, follows, type Interval } from '../pending-call.js';
+import type { Entry } from '../step-journal.js';
 import { Branches } from './branches.js';
 import { GRACE_MS, type IdleTimer, LONG_DELAY_MS, PERIOD_MS } from './idle-timer.js';
-import { idOf, NO_KEY } from './marks.js';
-import type { PassState } from './pass-state.js';
-import { type Call, describe, follows, type Interval } from './pending-call.js';
 import type { ResultOrder } from './result-order.js';
-import type { Entry } from './step-journal.js';
 
 const MAX_NAMES = 6;
 

@@ -1,9 +1,11 @@
+// Frozen: see README.md in this folder.
+
 import { performance } from 'node:perf_hooks';
+import { idOf } from '../marks.js';
+import { type Call, isWorkingAfter } from '../pending-call.js';
+import { type Entry, isWait } from '../step-journal.js';
 import { LONG_DELAY_MS, PERIOD_MS } from './idle-timer.js';
-import { idOf } from './marks.js';
 import type { CheckedPass } from './missing-calls.js';
-import { type Call, isWorkingAfter } from './pending-call.js';
-import { type Entry, isWait } from './step-journal.js';
 
 /** Within this time, a branch that a suspension has left reading has woken the execution and repeated its read. */
 const CATCH_UP_MS = 3 * PERIOD_MS;
