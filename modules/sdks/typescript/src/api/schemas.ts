@@ -60,7 +60,7 @@ export interface Notification {
   outcome?: Outcome;
   /** The `state` of an overdue execution, as in the list of executions */
   state?: string;
-  /** What an overdue execution waits for, as in the list of executions */
+  /** What an overdue execution waits for, as in the list of executions, or `predecessors` */
   waiting_for?: string;
   consecutive_failures?: number;
   reason?: string;
@@ -834,6 +834,13 @@ export interface Queue {
    */
   key_concurrency: number;
   key_rate?: QueueRate;
+  /**
+   * With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new
+   * jobs get the default retries. Requires `order: fair`. `hold` if omitted
+   */
+  key_backoff?: string;
+  /** The limits of up to 100 concurrency keys, by key */
+  key_overrides?: Record<string, KeyOverride>;
   /** `fair` serves concurrency keys in turn. `oldest` if omitted */
   order?: string;
   /** Whether a higher priority starts first, however long other jobs have waited */
@@ -893,6 +900,13 @@ export interface QueueRequest {
    */
   key_concurrency?: number;
   key_rate?: QueueRate;
+  /**
+   * With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new
+   * jobs get the default retries. Requires `order: fair`. `hold` if omitted
+   */
+  key_backoff?: 'hold' | 'release';
+  /** The limits of up to 100 concurrency keys, by key */
+  key_overrides?: Record<string, KeyOverride>;
   /** `fair` serves concurrency keys in turn. `oldest` if omitted */
   order?: 'oldest' | 'fair';
   /** Whether a higher priority starts first, however long other jobs have waited */
@@ -923,6 +937,13 @@ export interface QueueSettings {
    */
   key_concurrency: number;
   key_rate?: QueueRate;
+  /**
+   * With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new
+   * jobs get the default retries. Requires `order: fair`. `hold` if omitted
+   */
+  key_backoff?: string;
+  /** The limits of up to 100 concurrency keys, by key */
+  key_overrides?: Record<string, KeyOverride>;
   /** `fair` serves concurrency keys in turn. `oldest` if omitted */
   order?: string;
   /** Whether a higher priority starts first, however long other jobs have waited */
@@ -1643,6 +1664,16 @@ export interface QueueRate {
    * queue
    */
   burst?: number;
+}
+
+/**
+ * The limits of one concurrency key. `concurrency` replaces the queue's `key_concurrency`, and `rate` its `key_rate`.
+ * The queue must have the limit that is replaced
+ */
+export interface KeyOverride {
+  /** The maximum number of concurrent jobs with this key, from 1 to 1000 */
+  concurrency?: number;
+  rate?: QueueRate;
 }
 
 export interface QueueWorker {

@@ -4722,6 +4722,13 @@ components:
         starts: {type: integer, format: int32, description: 'The number of calls, from 1 to 1000000'}
         per: {type: string, description: 'The period, from 1 s to 7 days', example: 1m}
         burst: {type: integer, format: int32, description: 'How many calls can start at once after an idle period, from 1 to 1000000. Only for the `rate` and `key_rate` of a queue'}
+    KeyOverride:
+      type: object
+      additionalProperties: true
+      description: The limits of one concurrency key. `concurrency` replaces the queue's `key_concurrency`, and `rate` its `key_rate`. The queue must have the limit that is replaced
+      properties:
+        concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent jobs with this key, from 1 to 1000'}
+        rate: {$ref: '#/components/schemas/QueueRate'}
     NoticeRule:
       type: object
       additionalProperties: true
@@ -4862,6 +4869,8 @@ components:
         concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'The maximum number of concurrent calls. Unlimited if omitted'}
         key_concurrency: {type: integer, format: int32, minimum: 0, maximum: 1000, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit'}
         key_rate: {$ref: '#/components/schemas/QueueRate'}
+        key_backoff: {type: string, enum: [hold, release], description: 'With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new jobs get the default retries. Requires `order: fair`. `hold` if omitted'}
+        key_overrides: {type: object, additionalProperties: {$ref: '#/components/schemas/KeyOverride'}, description: 'The limits of up to 100 concurrency keys, by key'}
         order: {type: string, enum: [oldest, fair], description: '`fair` serves concurrency keys in turn. `oldest` if omitted'}
         strict_priority: {type: boolean, description: 'Whether a higher priority starts first, however long other jobs have waited'}
         keep_completed: {type: string, example: 1h, description: 'How long successful jobs are kept, from 1 minute to the retention of the cluster'}
@@ -4882,6 +4891,8 @@ components:
         concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent calls. Unlimited if omitted'}
         key_concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit'}
         key_rate: {$ref: '#/components/schemas/QueueRate'}
+        key_backoff: {type: string, description: 'With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new jobs get the default retries. Requires `order: fair`. `hold` if omitted'}
+        key_overrides: {type: object, additionalProperties: {$ref: '#/components/schemas/KeyOverride'}, description: 'The limits of up to 100 concurrency keys, by key'}
         order: {type: string, description: '`fair` serves concurrency keys in turn. `oldest` if omitted'}
         strict_priority: {type: boolean, description: 'Whether a higher priority starts first, however long other jobs have waited'}
         keep_completed: {type: string, description: 'How long successful jobs are kept, from 1 minute to the retention of the cluster'}
@@ -4902,6 +4913,8 @@ components:
         concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent calls. Unlimited if omitted'}
         key_concurrency: {type: integer, format: int32, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit'}
         key_rate: {$ref: '#/components/schemas/QueueRate'}
+        key_backoff: {type: string, description: 'With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new jobs get the default retries. Requires `order: fair`. `hold` if omitted'}
+        key_overrides: {type: object, additionalProperties: {$ref: '#/components/schemas/KeyOverride'}, description: 'The limits of up to 100 concurrency keys, by key'}
         order: {type: string, description: '`fair` serves concurrency keys in turn. `oldest` if omitted'}
         strict_priority: {type: boolean, description: 'Whether a higher priority starts first, however long other jobs have waited'}
         keep_completed: {type: string, description: 'How long successful jobs are kept, from 1 minute to the retention of the cluster'}

@@ -328,7 +328,7 @@ CREATE TABLE queue (
   paused          INTEGER NOT NULL,
   reason          ANY,
   next_start      INTEGER NOT NULL DEFAULT 0
-, signing_secret TEXT, on_failure ANY, on_success ANY, checksum INTEGER, oauth2 ANY, burst INTEGER, fair INTEGER, strict_priority INTEGER, key_starts INTEGER, key_period_ms INTEGER, key_burst INTEGER, keep_completed_ms INTEGER) STRICT, WITHOUT ROWID;
+, signing_secret TEXT, on_failure ANY, on_success ANY, checksum INTEGER, oauth2 ANY, burst INTEGER, fair INTEGER, strict_priority INTEGER, key_starts INTEGER, key_period_ms INTEGER, key_burst INTEGER, keep_completed_ms INTEGER, releases_keys INTEGER, key_overrides ANY) STRICT, WITHOUT ROWID;
 CREATE TABLE queue_hold (
   queue TEXT PRIMARY KEY,
   until INTEGER NOT NULL

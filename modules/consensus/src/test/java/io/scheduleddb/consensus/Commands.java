@@ -17,6 +17,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
@@ -61,6 +62,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -372,6 +374,16 @@ public final class Commands {
           it.reason = maybe(this::text);
           it.signingSecret = maybe(this::text);
           it.notifications = notifications();
+          if (random.nextInt(4) == 0) {
+            it.order = new Queue.Order(true, false);
+            it.keyRate = rate;
+            it.keyBackoff = any(Queue.KeyBackoff.values());
+            it.keyOverrides =
+                new KeyOverrides(
+                    Map.of(
+                        text(),
+                        new KeyOverrides.Limits(1 + random.nextInt(1_000), maybe(() -> rate))));
+          }
         });
   }
 

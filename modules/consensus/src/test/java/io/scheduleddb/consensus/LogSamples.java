@@ -20,6 +20,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.NotificationFormat;
@@ -527,8 +528,29 @@ public final class LogSamples {
                 null,
                 new Queue.Order(true, true),
                 new Queue.Rate(2, Duration.ofMinutes(1), 3),
-                Duration.ofHours(1)),
+                Duration.ofHours(1),
+                Queue.KeyBackoff.HOLD,
+                KeyOverrides.NONE),
             false));
+    Queue tenants =
+        Queue.unlimited("crm")
+            .copy(it -> {
+              it.order = new Queue.Order(true, false);
+              it.keyRate = new Queue.Rate(5, Duration.ofSeconds(1));
+            });
+    Queue releasing = tenants.copy(it -> it.keyBackoff = Queue.KeyBackoff.RELEASE);
+    KeyOverrides overrides =
+        new KeyOverrides(
+            Map.of(
+                "acme",
+                new KeyOverrides.Limits(20, rate),
+                "eve",
+                new KeyOverrides.Limits(1, null)));
+    all.put("put-queue-releasing", new QueueCommand.PutQueue(releasing, false, tenants));
+    all.put("put-queue-holding-again", new QueueCommand.PutQueue(tenants, false, releasing));
+    all.put(
+        "put-queue-overrides",
+        new QueueCommand.PutQueue(tenants.copy(it -> it.keyOverrides = overrides), false));
     all.put("hold-key", new QueueCommand.HoldQueue("mail", TIME, "eve"));
     Stall stall = new Stall(JobHealth.Reason.NO_WORKER, TIME, "it is waiting", true);
     all.put(

@@ -9,7 +9,6 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -77,19 +76,12 @@ class QueueOrderTest {
   private void set(Queue.Order order, int keyConcurrency, Queue.@Nullable Rate keyRate) {
     simulation.apply(
         new QueueCommand.PutQueue(
-            new Queue(
-                "work",
-                null,
-                0,
-                keyConcurrency,
-                false,
-                null,
-                null,
-                JobNotifications.NONE,
-                null,
-                order,
-                keyRate,
-                null),
+            Queue.unlimited("work")
+                .copy(it -> {
+                  it.order = order;
+                  it.keyConcurrency = keyConcurrency;
+                  it.keyRate = keyRate;
+                }),
             false));
   }
 

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.audit.AuditMode;
 import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -59,7 +60,9 @@ class QueueScenarios {
             null,
             new Queue.Order(fair, strict),
             hasKeyRate ? new Queue.Rate(1, Duration.ofSeconds(3), 2) : null,
-            Duration.ofMinutes(1));
+            Duration.ofMinutes(1),
+            Queue.KeyBackoff.HOLD,
+            KeyOverrides.NONE);
     simulation.apply(new QueueCommand.PutQueue(queue, false));
     workers.advance(1);
     workers.report(

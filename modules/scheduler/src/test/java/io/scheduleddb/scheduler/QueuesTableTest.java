@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
@@ -79,7 +80,9 @@ class QueuesTableTest {
         null,
         order,
         perKey ? rate : null,
-        null);
+        null,
+        Queue.KeyBackoff.HOLD,
+        KeyOverrides.NONE);
   }
 
   private static Command create(Matcher job) {

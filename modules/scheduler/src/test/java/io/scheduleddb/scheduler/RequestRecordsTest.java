@@ -15,6 +15,7 @@ import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.LeaseTerms;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -358,7 +359,9 @@ class RequestRecordsTest {
             null,
             Queue.Order.OLDEST,
             null,
-            Duration.ofMinutes(1));
+            Duration.ofMinutes(1),
+            Queue.KeyBackoff.HOLD,
+            KeyOverrides.NONE);
     assertEquals(StorageDemand.NONE, machine.demand(new QueueCommand.PutQueue(brief, true)));
     assertEquals(StorageDemand.DATA, machine.demand(put.apply(60)));
     assertEquals(StorageDemand.RECORD, machine.demand(Envelope.audited(SHOP, put.apply(50))));

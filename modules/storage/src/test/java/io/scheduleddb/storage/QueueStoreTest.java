@@ -17,6 +17,7 @@ import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -25,6 +26,7 @@ import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.QueueStore.Load;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,6 +53,26 @@ class QueueStoreTest extends StoreContract {
 
   private QueueStore.Reader reader() {
     return store.reader().queues();
+  }
+
+  @Test
+  void keepsTheKeySettingsOfAQueueWithFewOrManyOverrides() {
+    Queue.Rate rate = new Queue.Rate(5, Duration.ofSeconds(1), 2);
+    for (int keys : List.of(1, KeyOverrides.MAX_KEYS, 0)) {
+      Map<String, KeyOverrides.Limits> byKey = new HashMap<>();
+      for (int i = 0; i < keys; i++) {
+        byKey.put("ü".repeat(50) + i, new KeyOverrides.Limits(i, i % 2 == 0 ? rate : null));
+      }
+      Queue queue =
+          LIMITED.copy(it -> {
+            it.order = new Queue.Order(true, false);
+            it.keyRate = rate;
+            it.keyBackoff = Queue.KeyBackoff.RELEASE;
+            it.keyOverrides = new KeyOverrides(byKey);
+          });
+      writeQueues(queues -> queues.settings().put(queue));
+      assertEquals(queue, reader().queue("mail"));
+    }
   }
 
   private static QueueTicket ticket(long job, QueuePlacement placement, int since, Stage stage) {

@@ -101,7 +101,8 @@ public record QueueTicket(
     LEASED,
     /// Holding its key, and waiting for the key's next turn or for its rate limit.
     TURN,
-    /// Suspended without its key. The ticket keeps only its age, and the deadline of the wait.
+    /// Suspended, or released with a delay, without its key. The ticket keeps only its age, and the
+    /// deadline of a wait.
     SUSPENDED,
     /// Suspended and holding its key, which one of its descendants can borrow.
     LENDING,

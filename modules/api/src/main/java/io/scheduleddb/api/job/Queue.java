@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// @param keyRate the rate limit of each concurrency key, or null for none
 /// @param keepCompleted how long its successful executions are kept; null for the cluster's
 ///   retention
+/// @param keyBackoff whether an execution keeps its share of `keyConcurrency` between attempts
+/// @param keyOverrides the keys that have their own limits
 public record Queue(
     String name,
     @Nullable Rate rate,
@@ -32,7 +34,9 @@ public record Queue(
     @Nullable OAuthClient oauth,
     Order order,
     @Nullable Rate keyRate,
-    @Nullable Duration keepCompleted) {
+    @Nullable Duration keepCompleted,
+    KeyBackoff keyBackoff,
+    KeyOverrides keyOverrides) {
   /// The maximum value of `concurrency` and `keyConcurrency`.
   public static final int MAX_CONCURRENCY = 1_000;
 
@@ -42,6 +46,14 @@ public record Queue(
         keyConcurrency >= (order.fair() ? 0 : 1) && keyConcurrency <= MAX_CONCURRENCY,
         "key concurrency",
         keyConcurrency);
+    Invariant.check(keyBackoff == KeyBackoff.HOLD || order.fair(), "key backoff", keyBackoff);
+    for (KeyOverrides.Limits limits : keyOverrides.byKey().values()) {
+      Invariant.check(
+          (limits.concurrency() == 0 || keyConcurrency > 0)
+              && (limits.rate() == null || keyRate != null),
+          "override of a limit that the queue lacks",
+          limits);
+    }
   }
 
   /// Creates a queue with no signing secret and no notification rules.
@@ -64,7 +76,17 @@ public record Queue(
         null,
         Order.OLDEST,
         null,
-        null);
+        null,
+        KeyBackoff.HOLD,
+        KeyOverrides.NONE);
+  }
+
+  /// What an execution does with its share of a limited concurrency key while it is in a backoff.
+  public enum KeyBackoff {
+    /// It keeps the share, so that later executions can't overtake it.
+    HOLD,
+    /// It frees the share. Keys then promise no order.
+    RELEASE
   }
 
   /// The order in which waiting executions start.
@@ -99,6 +121,36 @@ public record Queue(
   /// Returns a queue with default settings.
   public static Queue unlimited(String name) {
     return new Queue(name, null, 0, 1, false, null);
+  }
+
+  /// Returns the maximum number of concurrent executions with a key; 0 for no limit. That is 0 only
+  /// if [#keyConcurrency] is.
+  public int concurrencyOf(@Nullable String key) {
+    KeyOverrides.Limits own = keyOverrides.of(key);
+    return own == null || own.concurrency() == 0 ? keyConcurrency : own.concurrency();
+  }
+
+  /// Returns the rate limit of a key. That is null only if [#keyRate] is.
+  public @Nullable Rate rateOf(@Nullable String key) {
+    KeyOverrides.Limits own = keyOverrides.of(key);
+    return own == null || own.rate() == null ? keyRate : own.rate();
+  }
+
+  /// Returns whether an execution in a backoff frees its key, unless its job has `hold_key`.
+  public boolean releasesKeys() {
+    return keyBackoff == KeyBackoff.RELEASE;
+  }
+
+  /// Returns whether the executions with one key run in order, so that a failing one blocks others.
+  public boolean ordersKeys() {
+    return keyConcurrency > 0 && !releasesKeys();
+  }
+
+  /// Returns whether an execution with a key keeps its share between attempts.
+  ///
+  /// @param holdsKey whether its job has `hold_key`
+  public boolean keepsKeyInBackoff(boolean holdsKey) {
+    return holdsKey ? keyConcurrency > 0 : ordersKeys();
   }
 
   /// Returns whether the queue can make an execution wait.
@@ -147,6 +199,8 @@ public record Queue(
     public Order order = Queue.this.order;
     public @Nullable Rate keyRate = Queue.this.keyRate;
     public @Nullable Duration keepCompleted = Queue.this.keepCompleted;
+    public KeyBackoff keyBackoff = Queue.this.keyBackoff;
+    public KeyOverrides keyOverrides = Queue.this.keyOverrides;
 
     private Changes() {}
   }
@@ -167,6 +221,8 @@ public record Queue(
         it.oauth,
         it.order,
         it.keyRate,
-        it.keepCompleted);
+        it.keepCompleted,
+        it.keyBackoff,
+        it.keyOverrides);
   }
 }

@@ -4,11 +4,13 @@ import static io.scheduleddb.api.log.LogFormat.VERSION_0_1;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_0;
 import static io.scheduleddb.api.log.LogFormat.VERSION_1_1;
 
+import io.scheduleddb.api.codec.KeyOverridesCodec;
 import io.scheduleddb.api.codec.ProtoFields;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import java.time.Instant;
@@ -59,7 +61,7 @@ public sealed interface QueueCommand extends Command {
             CommandType.define(50, PutQueue.class)
                 .write(Types::writePut)
                 .read(Types::readPut)
-                .since(it -> it.expected() == null ? format(it.queue()) : LogFormat.VERSION_1_3)
+                .since(Types::formatOfPut)
                 .auditSubject(it -> it.queue().name())
                 .locks(
                     it -> it.queue().paused() ? new CommandLock.OfQueue(it.queue().name()) : null)
@@ -145,6 +147,10 @@ public sealed interface QueueCommand extends Command {
       out.maybeSpan(19, queue.keepCompleted());
       out.maybeMessage(
           20, put.expected(), (inner, expected) -> writePut(inner, new PutQueue(expected, false)));
+      out.flag(21, queue.releasesKeys());
+      if (!queue.keyOverrides().isEmpty()) {
+        out.message(22, queue.keyOverrides(), KeyOverridesCodec::write);
+      }
     }
 
     private static PutQueue readPut(ProtoFields in) {
@@ -162,12 +168,24 @@ public sealed interface QueueCommand extends Command {
               OAuthClient.parseOrNull(in.maybeText(12)),
               new Queue.Order(in.flag(14), in.flag(15)),
               in.small(16) == 0 ? null : new Queue.Rate(in.small(16), in.span(17), in.small(18)),
-              in.maybe(19, ProtoReader::span));
+              in.maybe(19, ProtoReader::span),
+              in.flag(21) ? Queue.KeyBackoff.RELEASE : Queue.KeyBackoff.HOLD,
+              in.has(22) ? in.message(22, KeyOverridesCodec::read) : KeyOverrides.NONE);
       return new PutQueue(
           queue, in.flag(8), in.maybeMessage(20, inner -> readPut(inner.fields()).queue()));
     }
 
+    private static int formatOfPut(PutQueue put) {
+      Queue expected = put.expected();
+      return expected == null
+          ? format(put.queue())
+          : Math.max(LogFormat.VERSION_1_3, Math.max(format(put.queue()), format(expected)));
+    }
+
     private static int format(Queue queue) {
+      if (queue.releasesKeys() || !queue.keyOverrides().isEmpty()) {
+        return LogFormat.VERSION_1_5;
+      }
       if (queue.isNewerThanRelease11()) {
         return Math.max(LogFormat.VERSION_1_2, LogFormat.of(queue.notifications()));
       }

@@ -2,6 +2,7 @@ package io.scheduleddb.api.store;
 
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.codec.ApiKeyCodec;
+import io.scheduleddb.api.codec.KeyOverridesCodec;
 import io.scheduleddb.api.codec.SecretCodec;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.JobSpec;
@@ -58,7 +59,9 @@ public final class StoredSize {
   /// Returns the size of a queue. The pause and its reason aren't counted, so that a quota never
   /// prevents pausing a queue.
   public static long of(Queue queue) {
+    byte[] overrides = KeyOverridesCodec.toBytes(queue.keyOverrides());
     return RESOURCE
+        + (overrides == null ? 0L : overrides.length)
         + utf8(queue.name())
         + utf8(queue.signingSecret())
         + utf8(OAuthClient.textOrNull(queue.oauth()))

@@ -42,10 +42,8 @@ public record InFlightAttempt(
 
   /// Like [#rate], for its concurrency key.
   public Queue.@Nullable Rate keyRate() {
-    return queue == null
-            || job.spec().placement().key() == null
-            || RateLimiter.hasBurst(queue.keyRate())
-        ? null
-        : queue.keyRate();
+    String key = job.spec().placement().key();
+    Queue.Rate rate = queue == null || key == null ? null : queue.rateOf(key);
+    return RateLimiter.hasBurst(rate) ? null : rate;
   }
 }

@@ -45,7 +45,7 @@ record QueueExplainer(JobStore.Reader reader) {
           keyReason(placement, standing, now)
               .with("concurrency_key", placement.key())
               .with("queue", placement.queue())
-              .with("key_concurrency", queue.keyConcurrency())
+              .with("key_concurrency", queue.concurrencyOf(placement.key()))
               .with("since", since));
       if (ticket != null && !ticket.stage().hasKey()) {
         addHolder(ticket.placement(), reasons);
@@ -100,10 +100,9 @@ record QueueExplainer(JobStore.Reader reader) {
     Queue queue = standing.queue();
     LeaseLimits.Pace pace = reader.leases().limits(queue.name(), Quota.NONE).queueRate();
     Instant byQueue = pace == null ? now : pace.opensAt();
-    Instant byKey =
-        queue.keyRate() == null || standing.keyLimit() == null
-            ? now
-            : standing.keyLimit().pace(queue.keyRate()).opensAt();
+    TurnStore.KeyLimit limit = standing.keyLimit();
+    Queue.Rate keyRate = limit == null ? null : queue.rateOf(limit.key());
+    Instant byKey = limit == null || keyRate == null ? now : limit.pace(keyRate).opensAt();
     boolean isByKey = byKey.isAfter(byQueue);
     Instant until = isByKey ? byKey : byQueue;
     if (until.isAfter(now)) {
@@ -152,7 +151,7 @@ record QueueExplainer(JobStore.Reader reader) {
 
   private Reason keyReason(QueuePlacement placement, Standing standing, Instant now) {
     Queue queue = standing.queue();
-    Queue.Rate rate = queue.keyRate();
+    Queue.Rate rate = queue.rateOf(placement.key());
     TurnStore.KeyLimit limit = standing.keyLimit();
     Instant opens = limit == null ? now : rate == null ? limit.heldUntil() : limit.opensAt(rate);
     if (opens.isAfter(now)) {

@@ -199,7 +199,10 @@ public final class DispatchRules {
       return skip(
           job, entry, Outcome.SKIPPED, "excluded by " + exclusion + " after it was scheduled");
     }
-    if (ticket != null && ticket.stage() == QueueTicket.Stage.RETRY && entry.isFirst()) {
+    if (ticket != null
+        && (ticket.stage() == QueueTicket.Stage.RETRY
+            || ticket.stage() == QueueTicket.Stage.SUSPENDED)
+        && entry.isFirst()) {
       // A worker has released it. The policies were applied when it was first queued.
       return new DispatchDecision.Deliver();
     }

@@ -44,7 +44,7 @@ record HeldKey(JobStore.Reader reader, QueueTicket ticket, String key) {
             .queues()
             .standing(ticket.placement(), ticket.job(), ticket.due())
             .queue()
-            .keyConcurrency();
+            .concurrencyOf(key);
     if (limit <= 1) {
       return limit == 1;
     }

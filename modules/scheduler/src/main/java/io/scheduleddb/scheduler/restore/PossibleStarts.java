@@ -154,19 +154,19 @@ record PossibleStarts(
   private boolean isKeyTaken(Job job) {
     String key = job.spec().placement().jobKey();
     Queue queue = queue(job);
-    if (key == null || queue.keyConcurrency() == 0) {
+    int limit = queue.concurrencyOf(key);
+    if (key == null || limit == 0) {
       return false;
     }
     ParentLink link = StepRecords.parentOf(store.notes(), job);
     List<ParentLink.Ancestor> lenders = link == null ? List.of() : link.lineage();
     return Stream.of(Stage.RETRY, Stage.LENDING)
-            .flatMap(stage ->
-                store.queues().first(queue.name(), key, stage, queue.keyConcurrency()).stream())
+            .flatMap(stage -> store.queues().first(queue.name(), key, stage, limit).stream())
             .filter(
                 holder -> holder.job() != job.number() && !isSelected(holder.job(), holder.due()))
             .filter(holder -> lenders.stream().noneMatch(lender -> lender.job() == holder.job()))
             .count()
-        >= queue.keyConcurrency();
+        >= limit;
   }
 
   private Queue queue(Job job) {

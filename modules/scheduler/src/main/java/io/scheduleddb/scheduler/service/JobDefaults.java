@@ -75,7 +75,7 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
       return false;
     }
     Queue queue = queues.apply(all.get(JobSchema.QUEUE, ""));
-    return queue == null || queue.keyConcurrency() > 0;
+    return queue == null || queue.keepsKeyInBackoff(all.get(JobSchema.HOLD_KEY, false));
   }
 
   /// Returns whether the only timing fields are limits that the short policy would never reach.

@@ -223,7 +223,7 @@ public final class ReplicatedLeaseService implements LeaseService {
       return false;
     }
     Queue queue = reader.queues().queue(spec.placement().name());
-    return queue == null || queue.keyConcurrency() > 0;
+    return queue == null || queue.ordersKeys();
   }
 
   private @Nullable SlotEntry entry(Reply.LeasesTaken.Taken taken) {

@@ -122,17 +122,15 @@ public record ReplicatedStepService(
         new JobCommand.CreateChildren(lease, parent, group, List.copyOf(drafts.keySet()), creates));
   }
 
-  /// Gives a child its parent's priority and key, unless it has its own. A limited key isn't
-  /// inherited, because it would make the children run one at a time.
+  /// Gives a child its parent's priority and key, unless it has its own. A key that orders its jobs
+  /// isn't inherited, because it would make the children run one at a time.
   private JobDraft inheriting(JobDraft child, QueuePlacement parent) {
     JobDraft draft =
         child.with(JobSchema.PRIORITY, child.get(JobSchema.PRIORITY, (long) parent.priority()));
     String name = child.get(JobSchema.QUEUE);
     Queue queue =
         name == null || parent.key() == null ? null : commandClient.reader().queues().queue(name);
-    return queue != null
-            && queue.keyConcurrency() == 0
-            && child.get(JobSchema.CONCURRENCY_KEY) == null
+    return queue != null && !queue.ordersKeys() && child.get(JobSchema.CONCURRENCY_KEY) == null
         ? draft.with(JobSchema.CONCURRENCY_KEY, parent.key())
         : draft;
   }

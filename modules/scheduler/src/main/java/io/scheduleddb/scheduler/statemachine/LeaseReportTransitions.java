@@ -33,6 +33,7 @@ import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
+import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import io.scheduleddb.scheduler.statemachine.queue.ReportedRateLimits;
 import java.time.Duration;
 import java.time.Instant;
@@ -294,12 +295,16 @@ final class LeaseReportTransitions {
       ExecutionTransitions.end(job, entry, Outcome.CANCELLED, Leases.stopReason(lease), context);
       return new ReportResult.Accepted(true, Outcome.CANCELLED, null);
     }
-    context.putTicket(Leases.ticket(lease, entry, context).at(Stage.RETRY));
+    QueueTicket ticket = Leases.ticket(lease, entry, context).at(Stage.RETRY);
+    context.putTicket(ticket);
     if (entry.isFirst() && job.status() == JobStatus.IN_PROGRESS) {
       context.writer().update(job, job.moved(JobStatus.PENDING, job.nextDue(), context.now()));
     }
     Job current = Objects.requireNonNull(context.writer().job(lease.job()));
     context.executions().move(current, entry, new Timed(until));
+    if (delay.isPositive()) {
+      QueueTickets.releaseKey(ticket, context);
+    }
     PausedExecutions.released(
         current, Objects.requireNonNull(context.entry(current, lease.due())), context);
     return new ReportResult.Accepted(true, null, null);

@@ -70,6 +70,7 @@ final class Suspensions {
         snooze != null
             && ticket.placement().jobKey() != null
             && context.queues().settings(ticket.placement().name()).keyConcurrency() > 0
+            && !QueueTickets.releasesKey(ticket, context)
             && !mayAwaitChildren(steps, context);
     context.putTicket(
         ticket

@@ -83,11 +83,12 @@ public final class CheckedTables {
               "name",
               "name, starts, period_ms, concurrency, key_concurrency, paused, reason, signing_secret,"
                   + " on_failure, on_success, oauth2, burst, fair, strict_priority, key_starts,"
-                  + " key_period_ms, key_burst, keep_completed_ms")
+                  + " key_period_ms, key_burst, keep_completed_ms, releases_keys, key_overrides")
           .longText("reason", INLINE_BYTES)
           .longText("on_failure", INLINE_BYTES)
           .longText("on_success", INLINE_BYTES)
-          .longText("oauth2", INLINE_BYTES);
+          .longText("oauth2", INLINE_BYTES)
+          .longBlob("key_overrides", INLINE_BYTES);
   public static final CheckedTable QUEUE_STATE =
       CheckedTable.of(
           "queue_state",

@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.codec.KeyOverridesCodec;
 import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
@@ -106,7 +107,9 @@ public record QueueTable(Session session) implements QueueStore.Settings {
       keyRate == null ? null : (long) keyRate.starts(),
       keyRate == null ? null : keyRate.period().toMillis(),
       keyRate == null ? null : nullIfZero(keyRate.burst()),
-      queue.keepCompleted() == null ? null : queue.keepCompleted().toMillis()
+      queue.keepCompleted() == null ? null : queue.keepCompleted().toMillis(),
+      queue.releasesKeys() ? 1L : null,
+      KeyOverridesCodec.toBytes(queue.keyOverrides())
     };
     session.longValues().release(CheckedTables.QUEUE, session.sql(REFERENCES).text(queue.name()));
     session.longValues().insert(PUT, CheckedTables.QUEUE, row, LongValues.UNSHARED);
@@ -201,7 +204,9 @@ public record QueueTable(Session session) implements QueueStore.Settings {
         oauth,
         new Queue.Order(row.flag(), row.flag()),
         rate(row.code(), row.millis(), row.code()),
-        row.millisOrNull());
+        row.millisOrNull(),
+        row.flag() ? Queue.KeyBackoff.RELEASE : Queue.KeyBackoff.HOLD,
+        KeyOverridesCodec.fromBytes(row.bytesOrNull()));
   }
 
   private static Queue.@Nullable Rate rate(int starts, Duration period, int burst) {

@@ -21,6 +21,7 @@ import io.scheduleddb.web.json.MergePatch;
 import io.scheduleddb.web.resource.QueueFields;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /// The endpoints that change a queue's settings or pause.
@@ -28,17 +29,15 @@ public final class QueueWriteEndpoints {
   /// How often a patch is tried while other requests keep changing the queue.
   private static final int MAX_TRIES = 20;
 
-  private static final String LIMITED_KEYS =
-      "with key_concurrency, a failing job holds its key, so new jobs with a concurrency_key"
-          + " get the short retry policy (5 attempts within 15 s) unless they set retry, such as retry.max_age";
-
   private QueueWriteEndpoints() {}
 
   public static ApiResponse put(ApiRequest exchange) {
     String name = exchange.name("queue");
     QueueFields fields = QueueFields.read(exchange.content().requiredText(), exchange.rawId());
     Queue wanted = fields.queue(name);
-    List<String> warnings = review(exchange, queues(exchange).settings(name), wanted);
+    Queue before = queues(exchange).settings(name);
+    List<String> warnings = review(exchange, before, wanted);
+    warnings.addAll(new KeyWarnings(exchange, before, wanted, fields::has).ofPut());
     warnings.addAll(secretWarnings(exchange, wanted));
     if (exchange.query().bool("dry_run")) {
       queues(exchange).check(wanted);
@@ -76,13 +75,8 @@ public final class QueueWriteEndpoints {
     List<String> warnings = review(exchange, before, wanted);
     warnings.addAll(secretWarnings(exchange, wanted));
     warnings.removeAll(secretWarnings(exchange, before));
-    if (before.order().fair() != wanted.order().fair()
-        && !MergePatch.sets(patch, List.of("key_concurrency"))
-        && wanted.keyConcurrency() > 0) {
-      warnings.add(
-          "key_concurrency is %d with the new order; set it to change how many jobs of one key run at once"
-              .formatted(wanted.keyConcurrency()));
-    }
+    Map<String, Object> stated = MergePatch.read(patch);
+    warnings.addAll(new KeyWarnings(exchange, before, wanted, stated::containsKey).ofPatch());
     if (Boolean.TRUE.equals(fields.paused)) {
       wanted = wanted.paused(true, before.reason());
     }
@@ -98,9 +92,6 @@ public final class QueueWriteEndpoints {
       warnings.addAll(
           new OverdueWarnings(exchange).ofDefaults(wanted.notifications(), exchange.namespace()));
     }
-    if (limitsFairKeys(wanted) && !limitsFairKeys(before)) {
-      warnings.add(LIMITED_KEYS);
-    }
     return warnings;
   }
 
@@ -109,10 +100,6 @@ public final class QueueWriteEndpoints {
         new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
     secrets.check(queue);
     return secrets.warnings();
-  }
-
-  private static boolean limitsFairKeys(Queue queue) {
-    return queue.order().fair() && queue.keyConcurrency() > 0;
   }
 
   private static ApiResponse stored(ApiRequest exchange, Reply.QueueSet set) {

@@ -69,7 +69,7 @@ public final class FieldErrors {
   }
 
   /// Returns the JSON Pointer of `name` in the object at `at`.
-  static String pointer(String at, String name) {
+  public static String pointer(String at, String name) {
     String shown = name.length() > 100 ? name.substring(0, 100) : name;
     return at + "/" + shown.replace("~", "~0").replace("/", "~1");
   }

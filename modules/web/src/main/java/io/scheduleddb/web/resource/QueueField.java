@@ -1,6 +1,7 @@
 package io.scheduleddb.web.resource;
 
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
@@ -40,6 +41,8 @@ public record QueueField<T>(
 
   private static final String STRING = "type: string";
   private static final String INTEGER = "type: integer, format: int32";
+  private static final String BY_KEY =
+      "type: object, additionalProperties: {$ref: '#/components/schemas/KeyOverride'}";
 
   static final Type<Boolean> BOOLEAN =
       new Type<>(
@@ -60,6 +63,9 @@ public record QueueField<T>(
 
   static final Type<OAuthClient> OAUTH =
       object("OAuth2Credentials", in -> OAuthFields.read(in, true), OAuthFields::write);
+
+  static final Type<KeyOverrides> KEY_OVERRIDES =
+      new Type<>(KeyOverrideFields::read, KeyOverrideFields::write, BY_KEY, BY_KEY);
 
   static Type<Integer> integer(int min, int max) {
     return integer(min, max, in -> (int) Scalars.integer(in, min, max));

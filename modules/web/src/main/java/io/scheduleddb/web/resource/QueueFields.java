@@ -124,6 +124,17 @@ public final class QueueFields {
             throw new ProblemException(
                 Problem.field("/key_concurrency", QueueSchema.KEY_CONCURRENCY_RANGE));
           }
+          FieldErrors errors = new FieldErrors();
+          if (it.keyBackoff == Queue.KeyBackoff.RELEASE && !it.order.fair()) {
+            errors.add("/key_backoff", "release requires order: fair; set that order, or hold");
+          }
+          KeyOverrideFields.check(it, errors);
+          errors.refuse();
         });
+  }
+
+  /// Returns whether the parsed settings include this field.
+  public boolean has(String field) {
+    return assignments.containsKey(field);
   }
 }

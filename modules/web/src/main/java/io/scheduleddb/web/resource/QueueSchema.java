@@ -2,6 +2,7 @@ package io.scheduleddb.web.resource;
 
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonInput;
@@ -36,6 +37,19 @@ public final class QueueSchema {
               "The maximum number of concurrent jobs with the same `concurrency_key`. The default is 1. In a fair queue, it is 0, which means no limit"),
           new QueueField<>(
               "key_rate", QueueField.RATE, Queue::keyRate, (it, rate) -> it.keyRate = rate, ""),
+          new QueueField<Boolean>(
+              "key_backoff",
+              QueueField.choice("hold", "release"),
+              queue -> queue.releasesKeys() ? true : null,
+              (it, releases) ->
+                  it.keyBackoff = releases ? Queue.KeyBackoff.RELEASE : Queue.KeyBackoff.HOLD,
+              "With `release`, a job that waits to retry frees its share of `key_concurrency`, so keys promise no order, and new jobs get the default retries. Requires `order: fair`. `hold` if omitted"),
+          new QueueField<KeyOverrides>(
+              "key_overrides",
+              QueueField.KEY_OVERRIDES,
+              queue -> queue.keyOverrides().isEmpty() ? null : queue.keyOverrides(),
+              (it, overrides) -> it.keyOverrides = overrides,
+              "The limits of up to 100 concurrency keys, by key"),
           new QueueField<Boolean>(
               "order",
               QueueField.choice("oldest", "fair"),

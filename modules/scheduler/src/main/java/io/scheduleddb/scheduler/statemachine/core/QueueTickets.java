@@ -1,5 +1,7 @@
 package io.scheduleddb.scheduler.statemachine.core;
 
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.HELD;
+import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 import static io.scheduleddb.api.delivery.ExecutionState.Untimed.QUEUED;
 
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -8,6 +10,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.LogFeature;
+import java.util.Objects;
 
 /// Keeps an execution's [QueueTicket] current while the execution isn't queued.
 public final class QueueTickets {
@@ -44,18 +47,43 @@ public final class QueueTickets {
   }
 
   /// Called between attempts. The execution keeps a limited concurrency key, so that later
-  /// executions with that key can't overtake it, but frees its share of the queue's concurrency.
+  /// executions with that key can't overtake it, unless its queue [releases keys][#releasesKey]. It
+  /// frees its share of the queue's concurrency.
   public static void suspendForRetry(SlotEntry entry, ApplyContext context) {
     QueueTicket ticket = context.ticket(entry);
     if (ticket != null) {
       if (ticket.placement().jobKey() == null
-          || context.queues().settings(ticket.placement().name()).keyConcurrency() == 0) {
+          || context.queues().settings(ticket.placement().name()).keyConcurrency() == 0
+          || releasesKey(ticket, context)) {
         context.writer().queues().remove(ticket);
       } else {
         context.putTicket(ticket.at(Stage.RETRY));
       }
       context.free(ticket.placement());
     }
+  }
+
+  /// Returns whether an execution frees its concurrency key whenever it is delayed, because of
+  /// `key_backoff: release`. This needs no `LogFeature`, because older formats lack that setting.
+  public static boolean releasesKey(QueueTicket ticket, ApplyContext context) {
+    return ticket.placement().jobKey() != null
+        && context.queues().settings(ticket.placement().name()).releasesKeys()
+        && !Objects.requireNonNull(context.writer().job(ticket.job())).spec().policies().holdsKey();
+  }
+
+  /// Frees the key of a ticket at the stage `RETRY`, if [#releasesKey] holds for it. An attempt
+  /// that has begun keeps its age, like one that sleeps.
+  public static void releaseKey(QueueTicket ticket, ApplyContext context) {
+    SlotEntry entry = context.writer().entry(ticket.job(), ticket.due());
+    if (entry == null || !releasesKey(ticket, context)) {
+      return;
+    }
+    if (entry.state() == LEASED || (entry.isFirst() && entry.state() != HELD)) {
+      context.putTicket(ticket.at(Stage.SUSPENDED));
+    } else {
+      context.writer().queues().remove(ticket);
+    }
+    context.free(ticket.placement());
   }
 
   /// Returns whether an execution has a limited concurrency key, and keeps it because of

@@ -15,6 +15,7 @@ import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -93,6 +94,23 @@ public final class KeyPromoter {
     List<QueueTicket> promoted = settleLoans(key);
     promoted.addAll(queue.takesTurns() ? promoteOne(key, true) : promoteAll(key));
     return promoted;
+  }
+
+  /// Takes back the shares beyond a key's limit from the executions that wait to start, last first.
+  /// One that must keep its share until it ends continues.
+  void demoteExcess(String key) {
+    int limit = queue.concurrencyOf(key);
+    int excess = queues.count(queue.name(), key, Stage.HOLDING_KEY, Integer.MAX_VALUE) - limit;
+    if (limit == 0 || excess <= 0) {
+      return;
+    }
+    Stream.of(Stage.TURN, Stage.READY, Stage.QUEUE)
+        .flatMap(stage -> queues.first(queue.name(), key, stage, Queue.MAX_CONCURRENCY).stream())
+        .sorted(QueueTicket.KEY_ORDER.reversed())
+        .filter(this::canReturnKey)
+        .limit(excess)
+        .toList()
+        .forEach(this::demote);
   }
 
   /// Returns the keys that borrowers have given up, and lends the idle ones, before any other
@@ -321,14 +339,15 @@ public final class KeyPromoter {
     context.putTicket(place(canReturnKey(ticket) ? ticket.at(Stage.KEY) : ticket));
   }
 
-  /// An execution that may have started keeps its key until it ends.
+  /// An execution that may have started keeps its key until it ends, unless it would free the key
+  /// in a backoff.
   private boolean canReturnKey(QueueTicket ticket) {
     SlotEntry entry = context.writer().entry(ticket.job(), ticket.due());
     return ticket.placement().jobKey() != null
         && !ticket.tried()
         && entry != null
-        && entry.isFirst()
-        && context.writer().leases().lease(ticket.job(), ticket.due()) == null;
+        && ((entry.isFirst() && context.writer().leases().lease(ticket.job(), ticket.due()) == null)
+            || QueueTickets.releasesKey(ticket, context));
   }
 
   private @Nullable QueueTicket nextInTurn(String key) {
@@ -345,7 +364,7 @@ public final class KeyPromoter {
   }
 
   private int room(String key) {
-    int limit = queue.keyConcurrency();
+    int limit = queue.concurrencyOf(key);
     return limit == 0
         ? Integer.MAX_VALUE
         : limit - queues.count(queue.name(), key, Stage.HOLDING_KEY, limit);
@@ -368,7 +387,13 @@ public final class KeyPromoter {
   ///
   /// A strict priority overtakes fewer than [#MAX_EARLIER_CHECKED] lower ones. More may hide an
   /// equal one, so it waits for them. The dispatcher queues such a backlog without pacing it.
+  ///
+  /// Under `key_backoff: release`, keys promise no order. An earlier execution may then wait for a
+  /// retry that has no share, and must not block the key meanwhile.
   private boolean hasEarlierExecution(QueueTicket ticket, String key) {
+    if (queue.releasesKeys()) {
+      return false;
+    }
     List<QueueTicket> ahead =
         queues.first(ticket.placement().name(), key, Stage.AHEAD, MAX_EARLIER_CHECKED);
     boolean seesAllEarlier =

@@ -26,8 +26,9 @@ public final class KeyRates {
   private KeyRates() {}
 
   static boolean isExhausted(Queue queue, String key, ApplyContext context) {
-    if (queue.keyRate() != null) {
-      return limit(queue, key, context).opensAt(queue.keyRate()).isAfter(context.now());
+    Queue.Rate rate = queue.rateOf(key);
+    if (rate != null) {
+      return limit(queue, key, context).opensAt(rate).isAfter(context.now());
     }
     KeyLimit limit =
         queue.order().fair() && context.queues().state(queue.name()).limitedKeys() > 0
@@ -44,7 +45,7 @@ public final class KeyRates {
   /// Counts the start of a call or a lease.
   static void charge(Queue queue, QueueTicket ticket, Instant start, ApplyContext context) {
     String key = ticket.placement().jobKey();
-    Queue.Rate rate = queue.keyRate();
+    Queue.Rate rate = queue.rateOf(key);
     if (key != null && rate != null) {
       KeyLimit before = limit(queue, key, context);
       Queue.Rate charged = ticket.work() == null ? RateLimiter.withMargin(rate) : rate;
@@ -124,7 +125,7 @@ public final class KeyRates {
 
   private static void store(
       Queue queue, String key, long nextMicros, Instant heldUntil, ApplyContext context) {
-    Queue.Rate rate = queue.keyRate();
+    Queue.Rate rate = queue.rateOf(key);
     Instant checkAt =
         Stream.of(
                 heldUntil,
@@ -145,7 +146,8 @@ public final class KeyRates {
   }
 
   private static long nextMicros(Queue queue, KeyLimit limit) {
-    return queue.keyRate() == null ? 0 : limit.pace(queue.keyRate()).nextMicros();
+    Queue.Rate rate = queue.rateOf(limit.key());
+    return rate == null ? 0 : limit.pace(rate).nextMicros();
   }
 
   private static Instant expiry(long nextMicros) {

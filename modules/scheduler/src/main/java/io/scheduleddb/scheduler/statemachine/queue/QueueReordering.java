@@ -6,9 +6,13 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.store.TurnStore.Position;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the changed settings of a queue to its waiting executions. Each command handles one
@@ -18,6 +22,10 @@ final class QueueReordering {
 
   /// How many keys a change reaches immediately, wherever their executions are in the queue.
   private static final int MAX_KEYS = 1_000;
+
+  /// The stages that a change reaches if the executions in a backoff must free their keys.
+  private static final List<Stage> WITH_RETRIES =
+      Stream.concat(Stage.WAITING.stream(), Stream.of(Stage.RETRY)).toList();
 
   private QueueReordering() {}
 
@@ -30,7 +38,8 @@ final class QueueReordering {
 
     if ((hasNewKeyRate
             || !before.order().equals(after.order())
-            || before.keyConcurrency() != after.keyConcurrency())
+            || before.keyConcurrency() != after.keyConcurrency()
+            || before.keyBackoff() != after.keyBackoff())
         && context.has(LogFeature.QUEUE_REORDERING)) {
       context
           .queues()
@@ -43,6 +52,10 @@ final class QueueReordering {
       proceed(name, context);
     }
     KeyPromoter promoter = new KeyPromoter(name, context);
+    for (String overridden : changedOverrides(before, after)) {
+      promoter.demoteExcess(overridden);
+      promoter.promote(overridden);
+    }
     String key = "";
     for (int i = 0; i < MAX_KEYS && key != null; i++) {
       key = context.writer().queues().keyAfter(name, key);
@@ -54,14 +67,27 @@ final class QueueReordering {
     context.proceedAt(name, context.now());
   }
 
+  private static SortedSet<String> changedOverrides(Queue before, Queue after) {
+    SortedSet<String> keys = new TreeSet<>(before.keyOverrides().byKey().keySet());
+    keys.addAll(after.keyOverrides().byKey().keySet());
+    keys.removeIf(
+        key -> Objects.equals(before.keyOverrides().of(key), after.keyOverrides().of(key)));
+    return keys;
+  }
+
   /// Handles the next page, if a change is incomplete.
   static void proceed(String name, ApplyContext context) {
     Position position = context.queues().state(name).reordered();
+    Queue queue = context.queues().settings(name);
     KeyPromoter promoter = new KeyPromoter(name, context);
     List<String> keys = new ArrayList<>();
     for (int left = PAGE; position != null && left > 0; ) {
       List<QueueTicket> page = context.writer().queues().after(name, position, left);
       for (QueueTicket ticket : page) {
+        if (ticket.stage() == Stage.RETRY) {
+          QueueTickets.releaseKey(ticket, context);
+          continue;
+        }
         QueueTicket placed = promoter.place(ticket);
         if (!placed.equals(ticket) && !isInRound(ticket, placed, context)) {
           context.putTicket(placed);
@@ -71,7 +97,7 @@ final class QueueReordering {
         }
       }
       left -= page.size();
-      Position next = left == 0 ? Position.of(page.getLast()) : nextStage(position);
+      Position next = left == 0 ? Position.of(page.getLast()) : nextStage(position, queue);
       position = context.queues().update(name, state -> state.withReordered(next)).reordered();
     }
     keys.forEach(promoter::promote);
@@ -88,8 +114,9 @@ final class QueueReordering {
         && context.queues().settings(ticket.placement().name()).order().fair();
   }
 
-  private static @Nullable Position nextStage(Position position) {
-    int next = Stage.WAITING.indexOf(position.stage()) + 1;
-    return next < Stage.WAITING.size() ? Position.before(Stage.WAITING.get(next)) : null;
+  private static @Nullable Position nextStage(Position position, Queue queue) {
+    List<Stage> stages = queue.releasesKeys() ? WITH_RETRIES : Stage.WAITING;
+    int next = stages.indexOf(position.stage()) + 1;
+    return next > 0 && next < stages.size() ? Position.before(stages.get(next)) : null;
   }
 }

@@ -255,7 +255,7 @@ public final class QueueTicketTransitions {
       SlotEntry held, QueueTicket ticket, ApplyContext context) {
     Job job = Objects.requireNonNull(context.writer().job(held.job()));
     return !job.spec().schedule().recurring() && PauseRules.holdsRetry(job, held, context.notes())
-        ? QueueTickets.hasLimitedKey(ticket, context)
+        ? QueueTickets.hasLimitedKey(ticket, context) && !QueueTickets.releasesKey(ticket, context)
         : QueueTickets.holdsKey(job, ticket, context)
             && StepRecords.stateOf(context.notes(), held).hasProgress();
   }

@@ -1,11 +1,14 @@
 package io.scheduleddb.scheduler.replay.state;
 
 import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.TurnStore;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Queues, their tickets and the order in which the tickets wait.
@@ -67,6 +70,9 @@ final class QueueRows {
         .add("fair", queue.order().fair())
         .add("strict_priority", queue.order().strictPriority())
         .add("key_rate", queue.keyRate(), QueueRows::text)
+        .add("releases_keys", queue.releasesKeys())
+        .addAll(
+            "key_overrides", List.copyOf(queue.keyOverrides().byKey().entrySet()), QueueRows::text)
         .add("keep_completed", queue.keepCompleted())
         .add("paused", queue.paused())
         .add("reason", queue.reason());
@@ -90,6 +96,14 @@ final class QueueRows {
 
   static String key(QueueTicket ticket) {
     return Rows.key(ticket.job(), ticket.due());
+  }
+
+  private static String text(Map.Entry<String, KeyOverrides.Limits> override) {
+    Queue.Rate rate = override.getValue().rate();
+    return override.getKey()
+        + " "
+        + override.getValue().concurrency()
+        + (rate == null ? "" : " " + text(rate));
   }
 
   static String text(Queue.Rate rate) {

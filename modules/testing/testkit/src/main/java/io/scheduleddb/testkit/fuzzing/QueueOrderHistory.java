@@ -2,6 +2,7 @@ package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.GrantedLease;
@@ -73,7 +74,9 @@ final class QueueOrderHistory implements SimulationObserver {
         null,
         new Queue.Order(fair, random.nextBoolean()),
         rate(random),
-        null);
+        null,
+        Queue.KeyBackoff.HOLD,
+        KeyOverrides.NONE);
   }
 
   private static Queue.@Nullable Rate rate(Random random) {

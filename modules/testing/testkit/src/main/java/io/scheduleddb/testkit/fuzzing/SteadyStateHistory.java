@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotifications;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -109,7 +110,9 @@ final class SteadyStateHistory implements SimulationObserver {
                 null,
                 Queue.Order.OLDEST,
                 null,
-                StorageIsSteady.KEEP),
+                StorageIsSteady.KEEP,
+                Queue.KeyBackoff.HOLD,
+                KeyOverrides.NONE),
             false));
     submit(
         new NamespaceCommand.PutNamespace(

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.QueueTicket.Stage;
-import io.scheduleddb.api.job.JobNotifications;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.testkit.model.LeaseModel;
@@ -19,19 +18,11 @@ class PrioritiesAreStrictTest {
   private static final Instant DUE = Instant.parse("2026-06-01T12:00:00Z");
   private static final Instant EARLIER = DUE.minusSeconds(1);
   private static final Queue QUEUE =
-      new Queue(
-          "q",
-          null,
-          0,
-          0,
-          false,
-          null,
-          null,
-          JobNotifications.NONE,
-          null,
-          new Queue.Order(true, true),
-          null,
-          null);
+      Queue.unlimited("q")
+          .copy(it -> {
+            it.order = new Queue.Order(true, true);
+            it.keyConcurrency = 0;
+          });
 
   @Test
   void allowsWaitingForAnEarlierEqualOrHigherPriorityOfTheKey() {

@@ -1,0 +1,146 @@
+package io.scheduleddb.web;
+
+import static io.scheduleddb.web.HttpWorker.at;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import jakarta.json.JsonObject;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// The queue fields `key_backoff` and `key_overrides`, and the warnings about keys.
+final class KeySettingsTest {
+  private static final String RATE = "'key_rate':{'starts':5,'per':'1s'}";
+  private static final String TENANTS =
+      "{'order':'fair','key_concurrency':2," + RATE + ",'key_backoff':'release'}";
+
+  private final KeyedClient admin = KeyedClient.administrator();
+  private final HttpWorker http = new HttpWorker(admin);
+
+  @AfterEach
+  void stop() {
+    admin.close();
+  }
+
+  private JsonObject override(String overrides) {
+    return http.send(200, "PATCH", "/queues/crm", "{'key_overrides':" + overrides + "}");
+  }
+
+  private void assertRejected(String patch, String error) {
+    admin.expect(400, "PATCH", "/queues/crm", patch, error);
+  }
+
+  private List<String> warnings(String method, String path, String body) {
+    var response = admin.send(method, path, body);
+    assertEquals(2, response.statusCode() / 100, response.body());
+    return response.headers().allValues("Warning");
+  }
+
+  private void assertWarns(String patch, String part) {
+    List<String> warnings = warnings("PATCH", "/queues/crm", patch);
+    assertTrue(warnings.size() == 1 && warnings.getFirst().contains(part), warnings::toString);
+  }
+
+  private void assertQuiet(String patch) {
+    assertEquals(List.of(), warnings("PATCH", "/queues/crm", patch));
+  }
+
+  private void create(String id, String more) {
+    http.send(201, "PUT", "/jobs/" + id, "{'delay':'1h','queue':'crm','handler':'h'" + more + "}");
+  }
+
+  @Test
+  void aPatchMergesOverridesByKeyAndPart() {
+    assertQuiet(TENANTS);
+    override("{'acme':{'concurrency':20},'a/b \\u00e9\\'':{'concurrency':1}}");
+    JsonObject queue = override("{'acme':{'rate':{'starts':50,'per':'1s'}}}");
+    assertEquals(
+        "'release' 20 50 1",
+        at(
+            queue,
+            "/key_backoff",
+            "/key_overrides/acme/concurrency",
+            "/key_overrides/acme/rate/starts",
+            "/key_overrides/a~1b é\"/concurrency"));
+    assertEquals(
+        "{'acme':{'concurrency':20}}",
+        at(override("{'acme':{'rate':null},'a/b \\u00e9\\'':null}"), "/key_overrides"));
+    assertEquals("-", at(override("{'acme':{'concurrency':null}}"), "/key_overrides"));
+  }
+
+  @Test
+  void acceptsItsResponseAsARequest() {
+    assertQuiet(TENANTS);
+    JsonObject shown = override("{'acme':{'rate':{'starts':50,'per':'1s','burst':9}}}");
+    assertEquals(shown, http.send(200, "PUT", "/queues/crm", shown.toString()));
+  }
+
+  @Test
+  void rejectsASettingWithoutTheOneThatItNeeds() {
+    assertRejected("{'key_backoff':'release'}", "/key_backoff release requires order: fair");
+    assertQuiet(TENANTS);
+    override("{'acme':{'concurrency':20,'rate':{'starts':50,'per':'1s'}}}");
+    assertRejected("{'order':'oldest'}", "/key_backoff release requires order: fair");
+    assertRejected("{'key_concurrency':0}", "/key_overrides/acme/concurrency requires");
+    assertRejected("{'key_rate':null}", "/key_overrides/acme/rate requires a key_rate");
+    assertQuiet("{'key_rate':null,'key_overrides':{'acme':{'rate':null}}}");
+  }
+
+  @Test
+  void rejectsInvalidOverrides() {
+    assertQuiet(TENANTS);
+    assertRejected("{'key_overrides':{'a':{'concurrency':0}}}", "from 1 to 1000");
+    assertRejected("{'key_overrides':{'a':{'concurency':2}}}", "did you mean concurrency?");
+    assertRejected("{'key_overrides':{'a':20}}", "/key_overrides/a must be an object");
+    for (String key : List.of("", " ", "\\u0000", "\\ud800", "k".repeat(257))) {
+      assertRejected(
+          "{'key_overrides':{'" + key + "':{'concurrency':2}}}", "must be a concurrency_key");
+    }
+    override(
+        IntStream.range(0, 100)
+            .mapToObj(i -> "'k" + i + "':{'concurrency':2}")
+            .collect(Collectors.joining(",", "{", "}")));
+    assertRejected("{'key_overrides':{'a':{'concurrency':2}}}", "at most 100 keys, not 101");
+  }
+
+  @Test
+  void aKeyRateAloneShowsTheCommandForTenants() {
+    assertWarns(
+        "{" + RATE + "}",
+        "scheduled-db queues set crm --order fair --key-concurrency 2 --key-rate 5/s --key-backoff release");
+    assertQuiet("{'concurrency':3}");
+    assertWarns("{'key_rate':{'per':'90m','burst':7}}", "--key-rate 5/1h30m --key-burst 7 --key-b");
+    assertWarns("{'order':'fair','key_rate':{'per':'1m','burst':null}}", "--key-rate 5/m --key-b");
+    assertQuiet("{'key_rate':{'starts':6},'key_concurrency':1}");
+    assertEquals(1, warnings("PUT", "/queues/other", "{" + RATE + "}").size());
+    assertEquals(List.of(), warnings("PUT", "/queues/fair", "{'order':'fair'," + RATE + "}"));
+  }
+
+  @Test
+  void limitedKeysInAFairQueueNameTheSettingThatKeepsTheRetries() {
+    assertWarns("{'order':'fair','key_concurrency':2}", "set key_backoff to release");
+    assertQuiet("{'key_concurrency':0}");
+    assertQuiet("{'key_concurrency':2,'key_backoff':'hold'}");
+  }
+
+  @Test
+  void aChangeOfKeyBackoffCountsTheJobsThatKeepTheirRetries() {
+    create("a", ",'concurrency_key':'acme'");
+    create("b", ",'concurrency_key':'other'");
+    create("own-policy", ",'concurrency_key':'acme','retry':{'max_attempts':9}");
+    create("holding", ",'concurrency_key':'acme','hold_key':true");
+    create("without-key", "");
+    create("cancelled", ",'concurrency_key':'acme'");
+    http.send(200, "POST", "/jobs/cancelled/cancel", "");
+    assertWarns(TENANTS, "\"2 unfinished jobs keep the short retry policy");
+    assertQuiet(TENANTS);
+
+    // This server's operator has configured five attempts, so the job spells out the default.
+    String standard = "'retry':{'max_attempts':14,'multiplier':3,'max_backoff':'1d'}";
+    create("later", ",'concurrency_key':'acme'," + standard);
+    assertWarns("{'key_backoff':'hold'}", "\"1 unfinished job keeps the default retry policy");
+  }
+}
