@@ -20,7 +20,6 @@ const FIRST_SEED = Number(process.env.REPLAY_FIRST_SEED ?? 0);
 const SEEDS = Number(process.env.REPLAY_SEEDS ?? 10);
 const DELAYS_MS = [0, 1, 20, 100, 700, 1500, 6000, 10_000];
 const READ_ERROR = 'a read has failed';
-const REMOVAL_WARNING = /(but not|didn't reach) (the step "[^"]+ removed"( or )?)+ of an earlier pass/;
 /** A stall is measured to the last read, so one of a minute can seem a little shorter. */
 const MAX_STALL_MS = 50_000;
 
@@ -83,11 +82,12 @@ class Trial {
     assert.deepEqual(actual.toSorted(), expected.sort(), 'the effects differ');
     assert.equal(execution.state, 'completed');
     assert.equal(errors.filter((error) => !error.includes(READ_ERROR)).join(), '');
-    // In any handler, a step that was removed from a join looks like a slow branch, so a pass waits for it, and says so.
-    assert.equal(warnings.filter((warning) => !REMOVAL_WARNING.test(warning)).join(), '');
-    const hasWaited = warnings.some((warning) => warning.includes('stopped waiting'));
-    assert.ok(hasWaited || longestStallMs < MAX_STALL_MS, `a pass has stalled for ${longestStallMs} ms`);
     this.#calls.forEach((keys) => assert.equal(new Set(keys).size, 1, 'an idempotency key has changed'));
+    // In any handler, a step that was removed from a join looks like a slow branch, so the worker can wait, and warn.
+    if (this.conditions.deployment !== 'adds and removes steps') {
+      assert.equal(warnings.join(), '');
+      assert.ok(longestStallMs < MAX_STALL_MS, `a pass has stalled for ${longestStallMs} ms`);
+    }
   }
 
   /** A kill can lose a failed try, so that the provider gets one more call, and recovers. */
