@@ -290,10 +290,10 @@ export interface JobRequest {
   exclude?: Exclusions;
   /**
    * What happens to a scheduled time that is excluded. `skip`: it is dropped. `next_day`: it moves to the same local
-   * time on the next day that allows it, at most 60 days later. The scheduled times must then be at least an hour
-   * apart. Default: `skip`
+   * time on the next day that allows it, at most 60 days later. `previous_day`: likewise, to an earlier day. The
+   * scheduled times must then be at least an hour apart. Default: `skip`
    */
-  exclude_policy?: 'skip' | 'next_day';
+  exclude_policy?: 'skip' | 'next_day' | 'previous_day';
   /**
    * Which overdue executions are delivered after an outage: all, only the newest, or none. The default is `fire_last`
    * for a recurring job, and `fire_all` for a one-time job and with `after`
@@ -1394,6 +1394,11 @@ export interface OAuth2Credentials {
  * take the defaults listed here
  */
 export interface RetryRequest {
+  /**
+   * How long to keep trying after the first failure. The attempts and backoffs that you omit are chosen to last that
+   * long. Range: 1 s to 1 years
+   */
+  give_up_after?: string;
   /** The maximum number of attempts, including the first. Default: `5` */
   max_attempts?: number;
   /** The delay before the first retry. At most 24 h. Default: `1s` */
@@ -1408,8 +1413,8 @@ export interface RetryRequest {
    */
   jitter?: 'full' | 'none' | boolean;
   /**
-   * No retry is due later than this after the scheduled time. Alone, it makes the job keep trying for that long. With
-   * `misfire_max_age`, no retry starts later either. At most 10 years
+   * No retry is due later than this after the scheduled time, even if the job started late. Alone, it makes the job
+   * keep trying until then. With `misfire_max_age`, no retry starts later either. At most 10 years
    */
   max_age?: string;
   /**
@@ -1471,6 +1476,7 @@ export interface NoticeRule {
 }
 
 export interface RetryPolicy {
+  give_up_after?: string;
   max_attempts: number;
   initial_backoff: string;
   multiplier: number;

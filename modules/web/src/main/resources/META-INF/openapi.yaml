@@ -67,6 +67,7 @@ paths:
             Return a `Preview` of the job without storing it. Generated clients expect a `Job` here, so they should use
             `createJobs` or `simulateJob` instead
           schema: {type: boolean, default: false}
+        - {$ref: '#/components/parameters/paused'}
         - name: Idempotency-Key
           in: header
           description: |
@@ -254,6 +255,7 @@ paths:
           in: query
           description: Validate each job and return its first scheduled time, without storing anything
           schema: {type: boolean, default: false}
+        - {$ref: '#/components/parameters/paused'}
         - name: separate
           in: query
           description: |
@@ -478,6 +480,7 @@ paths:
           in: query
           description: Return a `Preview` of the job without storing it, as for `POST /jobs`
           schema: {type: boolean, default: false}
+        - {$ref: '#/components/parameters/paused'}
         - {$ref: '#/components/parameters/ifMatch'}
         - name: If-None-Match
           in: header
@@ -3284,6 +3287,11 @@ components:
       description: The link to the next page, with `rel="next"`. Absent on the last page
       schema: {type: string}
   parameters:
+    paused:
+      name: paused
+      in: query
+      description: Pause each job that this request creates, before it can run. An existing job keeps its status
+      schema: {type: boolean, default: false}
     secret:
       name: name
       in: path
@@ -3723,7 +3731,7 @@ components:
         max_occurrences: {type: integer, format: int64, minimum: 1, maximum: 9007199254740992, description: 'The number of executions after which the job ends. Missed executions don''t count'}
         exclude_calendars: {type: array, maxItems: 16, items: {type: string}, description: 'Calendars whose excluded times are removed from the schedule. Recurring jobs only'}
         exclude: {$ref: '#/components/schemas/Exclusions'}
-        exclude_policy: {type: string, enum: [skip, next_day], description: 'What happens to a scheduled time that is excluded. `skip`: it is dropped. `next_day`: it moves to the same local time on the next day that allows it, at most 60 days later. The scheduled times must then be at least an hour apart. Default: `skip`'}
+        exclude_policy: {type: string, enum: [skip, next_day, previous_day], description: 'What happens to a scheduled time that is excluded. `skip`: it is dropped. `next_day`: it moves to the same local time on the next day that allows it, at most 60 days later. `previous_day`: likewise, to an earlier day. The scheduled times must then be at least an hour apart. Default: `skip`'}
         misfire_policy:
           type: string
           enum: [fire_all, fire_last, skip]
@@ -3975,6 +3983,7 @@ components:
       type: object
       additionalProperties: false
       properties:
+        give_up_after: {type: string, description: 'How long to keep trying after the first failure. The attempts and backoffs that you omit are chosen to last that long. Range: 1 s to 1 years'}
         max_attempts: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The maximum number of attempts, including the first. Default: `5`'}
         initial_backoff: {type: string, description: 'The delay before the first retry. At most 24 h. Default: `1s`'}
         multiplier: {type: number, format: double, minimum: 1, maximum: 100, description: 'The factor by which the backoff grows after each retry. Default: `2`'}
@@ -3986,7 +3995,7 @@ components:
           description: |
             `full` or `true`: wait a random time up to the backoff, and at least half of it if
             retries stop at the next execution. `none` or `false`: wait exactly the backoff. Default: `full`
-        max_age: {type: string, description: 'No retry is due later than this after the scheduled time. Alone, it makes the job keep trying for that long. With `misfire_max_age`, no retry starts later either. At most 10 years'}
+        max_age: {type: string, description: 'No retry is due later than this after the scheduled time, even if the job started late. Alone, it makes the job keep trying until then. With `misfire_max_age`, no retry starts later either. At most 10 years'}
         'on':
           type: array
           maxItems: 50
@@ -4006,6 +4015,7 @@ components:
       additionalProperties: true
       required: [max_attempts, initial_backoff, multiplier, max_backoff, jitter]
       properties:
+        give_up_after: {type: string, example: PT30S}
         max_attempts: {type: integer, format: int32}
         initial_backoff: {type: string, example: PT30S}
         multiplier: {type: number, format: double}

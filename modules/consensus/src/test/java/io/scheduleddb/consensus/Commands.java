@@ -337,6 +337,7 @@ public final class Commands {
             span(),
             random.nextBoolean(),
             maybe(this::span),
+            null,
             random.nextBoolean()
                 ? RetryOn.DEFAULT
                 : new RetryOn(

@@ -15,6 +15,7 @@ import io.scheduleddb.api.delivery.RedeliveryOptions;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.JobHealth;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
@@ -209,6 +210,21 @@ public final class LogSamples {
         new JobCommand.CreateJob(
             full().copy(it -> it.target = TARGET.with(oauth(""))), TIME, null, null));
     all.put("create-job-name", new JobCommand.CreateJob(named(), TIME, null, null));
+    RetryPolicy lasting =
+        new RetryPolicy(
+            14,
+            Duration.ofSeconds(1),
+            3,
+            Duration.ofDays(1),
+            true,
+            null,
+            Duration.ofHours(1),
+            RetryOn.DEFAULT,
+            true,
+            false);
+    all.put(
+        "create-job-give-up-after",
+        new JobCommand.CreateJob(inLine().copy(it -> it.retry = lasting), TIME, null, null));
     all.put("create-job-line", new JobCommand.CreateJob(inLine(), TIME, null, null));
     all.put(
         "create-job-max-age",
@@ -466,6 +482,14 @@ public final class LogSamples {
     all.put(
         "create-job-exclude-policy",
         new JobCommand.CreateJob(excluding.copy(it -> it.exclude = moving), TIME, null, null));
+    JobExclusions early =
+        new JobExclusions(moving.calendars(), moving.own(), JobExclusions.Policy.PREVIOUS_DAY);
+    all.put(
+        "create-job-previous-day",
+        new JobCommand.CreateJob(excluding.copy(it -> it.exclude = early), TIME, null, null));
+    all.put(
+        "create-job-paused",
+        new JobCommand.CreateJob(excluding, TIME, null, null, null, IdOrigin.CALLER, true));
     all.put("reckoned", Envelope.calendarChecked(4_711, create));
   }
 

@@ -70,16 +70,18 @@ final class Endpoints {
     Set<String> consistency = Set.of(QueryParameters.CONSISTENCY);
     Set<String> paged = Set.of("cursor", "limit", QueryParameters.CONSISTENCY);
     return List.of(
-        Endpoint.post("/jobs", Set.of("dry_run"), JobWriteEndpoints::create),
+        Endpoint.post("/jobs", Set.of("dry_run", "paused"), JobWriteEndpoints::create),
         Endpoint.post(
-            "/jobs/batch", Set.of("atomic", "dry_run", "separate"), BatchEndpoints::create),
+            "/jobs/batch",
+            Set.of("atomic", "dry_run", "paused", "separate"),
+            BatchEndpoints::create),
         Endpoint.post("/jobs/confirm", Set.of(), JobWriteEndpoints::confirm),
         Endpoint.post("/jobs/test", Set.of(), TestCallEndpoints::test),
         Endpoint.post(
             "/jobs/bulk", BulkEndpoints.QUERY, exchange -> BulkEndpoints.run(exchange, workers)),
         Endpoint.get("/jobs", JobListEndpoints.QUERY, JobListEndpoints::list),
         Endpoint.get("/jobs/{id}", consistency, JobReadEndpoints::job),
-        Endpoint.put("/jobs/{id}", Set.of("dry_run"), JobReplaceEndpoints::put),
+        Endpoint.put("/jobs/{id}", Set.of("dry_run", "paused"), JobReplaceEndpoints::put),
         Endpoint.patch("/jobs/{id}", JobReplaceEndpoints::patch),
         Endpoint.delete("/jobs/{id}", JobWriteEndpoints::delete),
         Endpoint.post("/jobs/{id}/cancel", Set.of(), JobWriteEndpoints::cancel),

@@ -52,6 +52,20 @@ class RetryWarningsTest {
   }
 
   @Test
+  void giveUpAfterWarnsOnlyIfItIsNotReached() {
+    for (String length : List.of("1s", "1h", "3d", "365d")) {
+      assertEquals("", warnings(ONCE, "'give_up_after':'" + length + "'"));
+    }
+    assertHas("10 attempts over 1 hour", preview(ONCE, "'give_up_after':'1h'").body());
+    assertEquals("", warnings(ONCE, "'give_up_after':'1h','initial_backoff':'1m'"));
+    assertEquals("", warnings(HOURLY, "'give_up_after':'10m'"));
+    assertHas("stop at the next", warnings(HOURLY, "'give_up_after':'2h'"));
+    assertHas(
+        "give_up_after of 1 hour isn't reached",
+        warnings(ONCE, "'give_up_after':'1h','max_attempts':3"));
+  }
+
+  @Test
   void followingTheAdviceEndsTheWarnings() {
     String week = "'max_age':'7d'";
     assertHas(

@@ -52,7 +52,11 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
           List.of(
               Uniqueness.Release.FINISHED, Uniqueness.Release.STARTED, Uniqueness.Release.FAILED));
   public static final ProtoEnums<JobExclusions.Policy> EXCLUDE_POLICY =
-      new ProtoEnums<>(List.of(JobExclusions.Policy.SKIP, JobExclusions.Policy.NEXT_DAY));
+      new ProtoEnums<>(
+          List.of(
+              JobExclusions.Policy.SKIP,
+              JobExclusions.Policy.NEXT_DAY,
+              JobExclusions.Policy.PREVIOUS_DAY));
   public static final ProtoEnums<IdOrigin> ID_ORIGIN =
       new ProtoEnums<>(List.of(IdOrigin.CALLER, IdOrigin.SERVER, IdOrigin.LIBRARY));
   public static final ProtoEnums<DeclarationState> DECLARATION =

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///   jitter"), so that calls that failed together aren't retried together
 /// @param maxAge the maximum time from the scheduled time to the start of a retry; null for no
 ///   limit
+/// @param giveUpAfter the maximum time from the first failure until a retry is due; null for no
+///   limit
 /// @param on the failures to retry
 /// @param untilNext requests [#stopsAtNextExecution] for a policy that isn't the default
 /// @param afterShutdown whether a worker's shutdown repeats even the only attempt
@@ -25,6 +27,7 @@ public record RetryPolicy(
     Duration maxBackoff,
     boolean jitter,
     @Nullable Duration maxAge,
+    @Nullable Duration giveUpAfter,
     RetryOn on,
     boolean untilNext,
     boolean afterShutdown) {
@@ -61,6 +64,7 @@ public record RetryPolicy(
         maxBackoff,
         jitter,
         maxAge,
+        null,
         RetryOn.DEFAULT,
         false,
         false);
@@ -82,6 +86,7 @@ public record RetryPolicy(
         maxBackoff,
         jitter,
         maxAge,
+        giveUpAfter,
         on,
         untilNext,
         afterShutdown);
@@ -96,6 +101,7 @@ public record RetryPolicy(
         maxBackoff,
         jitter,
         maxAge,
+        giveUpAfter,
         on,
         !isDefault(),
         afterShutdown);
@@ -117,7 +123,11 @@ public record RetryPolicy(
         Math.min(multiplier, SHORT.multiplier),
         Collections.min(List.of(maxBackoff, longest)),
         jitter,
-        maxAge);
+        maxAge,
+        giveUpAfter,
+        RetryOn.DEFAULT,
+        false,
+        false);
   }
 
   /// Returns the backoff after an attempt, before jitter.
@@ -126,7 +136,7 @@ public record RetryPolicy(
     return Duration.ofMillis((long) Math.min(millis, (double) maxBackoff.toMillis()));
   }
 
-  /// Returns the sum of all backoffs, before jitter and regardless of `maxAge`.
+  /// Returns the sum of all backoffs, before jitter and regardless of any time limit.
   public Duration totalBackoff() {
     Duration total = Duration.ZERO;
     for (int attempt = 1; attempt < maxAttempts; attempt++) {
@@ -142,8 +152,8 @@ public record RetryPolicy(
     return Duration.ofMillis(!jitter ? millis : stopsAtNextExecution() ? millis / 2 : 0);
   }
 
-  /// Returns the policy for `max_age` alone: the default backoffs, with enough attempts to last
-  /// that long under any jitter. It has no more than that, because a redelivery ignores the age.
+  /// Returns the timing for a time limit alone: the default backoffs, with enough attempts to last
+  /// that long under any jitter. It has no more than that, because a redelivery ignores `max_age`.
   ///
   /// @param maxBackoff is raised if the attempts would otherwise run out
   public static RetryPolicy lasting(Duration age, Duration maxBackoff, boolean untilNext) {
@@ -159,22 +169,34 @@ public record RetryPolicy(
                 longest,
                 true,
                 age,
+                null,
                 RetryOn.DEFAULT,
                 untilNext,
                 false);
-    RetryPolicy unlimited = withAttempts.apply(MOST_ATTEMPTS);
+    return withAttempts.apply(withAttempts.apply(MOST_ATTEMPTS).attemptsToLast(age));
+  }
+
+  /// Returns how many attempts with these backoffs last for `length` under any jitter, but at least
+  /// those of [#DEFAULT] and at most [#MOST_ATTEMPTS].
+  public int attemptsToLast(Duration length) {
     int attempts = 1;
-    for (Duration left = age; left.isPositive() && attempts < MOST_ATTEMPTS; attempts++) {
-      left = left.minus(unlimited.shortestBackoff(attempts));
+    for (Duration left = length; left.isPositive() && attempts < MOST_ATTEMPTS; attempts++) {
+      left = left.minus(shortestBackoff(attempts));
     }
-    return withAttempts.apply(Math.max(attempts, DEFAULT.maxAttempts));
+    return Math.max(attempts, DEFAULT.maxAttempts);
+  }
+
+  /// Returns the time for which the attempts should last, or null if only their number is limited.
+  public @Nullable Duration timeLimit() {
+    return giveUpAfter != null ? giveUpAfter : maxAge;
   }
 
   /// Returns whether this is a result of [#lasting], for the default or the short policy.
   public boolean isLasting() {
-    return maxAge != null
-        && (hasTimingOf(lasting(maxAge, DEFAULT.maxBackoff, untilNext))
-            || hasTimingOf(lasting(maxAge, SHORT.maxBackoff, untilNext)));
+    Duration limit = timeLimit();
+    return limit != null
+        && (hasTimingOf(lasting(limit, DEFAULT.maxBackoff, untilNext))
+            || hasTimingOf(lasting(limit, SHORT.maxBackoff, untilNext)));
   }
 
   /// Returns whether `other` has the same attempts and backoffs.
@@ -189,7 +211,7 @@ public record RetryPolicy(
         && initialBackoff.equals(other.initialBackoff);
   }
 
-  /// Returns whether the user has chosen at most `maxAge` and `maxBackoff`.
+  /// Returns whether the user has chosen at most the time limits and `maxBackoff`.
   public boolean isBasedOnDefault() {
     return (stopsAtNextExecution() && hasTimingBelowLimitOf(DEFAULT))
         || (multiplier == DEFAULT.multiplier && isLasting());
@@ -197,6 +219,6 @@ public record RetryPolicy(
 
   /// Returns whether the number and timing of attempts are those of [#DEFAULT].
   public boolean isDefault() {
-    return maxAge == null && hasTimingOf(DEFAULT);
+    return timeLimit() == null && hasTimingOf(DEFAULT);
   }
 }

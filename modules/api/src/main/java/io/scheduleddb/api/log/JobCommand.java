@@ -31,18 +31,31 @@ public sealed interface JobCommand extends Command {
   /// @param idempotencyKey the client's key, or null
   /// @param trace the span of the client's request, or null; ignored by nodes that predate tracing
   /// @param idOrigin ignored in formats without [LogFeature#BOUNDED_RECORDS]
+  /// @param isPaused whether a job that this creates is paused until a user resumes it
   record CreateJob(
       JobSpec spec,
       Instant firstDue,
       @Nullable String fingerprint,
       @Nullable String idempotencyKey,
       @Nullable TraceContext trace,
-      IdOrigin idOrigin)
+      IdOrigin idOrigin,
+      boolean isPaused)
       implements JobCommand, ClientCommand<Reply.Stored>, StoringCommand {
 
     /// Returns a copy with a different spec.
     public CreateJob with(JobSpec other) {
-      return new CreateJob(other, firstDue, fingerprint, idempotencyKey, trace, idOrigin);
+      return new CreateJob(other, firstDue, fingerprint, idempotencyKey, trace, idOrigin, isPaused);
+    }
+
+    /// Creates the command for a job that isn't paused.
+    public CreateJob(
+        JobSpec spec,
+        Instant firstDue,
+        @Nullable String fingerprint,
+        @Nullable String idempotencyKey,
+        @Nullable TraceContext trace,
+        IdOrigin idOrigin) {
+      this(spec, firstDue, fingerprint, idempotencyKey, trace, idOrigin, false);
     }
 
     /// Creates the command for a job whose ID the caller chose.
@@ -151,7 +164,9 @@ public sealed interface JobCommand extends Command {
               once.due(),
               job.fingerprint(),
               null,
-              job.trace());
+              job.trace(),
+              IdOrigin.CALLER,
+              job.isPaused());
       return new ReplaceJob(other, from, inFlight, due, missed, key, declaration);
     }
   }
@@ -197,7 +212,7 @@ public sealed interface JobCommand extends Command {
             CommandType.define(1, CreateJob.class)
                 .write(Types::writeCreate)
                 .readInOrder(Types::readCreate)
-                .since(it -> LogFormat.of(it.spec()))
+                .since(it -> it.isPaused() ? LogFormat.VERSION_1_5 : LogFormat.of(it.spec()))
                 .auditSubject(it -> it.spec().id().value())
                 .takesNoLock()
                 .stores(it -> CommandWeight.of(it.spec()))
@@ -319,6 +334,7 @@ public sealed interface JobCommand extends Command {
       TraceContext trace = create.trace();
       out.maybeText(5, trace == null ? null : trace.traceparent());
       out.number(6, ProtoEnums.ID_ORIGIN.number(create.idOrigin()));
+      out.flag(7, create.isPaused());
     }
 
     static CreateJob readCreate(ProtoReader in) {
@@ -328,6 +344,7 @@ public sealed interface JobCommand extends Command {
       @Nullable String key = null;
       @Nullable TraceContext trace = null;
       IdOrigin idOrigin = IdOrigin.CALLER;
+      boolean isPaused = false;
       while (in.next()) {
         switch (in.field()) {
           case 1 -> spec = in.message(JobSpecCodec::read);
@@ -336,11 +353,18 @@ public sealed interface JobCommand extends Command {
           case 4 -> key = in.text();
           case 5 -> trace = TraceContext.parse(in.text());
           case 6 -> idOrigin = ProtoEnums.ID_ORIGIN.read(in);
+          case 7 -> isPaused = in.flag();
           default -> in.skip();
         }
       }
       return new CreateJob(
-          ProtoFields.required(spec, "spec"), firstDue, fingerprint, key, trace, idOrigin);
+          ProtoFields.required(spec, "spec"),
+          firstDue,
+          fingerprint,
+          key,
+          trace,
+          idOrigin,
+          isPaused);
     }
 
     static void writeKey(ProtoWriter out, IdempotencyKey key) {

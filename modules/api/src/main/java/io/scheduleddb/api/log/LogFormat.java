@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.NotificationDestination;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.DstRules;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.secret.SecretText;
@@ -131,6 +132,9 @@ public final class LogFormat {
           case SKIP, ALLOW -> FIRST;
           case QUEUE, REPLACE -> VERSION_0_1;
         };
+    if (spec.exclude().policy() == JobExclusions.Policy.PREVIOUS_DAY) {
+      return VERSION_1_5;
+    }
     return Math.max(
         Math.max(ofVersion(JobSchema.since(spec)), target),
         Math.max(Math.max(names, overlap), of(spec.schedule())));

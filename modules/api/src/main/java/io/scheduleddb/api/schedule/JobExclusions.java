@@ -1,6 +1,7 @@
 package io.scheduleddb.api.schedule;
 
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// The times that are excluded from a job's schedule.
@@ -14,8 +15,18 @@ public record JobExclusions(List<String> calendars, @Nullable Exclusions own, Po
     /// It is dropped.
     SKIP,
     /// It moves to the first later day on which its time of day isn't excluded.
-    NEXT_DAY
+    NEXT_DAY,
+    /// It moves to the last earlier day on which its time of day isn't excluded.
+    PREVIOUS_DAY;
+
+    /// Returns the name used in the API.
+    public String text() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
+
+  /// The longest move of an excluded time.
+  public static final int MAX_MOVE_DAYS = 60;
 
   /// No exclusions.
   public static final JobExclusions NOTHING = new JobExclusions(List.of(), null);
@@ -30,7 +41,7 @@ public record JobExclusions(List<String> calendars, @Nullable Exclusions own, Po
   }
 
   public boolean movesTimes() {
-    return policy == Policy.NEXT_DAY;
+    return policy != Policy.SKIP;
   }
 
   public boolean isNothing() {

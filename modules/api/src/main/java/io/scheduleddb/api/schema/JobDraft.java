@@ -11,30 +11,40 @@ import org.jspecify.annotations.Nullable;
 /// @param fingerprint a digest of the request; required with an `id` or an `idempotencyKey`
 /// @param namespace the job's namespace; the names in `values` are already qualified
 /// @param isDeclaration whether the sender may repeat the request with each deployment
+/// @param isPaused whether the job is paused if the request creates it
 public record JobDraft(
     JobValues values,
     @Nullable String fingerprint,
     @Nullable String idempotencyKey,
     NamespaceName namespace,
     boolean hasGeneratedId,
-    boolean isDeclaration) {
+    boolean isDeclaration,
+    boolean isPaused) {
   /// Creates a draft whose ID, if it has one, the caller chose.
   public JobDraft(
       JobValues values,
       @Nullable String fingerprint,
       @Nullable String idempotencyKey,
       NamespaceName namespace) {
-    this(values, fingerprint, idempotencyKey, namespace, false, false);
+    this(values, fingerprint, idempotencyKey, namespace, false, false, false);
   }
 
   /// Returns a copy whose ID a client library has generated.
   public JobDraft withGeneratedId() {
-    return new JobDraft(values, fingerprint, idempotencyKey, namespace, true, isDeclaration);
+    return new JobDraft(
+        values, fingerprint, idempotencyKey, namespace, true, isDeclaration, isPaused);
   }
 
   /// Returns a copy that is a declaration.
   public JobDraft asDeclaration() {
-    return new JobDraft(values, fingerprint, idempotencyKey, namespace, hasGeneratedId, true);
+    return new JobDraft(
+        values, fingerprint, idempotencyKey, namespace, hasGeneratedId, true, isPaused);
+  }
+
+  /// Returns a copy that creates a paused job.
+  public JobDraft paused() {
+    return new JobDraft(
+        values, fingerprint, idempotencyKey, namespace, hasGeneratedId, isDeclaration, true);
   }
 
   public IdOrigin idOrigin() {
@@ -59,7 +69,8 @@ public record JobDraft(
         idempotencyKey,
         namespace,
         hasGeneratedId,
-        isDeclaration);
+        isDeclaration,
+        isPaused);
   }
 
   /// Returns the ID that the client chose, if any.

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The single definition of every job field: its type, its description, and its location in a
@@ -329,8 +330,9 @@ public final class JobSchema {
               .reply("Omitted if the default applies"),
           """
           What happens to a scheduled time that is excluded. `skip`: it is dropped. `next_day`: it \
-          moves to the same local time on the next day that allows it, at most 60 days later. The \
-          scheduled times must then be at least an hour apart\
+          moves to the same local time on the next day that allows it, at most 60 days later. \
+          `previous_day`: likewise, to an earlier day. The scheduled times must then be at least an \
+          hour apart\
           """);
 
   public static final JobField<Misfire> MISFIRE_POLICY =
@@ -629,6 +631,17 @@ public final class JobSchema {
           and no limit with `completion: callback`. Requires one of the two\
           """);
 
+  public static final JobField<Duration> GIVE_UP_AFTER =
+      add(
+          row("give_up_after", new FieldType.Span(Duration.ofSeconds(1), Duration.ofDays(365)))
+              .in(RETRIES)
+              .from(spec -> spec.retry().giveUpAfter())
+              .optional(RETRY, 10, 22),
+          """
+          How long to keep trying after the first failure. The attempts and backoffs that you omit \
+          are chosen to last that long\
+          """);
+
   public static final JobField<Long> MAX_ATTEMPTS =
       add(
           row("max_attempts", new FieldType.Whole(1, 100))
@@ -684,8 +697,9 @@ public final class JobSchema {
               .from(spec -> spec.retry().maxAge())
               .optional(RETRY, 6, 1),
           """
-          No retry is due later than this after the scheduled time. Alone, it makes the job keep \
-          trying for that long. With `misfire_max_age`, no retry starts later either\
+          No retry is due later than this after the scheduled time, even if the job started late. \
+          Alone, it makes the job keep trying until then. With `misfire_max_age`, no retry starts \
+          later either\
           """);
 
   public static final JobField<RetryOn> RETRY_ON =
@@ -784,9 +798,17 @@ public final class JobSchema {
   public static final List<JobField<?>> SCHEDULES =
       List.of(TIMESTAMP, DELAY, CRON_EXPRESSION, INTERVAL, FIXED_DELAY, RRULE, AFTER, MANUAL);
 
+  /// The retry fields that set the number of attempts and their backoffs. A stored job has them
+  /// all.
+  public static final List<JobField<?>> RETRY_ATTEMPTS =
+      List.of(MAX_ATTEMPTS, INITIAL_BACKOFF, MULTIPLIER, MAX_BACKOFF, RETRY_JITTER);
+
+  /// The retry fields that limit the time.
+  public static final List<JobField<?>> RETRY_LIMITS = List.of(MAX_AGE, GIVE_UP_AFTER);
+
   /// The retry fields that control the number and timing of attempts.
   public static final List<JobField<?>> RETRY_TIMING =
-      List.of(MAX_ATTEMPTS, INITIAL_BACKOFF, MULTIPLIER, MAX_BACKOFF, RETRY_JITTER, MAX_AGE);
+      Stream.concat(RETRY_ATTEMPTS.stream(), RETRY_LIMITS.stream()).toList();
 
   /// Returns all fields in order. The fields of a group are adjacent.
   public static List<JobField<?>> fields() {

@@ -196,6 +196,7 @@ public final class JobValues {
             required(JobSchema.MAX_BACKOFF),
             required(JobSchema.RETRY_JITTER),
             get(JobSchema.MAX_AGE),
+            get(JobSchema.GIVE_UP_AFTER),
             get(JobSchema.RETRY_ON, RetryOn.DEFAULT),
             false,
             get(JobSchema.AFTER_SHUTDOWN, false));

@@ -29,6 +29,10 @@ public interface CalendarService {
   /// @param calendar the result of [#put] or [#preview]
   List<JobId> fullyExcludedJobs(Calendar calendar, Instant now);
 
+  /// Returns the jobs whose next run [#put] would move into the past. Only a bounded number of jobs
+  /// is checked.
+  List<JobId> jobsMovedIntoPast(String name, Exclusions exclusions, Instant now);
+
   /// Parses an iCalendar file on this node, without storing it.
   ///
   /// @param charset the encoding from `Content-Type`, if any

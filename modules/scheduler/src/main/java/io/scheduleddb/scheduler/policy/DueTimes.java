@@ -7,6 +7,7 @@ import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
@@ -167,7 +168,12 @@ public final class DueTimes {
     if (exclusion != null) {
       reasons.add(Reason.of(Code.EXCLUDED, exclusion + " excludes it").with("by", exclusion));
     } else if (isMovedTime(spec, at)) {
-      reasons.add(Reason.of(Code.EXCLUDED, "exclude_policy moves an earlier, excluded time here"));
+      boolean isEarlier = spec.exclude().policy() == JobExclusions.Policy.NEXT_DAY;
+      reasons.add(
+          Reason.of(
+              Code.EXCLUDED,
+              "exclude_policy moves %s, excluded time here"
+                  .formatted(isEarlier ? "an earlier" : "a later")));
     }
     return reasons;
   }

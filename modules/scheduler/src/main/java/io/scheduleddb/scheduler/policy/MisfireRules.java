@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.StorageHold;
 import java.time.Duration;
@@ -58,6 +59,10 @@ public record MisfireRules(DueTimes dueTimes) {
     }
     if (isTooOld(job.spec().policies(), Duration.between(entry.due(), now))) {
       return tooOld(entry, job, now);
+    }
+    if (job.spec().exclude().policy() == JobExclusions.Policy.PREVIOUS_DAY
+        && isBacklog(Duration.between(job.spec().startOf(entry.due()), entry.at()))) {
+      return recurring(entry, job, now, "it had already passed when it was scheduled");
     }
     // A scheduled time that had passed when the user set it isn't late because of the scheduler.
     Instant planned = job.spec().startOf(entry.due());

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.policy;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.schedule.ScheduleCalculator;
 import java.time.Instant;
@@ -12,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps a change of exclusions from repeating or dropping a run under `exclude_policy: next_day`.
 /// A search applies the current exclusions to past days too, regardless of the history.
+/// [EarlyRunRules] has the rules for `previous_day`.
 public record MovedRunRules(DueTimes dueTimes, JobStore.Reader reader) {
-  /// The longest move.
-  private static final int MAX_DAYS = 60;
-
   /// Returns the next time of a job whose calendars have changed.
   public @Nullable Instant next(Job job, Instant now) {
+    Instant past = new EarlyRunRules(dueTimes, reader).pastTime(job, job.spec(), now);
+    if (past != null) {
+      return past;
+    }
     Instant next = dueTimes.nextUntaken(job, now, reader);
     while (next != null && isRepetition(job, job.spec(), next)) {
       next = dueTimes.nextUntaken(job, next, reader);
@@ -28,11 +31,14 @@ public record MovedRunRules(DueTimes dueTimes, JobStore.Reader reader) {
 
   /// Returns whether `spec` moves only such times to `due` as the job has already run for.
   public boolean isRepetition(Job job, JobSpec spec, Instant due) {
+    if (new EarlyRunRules(dueTimes, reader).isRepetition(job, spec, due)) {
+      return true;
+    }
     if (!isMoved(spec, due)) {
       return false;
     }
     ZonedDateTime moved = due.atZone(ZoneId.of(spec.zone()));
-    for (int days = 1; days <= MAX_DAYS; days++) {
+    for (int days = 1; days <= JobExclusions.MAX_MOVE_DAYS; days++) {
       Instant earlier = moved.minusDays(days).withEarlierOffsetAtOverlap().toInstant();
       if (hasRun(job, earlier)) {
         return true;
@@ -60,7 +66,7 @@ public record MovedRunRules(DueTimes dueTimes, JobStore.Reader reader) {
     }
     ZonedDateTime moved = pending.atZone(ZoneId.of(spec.zone()));
     Instant last = spec.bounds().last();
-    for (int days = 0; days <= MAX_DAYS; days++) {
+    for (int days = 0; days <= JobExclusions.MAX_MOVE_DAYS; days++) {
       Instant later = moved.plusDays(days).withEarlierOffsetAtOverlap().toInstant();
       if (last != null && later.isAfter(last)) {
         return null;
@@ -73,7 +79,7 @@ public record MovedRunRules(DueTimes dueTimes, JobStore.Reader reader) {
   }
 
   private static boolean isMoved(JobSpec spec, Instant at) {
-    return spec.exclude().movesTimes()
+    return spec.exclude().policy() == JobExclusions.Policy.NEXT_DAY
         && !at.equals(ScheduleCalculator.next(spec, at.minusMillis(1)));
   }
 }

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 /// Plans the next attempt of an execution. It reads nothing, so [RetryRules] can schedule attempts
 /// with it, and [RetrySummary] can predict them.
 ///
-/// Retries end at the first of three limits: `max_attempts`, `max_age` and the next execution.
+/// Retries end at the first of three limits: `max_attempts`, the deadline and the next execution.
 ///
-/// @param expiry when `max_age` ends; null if none applies
-record RetryPlanner(JobSpec spec, @Nullable Instant expiry, Backoff backoff) {
+/// @param deadline null if no time limit applies
+record RetryPlanner(JobSpec spec, @Nullable RetryDeadline deadline, Backoff backoff) {
 
-  /// How long before its maximum age an execution's last retry is due, so that it starts in time.
+  /// How long before its deadline an execution's last retry is due, so that it starts in time.
   private static final Duration LAST_RETRY_MARGIN = Duration.ofSeconds(1);
 
-  /// The margin is at most this fraction of a short maximum age.
+  /// The margin is at most this fraction of a short time limit.
   private static final int MARGIN_DIVISOR = 10;
 
   /// The execution for which the retries must make way.
@@ -50,33 +50,37 @@ record RetryPlanner(JobSpec spec, @Nullable Instant expiry, Backoff backoff) {
   /// Returns the decision after an attempt, given the number of `failures` so far.
   Next next(int failures, Attempt.Result result, Successor successor) {
     return switch (successor) {
-      case Successor.None _ -> withinAge(backoff.next(spec.retry(), failures, result), result);
+      case Successor.None _ ->
+          inTime(backoff.next(spec.retry(), failures, result), failures, result);
       case Successor.Waiting(int attempts) ->
-          withinAge(backoff.next(spec.retry().shortened(), attempts, result), result);
+          inTime(backoff.next(spec.retry().shortened(), attempts, result), failures, result);
       case Successor.At following -> before(following, failures, result);
     };
   }
 
-  /// Returns the time to which a backoff is shortened if it would exceed the maximum age. The
-  /// default backoffs triple, so giving up instead could leave most of that age unused. Returns
-  /// null if no maximum age applies, or if the user chose the backoffs.
+  /// Returns the time to which a backoff is shortened if it would exceed the deadline. The default
+  /// backoffs triple, so giving up instead could leave most of the time unused. Returns null if
+  /// there is no deadline, or if the user chose the backoffs and no `give_up_after`.
   @Nullable Instant lastRetry() {
-    return expiry != null && spec.retry().isBasedOnDefault() ? expiry.minus(margin()) : null;
+    return deadline != null
+            && (spec.retry().giveUpAfter() != null || spec.retry().isBasedOnDefault())
+        ? deadline.at().minus(margin())
+        : null;
   }
 
   private Duration margin() {
-    Duration age = Objects.requireNonNull(spec.retry().maxAge());
+    Duration length = Objects.requireNonNull(deadline).length();
     return Collections.min(
-        List.of(LAST_RETRY_MARGIN, Duration.ofMillis(age.toMillis() / MARGIN_DIVISOR)));
+        List.of(LAST_RETRY_MARGIN, Duration.ofMillis(length.toMillis() / MARGIN_DIVISOR)));
   }
 
   /// @param at null if the attempts are used up
-  private Next withinAge(@Nullable Instant at, Attempt.Result result) {
+  private Next inTime(@Nullable Instant at, int failures, Attempt.Result result) {
     if (at == null) {
       return new Next.Stop(null);
     }
     Instant last = lastRetry();
-    if (expiry == null || (last == null ? !at.isAfter(expiry) : at.isBefore(last))) {
+    if (deadline == null || (last == null ? !at.isAfter(deadline.at()) : at.isBefore(last))) {
       return new Next.Retry(at);
     }
     Duration requested = Objects.requireNonNullElse(result.retryAfter(), Duration.ZERO);
@@ -84,17 +88,26 @@ record RetryPlanner(JobSpec spec, @Nullable Instant expiry, Backoff backoff) {
     Instant earliest = result.endedAt().plus(requested).plus(margin());
     return last != null && earliest.isBefore(last)
         ? new Next.Retry(last)
-        : new Next.Stop(
-            result.retryAfter() == null
-                ? null
-                : "not retried, because the requested delay ends after retry.max_age");
+        : new Next.Stop(pastDeadline(deadline, failures, result));
+  }
+
+  /// Explains an end at the deadline, unless the execution has had the retries that users expect.
+  private static @Nullable String pastDeadline(
+      RetryDeadline deadline, int failures, Attempt.Result result) {
+    boolean wasLate = failures <= 1 && !result.endedAt().isBefore(deadline.at());
+    if (result.retryAfter() != null && !wasLate) {
+      return "not retried, because the requested delay ends after " + deadline.field();
+    }
+    return deadline.isMaxAge() && failures <= 1
+        ? "not retried, because retry.max_age counts from the scheduled time; to count from the first failure, set retry.give_up_after instead"
+        : null;
   }
 
   private Next before(Successor.At following, int failures, Attempt.Result result) {
     Instant at = backoff.next(spec.retry(), failures, result);
-    boolean expiresFirst = expiry != null && expiry.isBefore(following.start);
+    boolean expiresFirst = deadline != null && deadline.at().isBefore(following.start);
     if (at == null || (expiresFirst && spec.retry().isLasting())) {
-      return withinAge(at, result);
+      return inTime(at, failures, result);
     }
     Instant fitting = notAfter(following.start.minus(reserve(following)), at, result);
     // A policy that the user chose keeps its attempts, even if one could outlast the time that is
@@ -103,7 +116,7 @@ record RetryPlanner(JobSpec spec, @Nullable Instant expiry, Backoff backoff) {
     Instant chosen =
         fitting != null ? fitting : keeps ? at : soon(following.start, failures, result);
     return chosen != null
-        ? withinAge(chosen, result)
+        ? inTime(chosen, failures, result)
         : new Next.Stop(
             "not retried, because the %snext execution starts at %s"
                 .formatted(spec.schedule().recurring() ? "" : "parent's ", following.start));

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether an attempt ends its execution or is retried.
@@ -72,15 +73,17 @@ public final class RetryRules {
     }
     int failures = throttling.failures(entry, result);
     RetryPlanner.Successor successor = recurring.successor(spec, entry, result.endedAt());
-    return switch (planner(spec, entry).next(failures, result, successor)) {
+    return switch (planner(spec, entry, result.endedAt()).next(failures, result, successor)) {
       case RetryPlanner.Next.Retry(Instant at) -> new Verdict.Retry(at);
       case RetryPlanner.Next.Stop(var reason) ->
           end(error, reason != null ? reason : shortDefaultRemedy(spec));
     };
   }
 
-  private RetryPlanner planner(JobSpec spec, SlotEntry entry) {
-    return new RetryPlanner(spec, expiry(spec.retry(), entry, store.notes()), backoff);
+  private RetryPlanner planner(JobSpec spec, SlotEntry entry, Instant failedAt) {
+    Supplier<List<Attempt>> attempts = () -> store.attempts(entry.job(), entry.due());
+    return new RetryPlanner(
+        spec, RetryDeadline.of(spec.retry(), entry, store.notes(), attempts, failedAt), backoff);
   }
 
   /// Explains why a job has given up within seconds, if it didn't ask for that.
@@ -91,8 +94,8 @@ public final class RetryRules {
             : spec.schedule() instanceof Schedule.FixedDelay ? "fixed_delay" : null;
     return field != null
             && spec.retry().hasTimingOf(RetryPolicy.SHORT)
-            && spec.retry().maxAge() == null
-        ? "a job with a %s gets only %d quick attempts by default; to keep trying, set retry.max_age"
+            && spec.retry().timeLimit() == null
+        ? "a job with a %s gets only %d quick attempts by default; to keep trying, set retry.give_up_after"
             .formatted(field, RetryPolicy.SHORT.maxAttempts())
         : null;
   }
@@ -105,13 +108,15 @@ public final class RetryRules {
             ? spec.retry().shortened()
             : spec.retry();
     int failures = failuresWith(entry, now);
-    Instant last = planner(spec, entry).lastRetry();
+    RetryPlanner planner = planner(spec, entry, now);
+    RetryDeadline deadline = planner.deadline();
+    Instant last = planner.lastRetry();
     Instant earliestRetry = yields ? now : now.plus(policy.shortestBackoff(failures));
     return spec.policies().delivery() == Guarantee.AT_MOST_ONCE
         || !spec.retry().on().includes(ErrorType.WORK_FAILED, 0)
         || failures >= policy.maxAttempts()
         || (last == null
-            ? isTooOld(earliestRetry, policy, entry, store.notes())
+            ? deadline != null && earliestRetry.isAfter(deadline.at())
             : !now.isBefore(last));
   }
 
@@ -140,8 +145,18 @@ public final class RetryRules {
   /// Returns whether an attempt at `at` exceeds the policy's maximum age.
   public static boolean isTooOld(
       Instant at, RetryPolicy policy, SlotEntry entry, NoteStore.Reader notes) {
-    Instant expiry = expiry(policy, entry, notes);
+    Instant expiry = RetryDeadline.endOfMaxAge(policy, entry, notes);
     return expiry != null && at.isAfter(expiry);
+  }
+
+  /// Returns whether a retry at `at` would be past the [RetryDeadline] if the current attempt fails
+  /// at `failedAt`.
+  public static boolean isTooLate(
+      Instant at, Instant failedAt, RetryPolicy policy, SlotEntry entry, JobStore.Writer store) {
+    RetryDeadline deadline =
+        RetryDeadline.of(
+            policy, entry, store.notes(), () -> store.attempts(entry.job(), entry.due()), failedAt);
+    return deadline != null && at.isAfter(deadline.at());
   }
 
   /// The last time at which a pending attempt may start, and how its execution ends afterward. The
@@ -154,7 +169,8 @@ public final class RetryRules {
       Job job, SlotEntry entry, NoteStore.Reader notes, LeaseStore.View leases) {
     JobSpec spec = job.spec();
     Duration misfireAge = spec.policies().misfireMaxAge();
-    Instant expiry = misfireAge != null ? expiry(spec.retry(), entry, notes) : null;
+    Instant expiry =
+        misfireAge != null ? RetryDeadline.endOfMaxAge(spec.retry(), entry, notes) : null;
     if (expiry == null || leases.isSuspended(entry)) {
       return null;
     }
@@ -176,21 +192,6 @@ public final class RetryRules {
             Outcome.MISSED,
             "older than misfire_max_age and retry.max_age after a pause")
         : null;
-  }
-
-  /// Returns when the maximum age ends, or null. Backfills and redeliveries are exempt, because the
-  /// age is measured from the scheduled time, which for them is already long past. After a
-  /// suspension, the age is measured from its end.
-  private static @Nullable Instant expiry(
-      RetryPolicy policy, SlotEntry entry, NoteStore.Reader notes) {
-    return policy.maxAge() == null || entry.cause().origin().isRedeliveryOrBackfill()
-        ? null
-        : startOfAge(entry, notes).plus(policy.maxAge());
-  }
-
-  private static Instant startOfAge(SlotEntry entry, NoteStore.Reader notes) {
-    Instant resumed = StepRecords.stateOf(notes, entry).resumedAt;
-    return resumed != null && resumed.isAfter(entry.due()) ? resumed : entry.due();
   }
 
   private static Verdict end(ErrorType error, @Nullable String reason) {

@@ -13,11 +13,13 @@ import io.scheduleddb.scheduler.policy.RetryPlanner.Successor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Describes the attempts of an execution that keeps failing at once, by running [RetryPlanner].
@@ -34,6 +36,14 @@ public final class RetrySummary {
   ///
   /// @param interval the time until the next execution, or null if none ends the retries
   public static String of(JobSpec spec, @Nullable Duration interval) {
+    String attempts = attempts(spec, interval);
+    return spec.retry().maxAge() == null || spec.retry().maxAttempts() == 1
+        ? attempts
+        : attempts + "; max_age counts from the scheduled time";
+  }
+
+  /// Returns the text of [#of] without its remark on `max_age`.
+  public static String attempts(JobSpec spec, @Nullable Duration interval) {
     RetryPolicy policy = spec.retry();
     boolean isOnce = spec.policies().delivery() == Guarantee.AT_MOST_ONCE;
     Successor successor =
@@ -64,11 +74,14 @@ public final class RetrySummary {
         + (isOnce ? ", but only while nothing has been sent" : "");
   }
 
-  /// Prefers the user's own `max_age` to a time just before it.
+  /// Prefers the user's own time limit to a time just before it.
   private static String span(Duration longest, RetryPolicy policy) {
-    Duration age = policy.maxAge();
-    boolean isNearAge = age != null && age.minus(longest).multipliedBy(10).compareTo(age) <= 0;
-    return DurationText.approximate(isNearAge ? Objects.requireNonNull(age) : longest);
+    return DurationText.approximate(
+        Stream.of(policy.maxAge(), policy.giveUpAfter())
+            .filter(Objects::nonNull)
+            .filter(limit -> limit.minus(longest).multipliedBy(10).compareTo(limit) <= 0)
+            .min(Comparator.naturalOrder())
+            .orElse(longest));
   }
 
   /// Returns jitter that ranges from always the least in the first sample to always the most in the
@@ -87,7 +100,9 @@ public final class RetrySummary {
 
   private static List<Instant> plan(JobSpec spec, Successor successor, Backoff backoff) {
     Duration age = spec.retry().maxAge();
-    RetryPlanner planner = new RetryPlanner(spec, age == null ? null : DUE.plus(age), backoff);
+    RetryDeadline deadline =
+        RetryDeadline.of(spec.retry(), age == null ? null : DUE.plus(age), start(spec));
+    RetryPlanner planner = new RetryPlanner(spec, deadline, backoff);
     List<Instant> starts = new ArrayList<>(List.of(start(spec)));
     while (planner.next(starts.size(), failure(starts.getLast()), successor)
         instanceof RetryPlanner.Next.Retry(Instant at)) {

@@ -147,7 +147,7 @@ public final class JobAdmission {
   }
 
   private List<String> scheduleWarnings(JobDraft draft, Instant now) {
-    if (draft.get(JobSchema.EXCLUDE_POLICY) != JobExclusions.Policy.NEXT_DAY
+    if (draft.get(JobSchema.EXCLUDE_POLICY, JobExclusions.Policy.SKIP) == JobExclusions.Policy.SKIP
         && draft.get(JobSchema.CRON_EXPRESSION) == null) {
       return List.of();
     }
@@ -171,7 +171,8 @@ public final class JobAdmission {
     try {
       JobId id = draft.get(JobSchema.MAX_AGE) == null ? null : draft.id();
       JobSpec spec = spec(draft, id == null ? null : commandClient.reader().job(id), now);
-      return new RetryWarnings(draft, spec).find(dueTimes.next(spec, now, WARNING_TIMES), now);
+      return new RetryWarnings(draft, spec, defaults.standardRetry(draft))
+          .find(dueTimes.next(spec, now, WARNING_TIMES), now);
     } catch (ProblemException e) {
       return List.of(); // The request that stores the draft reports the problem.
     }
@@ -273,11 +274,12 @@ public final class JobAdmission {
     if (!spec.exclude().movesTimes()) {
       return;
     }
+    String policy = spec.exclude().policy().text();
     Schedule schedule = spec.schedule();
     if (!schedule.recurring()
         || !schedule.hasInstants()
         || schedule instanceof Schedule.FixedDelay) {
-      throw bad("/exclude_policy", "next_day requires cron_expression, interval or rrule");
+      throw bad("/exclude_policy", policy + " requires cron_expression, interval or rrule");
     }
     List<Instant> next =
         dueTimes.next(spec.copy(it -> it.exclude = JobExclusions.NOTHING), now, GAPS + 1);
@@ -285,7 +287,7 @@ public final class JobAdmission {
       Duration gap = Duration.between(next.get(i - 1), next.get(i));
       if (gap.toHours() == 0) {
         throw bad(
-            "/exclude_policy", "next_day requires at least PT1H between executions, not " + gap);
+            "/exclude_policy", policy + " requires at least PT1H between executions, not " + gap);
       }
     }
   }

@@ -125,17 +125,38 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
   }
 
   private void completeRetry(JobValues all) {
-    Duration age = ageAlone(all);
-    if (age == null) {
+    Duration giveUpAfter = all.get(JobSchema.GIVE_UP_AFTER);
+    Duration limit = giveUpAfter != null ? giveUpAfter : ageAlone(all);
+    if (limit == null) {
       completeAttempts(all);
-      return;
+    } else {
+      completeLasting(all, limit);
     }
+  }
+
+  /// Completes a policy so that its attempts last for `limit`, as far as its fields allow.
+  private void completeLasting(JobValues all, Duration limit) {
     // A long backoff would keep the other executions waiting after the outage has ended.
     RetryPolicy standard = holdsBackOthers(all) ? RetryPolicy.SHORT : RetryPolicy.DEFAULT;
     all.complete(JobSchema.UNTIL_NEXT_EXECUTION, () -> true);
-    all.complete(
+    RetryPolicy lasting =
         RetryPolicy.lasting(
-            age, standard.maxBackoff(), all.get(JobSchema.UNTIL_NEXT_EXECUTION, true)));
+            limit, standard.maxBackoff(), all.get(JobSchema.UNTIL_NEXT_EXECUTION, true));
+    boolean hasAttempts = all.get(JobSchema.MAX_ATTEMPTS) != null;
+    completeBackoffs(all, lasting);
+    all.complete(lasting);
+    if (!hasAttempts) {
+      all.set(JobSchema.MAX_ATTEMPTS, (long) all.retry().attemptsToLast(limit));
+    }
+  }
+
+  /// Returns the policy that a draft would get without any retry fields.
+  RetryPolicy standardRetry(JobDraft draft) {
+    JobValues all = draft.values().copy();
+    JobSchema.RETRY_TIMING.forEach(field -> all.set(field, null));
+    all.set(JobSchema.UNTIL_NEXT_EXECUTION, null);
+    completeAttempts(all);
+    return all.retry();
   }
 
   /// Completes a policy with a fixed number of attempts. A job without retry settings retries long
@@ -150,7 +171,15 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
       all.complete(JobSchema.UNTIL_NEXT_EXECUTION, () -> true);
       return;
     }
-    RetryPolicy standard = RetryPolicy.SHORT;
+    completeBackoffs(all, RetryPolicy.SHORT);
+    if (attempts != null) {
+      all.complete(JobSchema.MAX_ATTEMPTS, () -> (long) attempts);
+    }
+    all.complete(RetryPolicy.SHORT);
+  }
+
+  /// Completes `max_backoff`, which must not be below `initial_backoff`.
+  private static void completeBackoffs(JobValues all, RetryPolicy standard) {
     Duration initial = all.get(JobSchema.INITIAL_BACKOFF, standard.initialBackoff());
     all.complete(
         JobSchema.MAX_BACKOFF,
@@ -160,9 +189,5 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
       throw JobAdmission.bad(
           "/retry/max_backoff", max + " must be at least initial_backoff " + initial);
     }
-    if (attempts != null) {
-      all.complete(JobSchema.MAX_ATTEMPTS, () -> (long) attempts);
-    }
-    all.complete(standard);
   }
 }

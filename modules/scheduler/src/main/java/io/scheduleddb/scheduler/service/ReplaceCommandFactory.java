@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.job.DeclarationState;
+import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies;
@@ -16,6 +17,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.EarlyRunRules;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.MovedRunRules;
 import java.time.Duration;
@@ -81,15 +83,22 @@ record ReplaceCommandFactory(
               + spec.id()
               + "\" has thousands of overdue executions; retry after they are recorded");
     }
+    Instant past =
+        stored == null || dueAsBefore
+            ? null
+            : new EarlyRunRules(dueTimes, reader).pastTime(stored, spec, from);
     Instant first =
-        dueAsBefore ? asBefore(spec, from) : firstDue(draft, spec, stored, overdue, from);
+        dueAsBefore
+            ? asBefore(spec, from)
+            : firstDue(draft, spec, stored, overdue, past == null ? from : past.minusMillis(1));
     if (stored != null && !dueAsBefore && spec.schedule().recurring()) {
       while (spec.schedule().hasInstants() && isUsed(stored, spec, first, from)) {
         first = admission.firstDue(spec, first);
       }
     }
     return new JobCommand.ReplaceJob(
-        new JobCommand.CreateJob(spec, first, draft.fingerprint(), null, trace),
+        new JobCommand.CreateJob(
+            spec, first, draft.fingerprint(), null, trace, IdOrigin.CALLER, draft.isPaused()),
         from,
         List.of(),
         overdue.due(),

@@ -12,23 +12,29 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.ImportedCalendar;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.service.CalendarService;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.EarlyRunRules;
 import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
 import java.nio.charset.Charset;
 import java.time.Instant;
 import java.time.zone.ZoneRulesException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Serves requests for calendars.
 public record ReplicatedCalendarService(CommandClient commandClient) implements CalendarService {
   private static final int MAX_CHECKED_JOBS = 100;
+
+  /// How many of a calendar's jobs are read to find those that are worth checking.
+  private static final int MAX_READ_JOBS = 1_000;
 
   @Override
   public Reply.CalendarStored put(
@@ -52,12 +58,7 @@ public record ReplicatedCalendarService(CommandClient commandClient) implements 
   @Override
   public List<JobId> fullyExcludedJobs(Calendar calendar, Instant now) {
     JobStore.Reader reader = commandClient.reader();
-    DueTimes times =
-        new DueTimes(
-            new CalendarCache(
-                () -> 0,
-                name ->
-                    name.equals(calendar.name()) ? calendar : reader.calendars().calendar(name)));
+    DueTimes times = timesWith(calendar);
     List<JobId> excluded = new ArrayList<>();
     try {
       for (long number : reader.calendars().users(calendar.name(), 0, MAX_CHECKED_JOBS)) {
@@ -70,6 +71,40 @@ public record ReplicatedCalendarService(CommandClient commandClient) implements 
       // The calendar may already be stored, so an impossible search must not fail the request.
     }
     return excluded;
+  }
+
+  @Override
+  public List<JobId> jobsMovedIntoPast(String name, Exclusions exclusions, Instant now) {
+    JobStore.Reader reader = commandClient.reader();
+    List<Job> movable =
+        reader.calendars().users(name, 0, MAX_READ_JOBS).stream()
+            .map(reader::job)
+            .filter(Objects::nonNull)
+            .filter(job -> job.spec().exclude().policy() == JobExclusions.Policy.PREVIOUS_DAY)
+            .limit(MAX_CHECKED_JOBS)
+            .map(Job::bare)
+            .toList();
+    if (movable.isEmpty()) {
+      return List.of();
+    }
+    try {
+      var rules = new EarlyRunRules(timesWith(preview(name, exclusions, null, now)), reader);
+      return movable.stream()
+          .filter(job -> rules.pastTime(job, job.spec(), now) != null)
+          .map(Job::id)
+          .toList();
+    } catch (ProblemException | ZoneRulesException _) {
+      return List.of(); // The request that stores the calendar reports any problem with it.
+    }
+  }
+
+  /// Returns the due times as they are once `calendar` is stored.
+  private DueTimes timesWith(Calendar calendar) {
+    JobStore.Reader reader = commandClient.reader();
+    return new DueTimes(
+        new CalendarCache(
+            () -> 0,
+            name -> name.equals(calendar.name()) ? calendar : reader.calendars().calendar(name)));
   }
 
   /// Returns whether a job would run again without its exclusions, which may have just completed

@@ -176,7 +176,8 @@ public final class ReplicatedJobService implements JobService {
         draft.fingerprint(),
         draft.idempotencyKey(),
         CommandClient.trace(),
-        draft.idOrigin());
+        draft.idOrigin(),
+        draft.isPaused());
   }
 
   /// Admits the jobs of an atomic request.

@@ -15,6 +15,7 @@ import io.scheduleddb.scheduler.policy.RetrySummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -27,9 +28,12 @@ final class RetryWarnings {
   private final JobDraft draft;
   private final JobSpec spec;
   private final RetryPolicy policy;
+  private final RetryPolicy standard;
 
   /// @param spec the job that `draft` defines
-  RetryWarnings(JobDraft draft, JobSpec spec) {
+  /// @param standard the policy that it would get without retry fields
+  RetryWarnings(JobDraft draft, JobSpec spec, RetryPolicy standard) {
+    this.standard = standard;
     this.draft = draft;
     this.spec = spec;
     policy = spec.retry();
@@ -40,7 +44,8 @@ final class RetryWarnings {
     boolean isPlain =
         draft.get(JobSchema.DELAY) != null
             && draft.get(JobSchema.AFTER) == null
-            && draft.get(JobSchema.DELIVERY) != Guarantee.AT_MOST_ONCE;
+            && draft.get(JobSchema.DELIVERY) != Guarantee.AT_MOST_ONCE
+            && draft.get(JobSchema.MAX_ATTEMPTS, 0L) < RetryPolicy.DEFAULT.maxAttempts();
     for (JobField<?> field : JobSchema.RETRY_TIMING) {
       if (draft.get(field) != null && !(isPlain && field == JobSchema.MAX_ATTEMPTS)) {
         return true;
@@ -85,7 +90,32 @@ final class RetryWarnings {
         IntStream.range(1, next.size())
             .mapToObj(i -> Duration.between(next.get(i - 1), next.get(i)))
             .toList();
-    return Stream.of(maxAge(gaps, now), skippedRuns(gaps)).filter(Objects::nonNull).toList();
+    String age = maxAge(now);
+    boolean setsOnlyAttempts = chosen.equals(List.of(JobSchema.MAX_ATTEMPTS.name()));
+    return Stream.of(
+            age != null ? age : unreachedLimit(gaps),
+            setsOnlyAttempts ? shorterThanDefault(gaps) : null,
+            skippedRuns(gaps))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /// Setting `max_attempts` selects the short backoffs, so asking for more can give up sooner.
+  private @Nullable String shorterThanDefault(List<Duration> gaps) {
+    Duration own = policy.totalBackoff();
+    Duration usual =
+        Stream.concat(Stream.of(standard.totalBackoff()), gaps.stream())
+            .min(Comparator.naturalOrder())
+            .orElseThrow();
+    return policy.maxAttempts() >= RetryPolicy.DEFAULT.maxAttempts()
+            && policy.multiplier() < standard.multiplier()
+            && own.compareTo(usual) < 0
+        ? "retry.max_attempts of %d gives up within %s, but the default keeps trying for up to %s; remove it, or set retry.give_up_after instead"
+            .formatted(
+                policy.maxAttempts(),
+                DurationText.approximate(own),
+                DurationText.approximate(usual))
+        : null;
   }
 
   private boolean listsOnlyImpossibleFailures() {
@@ -103,8 +133,7 @@ final class RetryWarnings {
   /// merged with a patch, also spells out its defaults.
   private boolean isChosen(JobField<?> field) {
     boolean isComplete =
-        JobSchema.RETRY_TIMING.stream()
-            .allMatch(each -> each == JobSchema.MAX_AGE || draft.get(each) != null);
+        JobSchema.RETRY_ATTEMPTS.stream().allMatch(each -> draft.get(each) != null);
     return draft.get(field) != null
         && !(isComplete
             && (isFrom(RetryPolicy.SHORT, field) || isFrom(RetryPolicy.DEFAULT, field)));
@@ -116,7 +145,7 @@ final class RetryWarnings {
     return Objects.equals(draft.get(field), values.get(field));
   }
 
-  private @Nullable String maxAge(List<Duration> gaps, Instant now) {
+  private @Nullable String maxAge(Instant now) {
     Duration age = policy.maxAge();
     if (age == null) {
       return null;
@@ -132,8 +161,22 @@ final class RetryWarnings {
           + ", which can leave no time for a retry; raise it by that much";
     }
     if (spec.schedule() instanceof Schedule.Once once && once.due().plus(age).isBefore(now)) {
-      return field + " has already passed since the job's timestamp, so the job is never retried";
+      return field
+          + " has already passed since the job's timestamp, so the job is never retried; set retry.give_up_after instead";
     }
+    return null;
+  }
+
+  /// Warns if the retries end before the shorter of the time limits.
+  private @Nullable String unreachedLimit(List<Duration> gaps) {
+    Duration giveUpAfter = policy.giveUpAfter();
+    Duration maxAge = policy.maxAge();
+    boolean isAge = giveUpAfter == null || (maxAge != null && maxAge.compareTo(giveUpAfter) < 0);
+    Duration age = isAge ? maxAge : giveUpAfter;
+    if (age == null) {
+      return null;
+    }
+    String field = (isAge ? "retry.max_age of " : "retry.give_up_after of ") + DurationText.of(age);
     if (policy.stopsAtNextExecution()
         && !gaps.isEmpty()
         && !(spec.schedule() instanceof Schedule.FixedDelay)
@@ -148,15 +191,18 @@ final class RetryWarnings {
         ? "%s isn't reached, because the policy gives %s%s; %s"
             .formatted(
                 field,
-                RetrySummary.of(spec, null),
+                RetrySummary.attempts(spec, null),
                 policy.isBasedOnDefault() ? ", of which jitter removes up to half" : "",
                 remedy(age))
         : null;
   }
 
-  /// Returns settings that reach `age`. More attempts alone can shorten the retries, because
-  /// setting `max_attempts` changes the defaults of the other fields.
+  /// Returns settings that reach `age`. Without `give_up_after`, more attempts alone can shorten
+  /// the retries, because setting `max_attempts` changes the defaults of the other fields.
   private String remedy(Duration age) {
+    if (policy.giveUpAfter() != null) {
+      return "to reach it, remove the other timing fields from retry";
+    }
     Duration backoff = age.dividedBy(RetryPolicy.LONGEST_BACKOFFS_PER_AGE);
     Duration rounded =
         backoff.toHours() > 0
@@ -177,7 +223,11 @@ final class RetryWarnings {
     Duration gap = Collections.min(gaps);
     Duration total = policy.totalBackoff();
     Duration retrying =
-        Collections.min(List.of(total, Objects.requireNonNullElse(policy.maxAge(), total)));
+        Collections.min(
+            List.of(
+                total,
+                Objects.requireNonNullElse(policy.maxAge(), total),
+                Objects.requireNonNullElse(policy.giveUpAfter(), total)));
     boolean skips =
         switch (spec.policies().overlap()) {
           case SKIP -> retrying.compareTo(gap) > 0;
@@ -186,7 +236,7 @@ final class RetryWarnings {
         };
     return skips
         ? "retries (%s) can make the job skip later runs, which are %s apart; set retry.until_next_execution, or overlap_policy allow"
-            .formatted(RetrySummary.of(spec, null), DurationText.approximate(gap))
+            .formatted(RetrySummary.attempts(spec, null), DurationText.approximate(gap))
         : null;
   }
 }

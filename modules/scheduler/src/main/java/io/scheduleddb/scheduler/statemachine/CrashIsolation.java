@@ -80,7 +80,7 @@ final class CrashIsolation {
       RetryPolicy policy = job.spec().retry();
       boolean isLast =
           attempt + 1 >= policy.maxAttempts()
-              || RetryRules.isTooOld(nextCrash, policy, entry, context.notes());
+              || RetryRules.isTooLate(nextCrash, context.now(), policy, entry, context.writer());
       context.putNote(entry, ExecutionNote.CRASHES, crashes);
       context.putNote(entry, ExecutionNote.ISOLATED, crashes > 1 || isLast ? true : null);
       return verdict;

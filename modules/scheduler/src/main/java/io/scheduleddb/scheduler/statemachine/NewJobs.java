@@ -48,7 +48,7 @@ final class NewJobs {
         new Job(
             context.writer().nextNumber(create.spec().id().namespace()),
             create.spec(),
-            hasEnded ? ended : JobStatus.PENDING,
+            hasEnded ? ended : create.isPaused() ? JobStatus.PAUSED : JobStatus.PENDING,
             first,
             first == null ? 0 : 1,
             now,
@@ -66,10 +66,8 @@ final class NewJobs {
       return new Reply.Stored(job, true);
     }
     UniqueJobs.take(job, context);
-    if (first != null && isReadyForWorker(create.spec(), first, context)) {
-      QueueTicketTransitions.enqueueNew(job, first, context);
-    } else if (first != null) {
-      context.executions().schedule(job, first);
+    if (first != null && !create.isPaused()) {
+      schedule(job, first, context);
     }
     if (create.idempotencyKey() != null) {
       IdempotencyTransitions.put(
@@ -77,6 +75,14 @@ final class NewJobs {
     }
     context.counts().expect(job);
     return new Reply.Stored(job, true);
+  }
+
+  private static void schedule(Job job, Instant first, ApplyContext context) {
+    if (isReadyForWorker(job.spec(), first, context)) {
+      QueueTicketTransitions.enqueueNew(job, first, context);
+    } else {
+      context.executions().schedule(job, first);
+    }
   }
 
   /// Returns whether the dispatcher could only decide to queue a new job's execution at once.

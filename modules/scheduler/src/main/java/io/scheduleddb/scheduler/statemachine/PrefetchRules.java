@@ -76,12 +76,11 @@ final class PrefetchRules {
     }
     // The computed backoff is a floating-point result, which replicas must not depend on.
     Duration backoff = attempt == 1 ? policy.initialBackoff() : policy.maxBackoff();
-    Instant retry =
+    Instant expiry =
         context
             .now()
-            .plus(Objects.requireNonNullElse(terms.heartbeatTimeout(), terms.workTimeout()))
-            .plus(backoff);
-    return !RetryRules.isTooOld(retry, policy, entry, context.notes());
+            .plus(Objects.requireNonNullElse(terms.heartbeatTimeout(), terms.workTimeout()));
+    return !RetryRules.isTooLate(expiry.plus(backoff), expiry, policy, entry, context.writer());
   }
 
   private static boolean followsExpiry(SlotEntry entry, ApplyContext context) {

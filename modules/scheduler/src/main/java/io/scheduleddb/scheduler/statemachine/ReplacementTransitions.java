@@ -18,6 +18,7 @@ import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -134,7 +135,8 @@ final class ReplacementTransitions {
     }
     if (spec.schedule().recurring()
         && spec.schedule().hasInstants()
-        && !replace.job().firstDue().isAfter(replace.from())) {
+        && !replace.job().firstDue().isAfter(replace.from())
+        && !movesIntoPast(replace)) {
       // The proposer assumed an unchanged schedule, but the job has changed since.
       return new Reply.Stale();
     }
@@ -153,6 +155,12 @@ final class ReplacementTransitions {
     return rejectionReason != null
         ? rejectionReason
         : NewJobs.store(replace.job(), replace.declaration(), context);
+  }
+
+  /// Returns whether new exclusions have moved the job's next run to a time that has passed.
+  private static boolean movesIntoPast(JobCommand.ReplaceJob replace) {
+    return replace.job().spec().exclude().policy() == JobExclusions.Policy.PREVIOUS_DAY
+        && replace.job().firstDue().isBefore(replace.from());
   }
 
   /// Stores a declaration whose schedule has ended, without an execution.

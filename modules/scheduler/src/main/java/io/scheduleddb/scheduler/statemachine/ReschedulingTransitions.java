@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.log.CalendarCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
@@ -83,10 +84,12 @@ final class ReschedulingTransitions {
         && !ExecutionPhase.of(job, pending, command.inFlight(), context).mayBeRunning();
   }
 
-  /// Returns whether the job has no other execution at that instant, such as a triggered one.
+  /// Returns whether the job has no other execution at that instant, such as a triggered one. Only
+  /// `previous_day` can move a job into the past, where the misfire policy applies.
   private static boolean isFree(Job job, @Nullable Instant next, ApplyContext context) {
+    boolean movesBack = job.spec().exclude().policy() == JobExclusions.Policy.PREVIOUS_DAY;
     return next == null
-        || (next.isAfter(context.now())
+        || ((movesBack || next.isAfter(context.now()))
             && context.writer().outcome(job.number(), next) == null
             && context.entry(job, next) == null);
   }

@@ -313,6 +313,14 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return set("exclude_policy", "next_day");
   }
 
+  /**
+   * Moves an excluded time to the same local time on the previous day that allows it, instead of
+   * skipping it. Requires release 1.5 of the server.
+   */
+  public T moveExcludedToPreviousDay() {
+    return set("exclude_policy", "previous_day");
+  }
+
   /** Sets how scheduled times that passed during an outage are handled. */
   public T misfirePolicy(MisfirePolicy policy) {
     return set("misfire_policy", EnumNames.of(policy));

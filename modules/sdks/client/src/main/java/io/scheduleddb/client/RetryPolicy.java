@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Controls when failed calls are retried. A job without a policy retries for up to three days.
  *
  * <pre>{@code
- * RetryPolicy policy =
- *     new RetryPolicy().maxAttempts(3).initialBackoff(Duration.ofSeconds(10)).on("default", "404");
+ * RetryPolicy policy = new RetryPolicy().giveUpAfter(Duration.ofHours(1)).on("default", "404");
  * }</pre>
  *
  * <p>This class is mutable: each setter returns the same instance.
@@ -22,11 +21,19 @@ public final class RetryPolicy {
 
   /**
    * Creates a policy of five attempts, with a backoff that starts at one second and doubles. With
-   * only a {@link #maxAge}, the job instead keeps trying for that long. With only a {@link
-   * #maxBackoff} that these attempts can't reach, the other values are those of a job without a
-   * policy.
+   * {@link #giveUpAfter}, or only a {@link #maxAge}, the job instead keeps trying for that long.
+   * With only a {@link #maxBackoff} that these attempts can't reach, the other values are those of
+   * a job without a policy.
    */
   public RetryPolicy() {}
+
+  /**
+   * Keeps trying for this long after the first failure. The attempts and backoffs that you don't
+   * set are chosen to last that long. Requires release 1.5 of the server.
+   */
+  public RetryPolicy giveUpAfter(Duration length) {
+    return set("give_up_after", length.toString());
+  }
 
   /** Sets the total number of attempts, from 1 to 100. A value of 1 disables retries. */
   public RetryPolicy maxAttempts(int attempts) {
@@ -86,7 +93,7 @@ public final class RetryPolicy {
     boolean onlyLimits =
         Stream.of("max_age", "max_backoff").anyMatch(fields::containsKey)
             && Stream.of("initial_backoff", "multiplier", "jitter").noneMatch(fields::containsKey);
-    if (!onlyLimits) {
+    if (!onlyLimits && fields.get("give_up_after") == null) {
       all.put("max_attempts", 5);
     }
     all.putAll(fields);

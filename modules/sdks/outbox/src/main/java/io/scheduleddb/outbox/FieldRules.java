@@ -85,6 +85,7 @@ final class FieldRules {
       case "timeout" -> duration("PT0.001S", "PT1H");
       case "work_timeout" -> duration("PT1S", "P30D");
       case "heartbeat_timeout" -> duration("PT5S", "PT24H");
+      case "retry.give_up_after" -> duration("PT1S", "P365D");
       case "retry.initial_backoff" -> duration("PT0S", "PT24H");
       case "retry.max_backoff" -> duration("PT0S", "P30D");
       case "timestamp", "anchor", "start_date", "last_date" ->

@@ -34,6 +34,12 @@ record BoundCalendarService(CalendarService all) implements CalendarService {
     return List.of();
   }
 
+  /// Returns nothing, because the jobs may belong to others.
+  @Override
+  public List<JobId> jobsMovedIntoPast(String name, Exclusions exclusions, Instant now) {
+    return List.of();
+  }
+
   @Override
   public ImportedCalendar readFile(
       byte[] file, @Nullable Charset charset, @Nullable String zone, Instant now) {

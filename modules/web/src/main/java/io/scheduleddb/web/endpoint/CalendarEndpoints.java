@@ -15,6 +15,7 @@ import io.scheduleddb.api.service.OverviewService;
 import io.scheduleddb.web.body.CalendarMediaType;
 import io.scheduleddb.web.endpoint.common.ListResponse;
 import io.scheduleddb.web.endpoint.common.NamespacePages;
+import io.scheduleddb.web.endpoint.common.PastMoves;
 import io.scheduleddb.web.endpoint.common.ZoneWarnings;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -30,6 +31,7 @@ import io.scheduleddb.web.resource.ExclusionWriter;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,12 +53,17 @@ public final class CalendarEndpoints {
     String name = exchange.name("calendar");
     CalendarService calendars = exchange.parts().services().calendars();
     Instant now = exchange.parts().clock().instant();
+    boolean isDryRun = exchange.query().bool("dry_run");
+    List<JobId> movedIntoPast = new ArrayList<>();
     CalendarSink sink =
-        exchange.query().bool("dry_run")
-            ? (exclusions, description) ->
-                new Reply.CalendarStored(
-                    calendars.preview(name, exclusions, description, now), false)
-            : (exclusions, description) -> calendars.put(name, exclusions, description);
+        (exclusions, description) -> {
+          // Afterward, these jobs may already have run.
+          movedIntoPast.addAll(calendars.jobsMovedIntoPast(name, exclusions, now));
+          return isDryRun
+              ? new Reply.CalendarStored(
+                  calendars.preview(name, exclusions, description, now), false)
+              : calendars.put(name, exclusions, description);
+        };
     String zone = exchange.query().zone("time_zone");
     Exclusions before = storedExclusions(calendars, name);
     String requestedZone = zone;
@@ -82,6 +89,7 @@ public final class CalendarEndpoints {
                 ? List.of()
                 : List.of(
                     "calendar " + exchange.rawId() + " has no entries, so it excludes nothing"))
+        .warning(PastMoves.warnings(movedIntoPast))
         .warning(neverDue(calendars.fullyExcludedJobs(stored.calendar(), now)))
         .with(exchange.location("/calendars/" + exchange.rawId()));
   }

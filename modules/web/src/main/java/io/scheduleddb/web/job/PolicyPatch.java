@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Handles the policies whose defaults depend on other fields. A job's representation shows them
 /// resolved, so a patch would otherwise take them for the user's choice.
@@ -19,7 +20,6 @@ public final class PolicyPatch {
   /// The fields that give a job the short retry policy by default.
   private static final List<String> SHORTEN_RETRIES = List.of("concurrency_key", "fixed_delay");
 
-  private static final String MAX_AGE = JobSchema.MAX_AGE.name();
   private static final String UNTIL_NEXT = JobSchema.UNTIL_NEXT_EXECUTION.name();
 
   private PolicyPatch() {}
@@ -36,12 +36,16 @@ public final class PolicyPatch {
       JobSchema.RETRY_TIMING.forEach(field -> retry.remove(field.name()));
     }
     if (patch.get(JobSchema.RETRIES) instanceof Map<?, ?> changes
-        && changesOnlyAge(changes, spec.retry())
+        && changesOnlyLimits(changes, spec.retry())
         && hasDefaultAttempts(spec)
         && job.get(JobSchema.RETRIES) instanceof Map<?, ?> stored) {
       Map<Object, Object> retry = new LinkedHashMap<>(stored);
       attemptFields().forEach(retry::remove);
-      if (JobPatch.JSON_NULL.equals(changes.get(MAX_AGE))) {
+      boolean keepsLimit =
+          limitFields()
+              .map(name -> changes.containsKey(name) ? changes.get(name) : stored.get(name))
+              .anyMatch(PolicyPatch::isValue);
+      if (!keepsLimit) {
         retry.remove(UNTIL_NEXT);
       } else if (spec.retry().isLasting()) {
         retry.putIfAbsent(UNTIL_NEXT, "false");
@@ -51,19 +55,24 @@ public final class PolicyPatch {
   }
 
   /// Returns whether a patch changes how long a job keeps trying, but not its attempts or backoffs.
-  private static boolean changesOnlyAge(Map<?, ?> changes, RetryPolicy before) {
-    boolean setsAge =
-        changes.containsKey(MAX_AGE) && !JobPatch.JSON_NULL.equals(changes.get(MAX_AGE));
+  private static boolean changesOnlyLimits(Map<?, ?> changes, RetryPolicy before) {
     return attemptFields().noneMatch(changes::containsKey)
-        && (setsAge
+        && (limitFields().map(changes::get).anyMatch(PolicyPatch::isValue)
             || (before.isLasting()
-                && (changes.containsKey(MAX_AGE) || changes.containsKey(UNTIL_NEXT))));
+                && (limitFields().anyMatch(changes::containsKey)
+                    || changes.containsKey(UNTIL_NEXT))));
+  }
+
+  private static boolean isValue(@Nullable Object json) {
+    return json != null && !JobPatch.JSON_NULL.equals(json);
   }
 
   private static Stream<String> attemptFields() {
-    return JobSchema.RETRY_TIMING.stream()
-        .map(JobField::name)
-        .filter(name -> !name.equals(MAX_AGE));
+    return JobSchema.RETRY_ATTEMPTS.stream().map(JobField::name);
+  }
+
+  private static Stream<String> limitFields() {
+    return JobSchema.RETRY_LIMITS.stream().map(JobField::name);
   }
 
   private static boolean hasDefaultAttempts(JobSpec spec) {

@@ -34,6 +34,7 @@ public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> re
           "data", List.of(PAYLOAD),
           "body", List.of(PAYLOAD),
           "max_age", List.of("retry", "max_age"),
+          "give_up_after", List.of("retry", "give_up_after"),
           "max_attempts", List.of("retry", "max_attempts"));
 
   /// Reads the input's current value. Throws [InvalidFieldException] if it is invalid.

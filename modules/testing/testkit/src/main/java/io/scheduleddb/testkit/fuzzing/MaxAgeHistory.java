@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.fuzzing;
 import io.scheduleddb.api.lease.GrantedLease;
 import io.scheduleddb.api.lease.LeaseReport;
 import io.scheduleddb.api.lease.LeaseRequest;
+import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.testkit.promises.RetriesLastUntilMaxAge;
@@ -11,8 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 
-/// A random history of jobs that always fail, and whose retry policy sets only `max_age`.
-/// [RetriesLastUntilMaxAge] must hold.
+/// A random history of jobs that always fail, and whose retry policy sets only `max_age`, or only
+/// `give_up_after`. The latter start late, because no worker polls. [RetriesLastUntilMaxAge] must
+/// hold.
 final class MaxAgeHistory {
   private static final String QUEUE = "work";
   private static final String HANDLER = "send";
@@ -21,7 +23,8 @@ final class MaxAgeHistory {
   private final Random random;
   private final SimulatedCluster cluster;
   private final ResumableClient client;
-  private final Duration maxAge;
+  private final Duration limit;
+  private final JobField<Duration> field;
   private final RetriesLastUntilMaxAge promise;
 
   MaxAgeHistory(HistorySetup setup) {
@@ -30,12 +33,14 @@ final class MaxAgeHistory {
     // The promise is about when attempts start, which a hold or a full disk would delay.
     setup.operator().endFaults();
     client = new ResumableClient(cluster);
-    maxAge = Duration.ofSeconds(30L + random.nextInt(300));
-    promise = new RetriesLastUntilMaxAge(maxAge);
+    limit = Duration.ofSeconds(30L + random.nextInt(300));
+    field = random.nextBoolean() ? JobSchema.MAX_AGE : JobSchema.GIVE_UP_AFTER;
+    promise = new RetriesLastUntilMaxAge(limit, field == JobSchema.GIVE_UP_AFTER);
   }
 
   void play() {
-    poll();
+    boolean startsLate = field == JobSchema.GIVE_UP_AFTER;
+    cluster.after(startsLate ? limit.multipliedBy(random.nextInt(3)) : Duration.ZERO, this::poll);
     for (int i = 0; i < JOBS; i++) {
       JobValues job =
           new JobValues()
@@ -44,11 +49,11 @@ final class MaxAgeHistory {
               .set(JobSchema.QUEUE, QUEUE)
               .set(JobSchema.HANDLER, HANDLER)
               .set(JobSchema.CONCURRENCY_KEY, i % 2 == 0 ? null : "key-" + i)
-              .set(JobSchema.MAX_AGE, maxAge);
+              .set(field, limit);
       client.ask(services -> services.jobs().create(ResumableClient.draft(job)));
       cluster.advance(Duration.ofSeconds(5));
     }
-    cluster.advance(maxAge.multipliedBy(2));
+    cluster.advance(limit.multipliedBy(startsLate ? 4 : 2));
     promise.checkAllEnded(JOBS);
   }
 

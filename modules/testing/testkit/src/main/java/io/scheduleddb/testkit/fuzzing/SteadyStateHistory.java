@@ -174,6 +174,7 @@ final class SteadyStateHistory implements SimulationObserver {
           null,
           NamespaceName.DEFAULT,
           random.nextBoolean(),
+          false,
           false);
     }
     job.set(JobSchema.UNIQUE_KEY, "key-" + random.nextInt(2))

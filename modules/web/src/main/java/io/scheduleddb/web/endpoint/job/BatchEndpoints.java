@@ -44,6 +44,7 @@ public final class BatchEndpoints {
 
   private final JobService scheduling;
   private final NamespaceName namespace;
+  private final boolean isPaused;
   private final DraftReview review;
   private final BatchBody body;
   private final @Nullable IdempotencyKey key;
@@ -59,6 +60,7 @@ public final class BatchEndpoints {
   private BatchEndpoints(ApiRequest exchange, BatchBody body, @Nullable IdempotencyKey key) {
     this.scheduling = exchange.parts().scheduling();
     this.namespace = exchange.namespace();
+    this.isPaused = PausedCreates.areRequested(exchange);
     this.review = new DraftReview(exchange);
     this.body = body;
     this.key = key;
@@ -94,7 +96,8 @@ public final class BatchEndpoints {
     // A client's idempotency key can't contain a backslash, so the derived key can't collide.
     JobDraft draft =
         JobForm.read(body.text(index), key == null ? null : key.value() + "\\" + index);
-    return LocalNames.qualified(draft, namespace);
+    JobDraft qualified = LocalNames.qualified(draft, namespace);
+    return isPaused ? qualified.paused() : qualified;
   }
 
   private ApiResponse preview(boolean atomic) {

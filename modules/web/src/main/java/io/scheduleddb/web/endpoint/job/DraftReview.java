@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
@@ -16,6 +17,7 @@ import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.web.binding.CallerIdentityCheck;
 import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.endpoint.common.OverdueWarnings;
+import io.scheduleddb.web.endpoint.common.PastMoves;
 import io.scheduleddb.web.endpoint.common.UnknownNames;
 import io.scheduleddb.web.endpoint.common.ZoneWarnings;
 import io.scheduleddb.web.http.ApiRequest;
@@ -152,7 +154,7 @@ public final class DraftReview {
       timestamps.about(stored.job().spec()).forEach(this::warn);
     }
     if (stored.match() == Reply.Match.ID) {
-      JobWarnings.ofStatus(stored.job()).forEach(this::warn);
+      warnOfStatus(stored.job());
     }
     return stored;
   }
@@ -183,8 +185,9 @@ public final class DraftReview {
     JobChange change = new JobChange(stored, preview.spec(), false);
     review(change, !preview.outlook().next().isEmpty());
     SkippedPeriod.of(change, () -> preview.outlook().next(), exchange.parts()).forEach(this::warn);
+    preview.outlook().next().stream().findFirst().ifPresent(next -> warnIfPast(change, next));
     if (change.expectsRun() && !(stored.status().isFinal() && change.reschedules())) {
-      JobWarnings.ofStatus(stored).forEach(this::warn);
+      warnOfStatus(stored);
     }
   }
 
@@ -207,6 +210,18 @@ public final class DraftReview {
       new StepWarnings(exchange).ofFailure(change.before(), null).forEach(this::warn);
     }
     warnOfLostSettings(change);
+  }
+
+  private void warnIfPast(JobChange change, @Nullable Instant next) {
+    if (change.movesIntoPast(next, exchange.parts().clock().instant())) {
+      PastMoves.warnings(List.of(change.after().id())).forEach(this::warn);
+    }
+  }
+
+  private void warnOfStatus(Job job) {
+    if (job.status() != JobStatus.PAUSED || !PausedCreates.areRequested(exchange)) {
+      JobWarnings.ofStatus(job).forEach(this::warn);
+    }
   }
 
   private void warnOfLostSettings(JobChange change) {
@@ -248,10 +263,11 @@ public final class DraftReview {
               () -> jobs.outlook(job, SkippedPeriod.COMPARED_TIMES).next(),
               exchange.parts())
           .forEach(this::warn);
+      warnIfPast(change, job.nextDue());
     }
     // A repeated request finds the job as its first try has left it, which may have run since.
     if (stored.match() != Reply.Match.IDEMPOTENCY_KEY && (change == null || change.expectsRun())) {
-      JobWarnings.ofStatus(job).forEach(this::warn);
+      warnOfStatus(job);
     }
     if (!stored.created() && (change == null || change.reschedules())) {
       warnIfRunsTwice(job, jobs);

@@ -3,14 +3,17 @@ package io.scheduleddb.web.endpoint.job;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// What a `PUT` or `PATCH` changes in a stored job, which decides the warnings that it gets.
 ///
@@ -40,6 +43,17 @@ record JobChange(Job before, JobSpec after, boolean isPatch) {
 
   boolean reschedules() {
     return !after.isDueAs(before.spec());
+  }
+
+  /// Returns whether the change has moved the job's pending run back to `next`, which has passed.
+  boolean movesIntoPast(@Nullable Instant next, Instant now) {
+    Instant pending = before.nextDue();
+    return after.exclude().policy() == JobExclusions.Policy.PREVIOUS_DAY
+        && reschedules()
+        && next != null
+        && pending != null
+        && next.isBefore(pending)
+        && !next.isAfter(now);
   }
 
   /// Returns whether the sender probably expects the job to run as a result.

@@ -26,6 +26,7 @@ import io.scheduleddb.web.job.MaskedPatchCheck;
 import io.scheduleddb.web.job.PolicyPatch;
 import io.scheduleddb.web.json.Fingerprint;
 import io.scheduleddb.web.json.ObjectReader;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -52,7 +53,8 @@ public final class JobReplaceEndpoints {
     String body = exchange.content().requiredText();
     JobDraft draft =
         DeclarationRequests.classified(
-            draft(body, id, JobFields.READER_IGNORING_READ_ONLY), exchange);
+            PausedCreates.mark(draft(body, id, JobFields.READER_IGNORING_READ_ONLY), exchange),
+            exchange);
     Precondition expected = exchange.ifMatchOrAbsent();
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
@@ -75,7 +77,10 @@ public final class JobReplaceEndpoints {
               JobWriteEndpoints.preview(
                   scheduling, preview, out -> writeProgress(current, exchange, out)))
           .warning(DeclarationRequests.warnings(preview, current))
-          .warning(JobWarnings.ofIgnoredPause(body, current));
+          .warning(
+              current == null && draft.isPaused()
+                  ? List.of()
+                  : JobWarnings.ofIgnoredPause(body, current));
     }
     IdempotencyKey key = exchange.key(body);
     review.replacing(id);

@@ -41,7 +41,7 @@ final class JobWarnings {
           subject(draft)
               + " has no webhook_url or handler, so its executions complete without doing anything");
     }
-    if (draft.get(JobSchema.EXCLUDE_POLICY) == JobExclusions.Policy.NEXT_DAY
+    if (draft.get(JobSchema.EXCLUDE_POLICY, JobExclusions.Policy.SKIP) != JobExclusions.Policy.SKIP
         && draft.get(JobSchema.EXCLUDE) == null
         && draft.get(JobSchema.EXCLUDE_CALENDARS, List.of()).isEmpty()) {
       warnings.add("exclude_policy has no effect without exclude or exclude_calendars");

@@ -48,9 +48,8 @@ public final class JobWriteEndpoints {
     JobDraft draft;
     try {
       dryRun = exchange.query().bool("dry_run");
-      draft =
-          exchange.qualified(
-              JobForm.read(exchange.content().requiredText(), exchange.qualifiedKey()));
+      JobDraft read = JobForm.read(exchange.content().requiredText(), exchange.qualifiedKey());
+      draft = PausedCreates.mark(exchange.qualified(read), exchange);
     } catch (ProblemException refusal) {
       throw exchange.unlessKeyIsRevoked(refusal);
     }

@@ -92,7 +92,8 @@ final class SeparateCreates {
   private CompletableFuture<Reply.Stored> propose(
       BatchBody body, int index, GeneratedIds generated, Traceparents contexts) {
     try {
-      JobDraft draft = exchange.qualified(KeyedJob.read(body.text(index), exchange.namespace()));
+      JobDraft read = KeyedJob.read(body.text(index), exchange.namespace());
+      JobDraft draft = PausedCreates.mark(exchange.qualified(read), exchange);
       review.check(draft);
       return contexts.create(index, () -> scheduling.propose(generated.mark(index, draft)));
     } catch (ProblemException refusal) {
