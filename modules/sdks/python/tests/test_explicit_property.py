@@ -8,6 +8,7 @@ import asyncio
 import itertools
 import math
 import os
+import re
 from collections import defaultdict
 from datetime import UTC, datetime
 from functools import partial
@@ -26,6 +27,8 @@ from scheduled_db._steps.tries import Tries
 SEEDS = range(*map(int, os.getenv("REPLAY_SEEDS", "0:12").split(":")))
 DELAYS = [0, 0.001, 0.02, 0.1, 0.7, 1.5, 6, 10]
 ALL_FAULTS = "failing reads, kills, outages, deployments"
+# After a join, the inference can't tell a deployment that replaces a step from a race, and names both causes.
+REPLACED_STEP = r'The handler called "[\w ]+ changed" where an earlier pass called "[\w ]+ changed"\.'
 
 
 class Program:
@@ -198,7 +201,7 @@ class Trial:
         may_repeat = "kills" in self.conditions or "failing" in self.conditions
         assert sorted(set(effects) if may_repeat else effects) == sorted(self.expected(self.program.nodes))
         assert all(len(keys) == 1 for keys in self.keys.values()), "an idempotency key has changed"
-        assert [line for line in execution.log if not line.startswith(("Try ", "The step "))] == []
+        assert [line for line in execution.log if not re.match(f"Try |The step |{REPLACED_STEP}", line)] == []
         assert not execution.stalls and not execution.background
 
 

@@ -1,14 +1,18 @@
 """A wait that loses a race of asyncio tasks and then times out has ended its use."""
 
 import io
+import itertools
 import json
 import os
 import subprocess
 import sys
 import tarfile
+from types import SimpleNamespace
+from unittest import mock
 
 import pytest
 import reminders
+from simulation import DAY, Execution
 from support import PROGRAMS, SOURCES
 
 RELEASE_1_4 = "67b45edef"
@@ -59,6 +63,20 @@ def test_the_rounds_share_a_longer_wait(advance):
     assert [advance(each) for each in ("1d", "1d", "12h")] == [["remind 0"], ["remind 1"], ["remind 2", "close"]]
 
 
+def test_the_rounds_keep_their_times_after_a_kill_at_any_point():
+    for point in itertools.count(1):
+        execution = Execution(faults={point: "crash"})
+
+        async def flow(job, execution=execution):
+            with mock.patch.object(reminders, "effects", SimpleNamespace(append=execution.effect)):
+                await reminders.remind(DAILY)
+
+        days = {name: round(at / DAY) for name, at in execution.run(flow).times.items()}
+        assert days == {"remind 0": 1, "remind 1": 2, "remind 2": 3, "close": 3, "delete": 13}, point
+        if point > execution.points:
+            break
+
+
 def test_an_execution_that_release_1_4_began_gets_the_correction_for_its_next_rounds(advance, advance_with_1_4):
     reminders.remind.enqueue(DAILY, rounds=5)
     assert advance_with_1_4("1d") == ["remind 0", "remind 1"]
@@ -66,9 +84,10 @@ def test_an_execution_that_release_1_4_began_gets_the_correction_for_its_next_ro
     assert advance("10d") == ["delete"]
 
 
-def test_an_execution_that_left_the_loop_under_release_1_4_does_not_return_to_it(advance, advance_with_1_4):
-    handle = reminders.remind.enqueue(DAILY)
-    assert advance_with_1_4("2d") == ["remind 0", "remind 1", "remind 2", "close"]
+@pytest.mark.parametrize(("rounds", "duration"), [(2, "1d"), (3, "2d"), (4, "2d")])
+def test_an_execution_that_left_the_loop_under_release_1_4_stays_out(advance, advance_with_1_4, rounds, duration):
+    handle = reminders.remind.enqueue(DAILY, rounds)
+    assert advance_with_1_4(duration) == [*(f"remind {number}" for number in range(rounds)), "close"]
     assert advance("10d") == ["delete"]
     assert handle.result() is None
 

@@ -119,6 +119,13 @@ def test_sets_keep_their_order_in_processes_with_different_hash_seeds(work, monk
     assert first[1:] == second[1:] == [users] * 4
 
 
+def test_a_killed_process_uses_no_try_and_revives_none(app, scheduled_db, work):
+    work("--preload")
+    handle = unruly.crash_in_saga.enqueue()
+    until(lambda: scheduled_db.advance("1s") or app.jobs.get(handle.id)["status"] in ("completed", "failed"))
+    assert handle.result(PATIENCE) == ["flight"] * 3 + ["undo"] * 2 + ["close"] * 2
+
+
 def test_a_job_whose_process_dies_once_in_each_step_completes(app, scheduled_db, work):
     work("--preload")
     handle = unruly.crash_in_steps.enqueue()

@@ -129,9 +129,7 @@ def test_the_backoff_doubles_up_to_an_hour_unless_a_failure_asks_for_a_delay(sta
         )
     )
     scheduled_db.advance("1d")
-    *delays, longest = delays_of(steps_of(handle))
-    assert delays == [1200, 120, 7200, 3600, 0, 0]
-    assert 364 < longest / 86_400 < 365
+    assert delays_of(steps_of(handle)) == [1200, 120, 7200, 3600, 0, 0, 30 * 86_400]
 
 
 @pytest.mark.parametrize("error", [JobFailure("no", final=True), ExceptionGroup("", [JobFailure("no", final=True)])])
@@ -178,7 +176,7 @@ def test_a_step_inside_is_stored_once_for_all_tries(run, effect):
         (list, {"attempts": 101}, "is 101; expected 1 to 100"),
         (list, {"attempts": "3"}, "is '3'; expected 1 to 100"),
         (list, {"backoff": "soon"}, "backoff of .* is 'soon'; expected a timedelta"),
-        (list, {"backoff": "2h"}, "is '2h'; expected 0 seconds to 1 hour"),
+        (list, {"backoff": "31d"}, "is '31d'; expected 0 seconds to 30 days"),
         (lambda: {"(failed)": 1}, {}, "marks a failed try"),
         (lambda: current_job().try_step("b", list), {}, 'try_step\\("b"\\) is inside the step "a"'),
     ],

@@ -40,6 +40,28 @@ def step_in_transaction() -> None:
         current_job().step("add", print)
 
 
+@app.task
+def tries_with_transactions() -> list[str]:
+    @transaction.atomic
+    def add() -> None:
+        Group.objects.create(name=f"try {len(tries)}")
+        tries.append(None)
+        if len(tries) < 3:
+            raise ConnectionError
+
+    current_job().try_step("add", add)
+    return [group.name for group in Group.objects.all()]
+
+
+@app.task
+def call_in_transaction(is_wait: bool) -> None:
+    with transaction.atomic():
+        current_job().wait_for_any("add", ["paid"], timeout=1) if is_wait else current_job().try_step("add", print)
+
+
+tries = []
+
+
 def names():
     return [job["payload"]["name"] for job in app.jobs.list()]
 
@@ -65,6 +87,15 @@ def test_jobs_from_the_transaction_of_a_handler_join_the_advance(scheduled_db, d
 def test_a_step_inside_atomic_fails(scheduled_db, db):
     with pytest.raises(JobFailure, match='"add" is inside atomic'):
         step_in_transaction.enqueue().result()
+    for is_wait in (False, True):
+        with pytest.raises(JobFailure, match='"add" is inside atomic'):
+            call_in_transaction.enqueue(is_wait).result()
+
+
+def test_a_failed_try_rolls_back_its_own_transaction(scheduled_db, db):
+    handle = tries_with_transactions.enqueue()
+    scheduled_db.advance("1m")
+    assert handle.result() == ["try 2"]
 
 
 @pytest.mark.django_db(transaction=True, databases="__all__")

@@ -11,7 +11,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from scheduled_db import App, current_job
+from scheduled_db import App, StepFailedError, current_job
 
 app = App("unruly")
 kept = []
@@ -133,6 +133,27 @@ def crash_in_steps() -> str:
     for name in "abc":
         current_job().step(name, work, name)
     return "finished"
+
+
+@app.task
+def crash_in_saga() -> list[str]:
+    def work(name: str) -> None:
+        with open("saga", "a") as file:
+            print(name, file=file)
+        if not Path(name).exists():
+            publish(name)
+            crash()
+        if name == "flight":
+            raise ConnectionError
+
+    job = current_job()
+    try:
+        job.try_step("flight", lambda: work("flight"), attempts=2)
+    except StepFailedError:
+        job.step("undo", work, "undo")
+    job.wait_for_any("answer", ["paid"], timeout="1s")
+    job.step("close", work, "close")
+    return Path("saga").read_text().split()
 
 
 @app.task

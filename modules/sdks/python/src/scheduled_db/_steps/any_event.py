@@ -15,10 +15,12 @@ from .calls import MAX_NAME_LENGTH, Call, is_too_long, stored_name
 from .handler_pass import HandlerPass
 from .journal import Key, time_of
 from .marks import id_of
-from .waits import MIN_WAIT_SECONDS, Event, Wait, event_wait, remaining_lifetime
+from .waits import MIN_WAIT_SECONDS, Event, Wait, event_wait
 
 T = TypeVar("T", covariant=True)
 _MAX_EVENTS = 100
+# A day less than an execution may wait, because a pass can outlast the expiry of its lease.
+_LIFETIME_SECONDS = 365 * 86_400
 
 
 @dataclass(frozen=True)
@@ -101,7 +103,9 @@ class AnyEventWait(Wait):
         else:
             with suppress(ValueError):  # Only the server reads this text. An event that expires early is renewed.
                 needed = seconds("timeout", self._end["delay"])
-        return delay_text("timeout", max(needed, remaining_lifetime(self._pass)), MIN_WAIT_SECONDS)
+        # A lease doesn't say when its execution started, but that wasn't before its scheduled time.
+        left = time_of(granted, "scheduled_at") + _LIFETIME_SECONDS - time_of(granted, "expires_at")
+        return delay_text("timeout", max(needed, left), MIN_WAIT_SECONDS)
 
     def value(self, handler_pass: HandlerPass, entry: Json) -> Any:
         match entry.get("result"):

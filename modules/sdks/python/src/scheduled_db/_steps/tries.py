@@ -5,16 +5,17 @@ and how long the backoff is, so that no crash, snooze or deployment can change w
 """
 
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 
 from .._errors import JobFailure, StepFailedError, summary_of, without_group
 from .._wire import Duration, present, printable, seconds, without_header_forms
 from .calls import Call, FailedTry, running_step
 from .handler_pass import HandlerPass
-from .waits import Sleep, remaining_lifetime
+from .waits import Sleep
 
 _MAX_ATTEMPTS = 100
-_MAX_BACKOFF_SECONDS = 3600
+_MAX_DOUBLED_SECONDS = 3600
+_MAX_DELAY_SECONDS = 30 * 86_400
 _MAX_REASON_CHARACTERS = 512
 
 
@@ -35,8 +36,8 @@ class Tries:
             self._backoff = seconds(f"backoff of {subject}", backoff)
         except ValueError as error:
             raise handler_pass.reject(str(error)) from None
-        if not 0 <= self._backoff <= _MAX_BACKOFF_SECONDS:
-            raise handler_pass.reject(f"backoff of {subject} is {backoff!r}; expected 0 seconds to 1 hour")
+        if not 0 <= self._backoff <= _MAX_DELAY_SECONDS:
+            raise handler_pass.reject(f"backoff of {subject} is {backoff!r}; expected 0 seconds to 30 days")
 
     @contextmanager
     def catching(self, call: Call) -> Iterator[None]:
@@ -58,12 +59,12 @@ class Tries:
             self._pass.lease.log(f'Try {self._number} of the step "{self._name}" failed: {call.failed_try["reason"]}')
 
     def _delay(self, retry_after: Duration | None) -> float:
-        backoff = min(self._backoff * 2.0 ** (self._number - 1), _MAX_BACKOFF_SECONDS)
         if retry_after is not None:
-            with suppress(ValueError):  # It may be a service's malformed header.
-                asked = seconds("retry_after", without_header_forms(retry_after))
-                return max(0, min(asked, max(_MAX_BACKOFF_SECONDS, remaining_lifetime(self._pass))))
-        return backoff
+            try:
+                return max(0, min(seconds("retry_after", without_header_forms(retry_after)), _MAX_DELAY_SECONDS))
+            except ValueError as error:  # It may be a service's malformed header.
+                self._pass.lease.log(f"Using the usual backoff, because {error}")
+        return min(self._backoff * 2.0 ** (self._number - 1), max(self._backoff, _MAX_DOUBLED_SECONDS))
 
     @contextmanager
     def backoff(self, failed: FailedTry) -> Iterator[Sleep]:

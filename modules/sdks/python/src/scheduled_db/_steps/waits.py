@@ -13,20 +13,12 @@ from .._wire import Duration, Json, delay_text, dumps, present, route, time_text
 from .calls import MAX_NAME_LENGTH, Call
 from .groups import ChildGroup, ChildJobs
 from .handler_pass import HandlerPass
-from .journal import Key, time_of
+from .journal import Key
 
 MIN_WAIT_SECONDS = 1
-# A day less than an execution may wait, because a pass can outlast the expiry of its lease.
-_LIFETIME_SECONDS = 365 * 86_400
 _MAX_CHILDREN = 100_000
 _MAX_CHUNK_JOBS = 500
 _MAX_CHUNK_BYTES = 512 << 10
-
-
-def remaining_lifetime(handler_pass: HandlerPass) -> float:
-    """Return the seconds of a wait that the server is certain to accept. They can be negative."""
-    granted = handler_pass.lease.granted
-    return time_of(granted, "scheduled_at") + _LIFETIME_SECONDS - time_of(granted, "expires_at")
 
 
 def event_wait(key: Key, timeout: str) -> Json:
