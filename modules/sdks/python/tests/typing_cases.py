@@ -9,7 +9,7 @@ from scheduled_db import AnyEvent, App, Job, JobHandle
 app = App()
 
 
-@app.task(retry={"max_attempts": 5})
+@app.task(retry={"give_up_after": "1h"})
 def invoice(order: UUID, copy: bool = False) -> str:
     return str(order)
 
@@ -36,6 +36,8 @@ async def results_are_inferred(order: UUID, job: Job) -> None:
     assert_type(job.wait_for_any("answer", ["paid", "voided"], timeout="1d"), AnyEvent[Any])
     assert_type(await job.await_for_any("answer", {"paid": UUID, "voided": UUID}, timeout="1d"), AnyEvent[UUID])
     job.wait_for_any("answer", {"paid": UUID, "voided": str, "seen": Any}, timeout="1d")
+    app.queues.set("crm", order="fair", key_rate={"starts": 5, "per": 1}, key_backoff="release")
+    await app.queues.aupdate("crm", rate=None, key_overrides={"acme": {"concurrency": 20}, "initech": None})
 
 
 def mistakes_are_rejected(order: UUID, job: Job) -> None:
@@ -47,3 +49,5 @@ def mistakes_are_rejected(order: UUID, job: Job) -> None:
     sync.job("7")  # type: ignore[arg-type]
     job.step("bill", invoice, 7)  # type: ignore[arg-type]
     job.try_step("bill", invoice)  # type: ignore[arg-type]
+    app.queues.set("crm", key_backoff="free")  # type: ignore[arg-type]
+    app.queues.set("crm", key_overrides={"acme": {"limit": 20}})  # type: ignore[dict-item]

@@ -20,6 +20,7 @@ from ._errors import (
 from ._handle import JobHandle
 from ._job import Job, current_job
 from ._options import JobOptions, Retry, ScheduleOptions, TaskOptions
+from ._queues import KeyLimits, QueueLimits, Queues, Rate
 from ._resources import Executions, Jobs
 from ._steps.any_event import AnyEvent
 from ._steps.groups import ChildGroup, JobOutcome
@@ -48,7 +49,11 @@ __all__ = [
     "JobStopped",
     "JobSuspension",
     "Jobs",
+    "KeyLimits",
     "NewJob",
+    "QueueLimits",
+    "Queues",
+    "Rate",
     "ResultTooLargeError",
     "Retry",
     "ScheduleOptions",

@@ -10,6 +10,7 @@ from . import _hooks, _open_writes
 from ._creates import Creator
 from ._handle import JobHandle
 from ._options import RECURRENCES, ScheduleOptions, TaskOptions, checked_name, fields_of
+from ._queues import Queues
 from ._resources import Executions, Jobs
 from ._send_buffer import SendBuffer
 from ._submission import Submission
@@ -63,6 +64,7 @@ class App:
         self.queue = checked_name("queue", queue)
         self.jobs = Jobs(self)
         self.executions = Executions(self)
+        self.queues = Queues(self)
         self._url = url if url is None or isinstance(url, str) else ",".join(url)
         self._api_key = api_key
         self._namespace = namespace

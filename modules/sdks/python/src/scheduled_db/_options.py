@@ -11,8 +11,12 @@ from ._wire import Duration, Json, delay_text, duration_text, time_text
 
 
 class Retry(TypedDict, total=False):
-    """A retry policy. `max_attempts` includes the first attempt."""
+    """A retry policy. Most jobs need only `give_up_after`, which counts from the first failure.
 
+    `max_attempts` includes the first attempt, and `max_age` counts from the scheduled time.
+    """
+
+    give_up_after: Duration
     max_attempts: int
     initial_backoff: Duration
     multiplier: float
@@ -63,7 +67,7 @@ class ScheduleOptions(TaskOptions, total=False):
     max_occurrences: int
     exclude_calendars: Sequence[str]
     exclude: Mapping[str, Any]
-    exclude_policy: Literal["skip", "next_day"]
+    exclude_policy: Literal["skip", "next_day", "previous_day"]
     overlap_policy: Literal["skip", "allow", "queue", "replace"]
     pause_after_failures: int
 
@@ -94,12 +98,17 @@ def checked_name(field: str, value: str) -> str:
     return value
 
 
-def fields_of(options: Mapping[str, Any], allowed: type) -> Json:
-    """Check options against their TypedDict, and convert them to job fields."""
+def check_names(options: Mapping[str, Any], allowed: type) -> None:
     hints = allowed.__annotations__
     for name in options.keys() - hints.keys():
         expected = difflib.get_close_matches(name, hints) or sorted(hints)
         raise TypeError(f"unknown option {name!r}; expected {' or '.join(expected)}")
+
+
+def fields_of(options: Mapping[str, Any], allowed: type) -> Json:
+    """Check options against their TypedDict, and convert them to job fields."""
+    check_names(options, allowed)
+    hints = allowed.__annotations__
     return {name: _field(name, value, hints[name]) for name, value in options.items() if value is not None}
 
 

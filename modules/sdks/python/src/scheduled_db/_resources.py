@@ -22,7 +22,7 @@ from ._wire import Duration, Json, present, route, seconds
 R = TypeVar("R")
 
 
-class _Resource:
+class Resource:
     def __init__(self, app: Client) -> None:
         self._app = app
 
@@ -54,7 +54,7 @@ class _Resource:
         return bool(self._send("POST", f"{path}/events", body)["applied"])
 
 
-class Jobs(_Resource):
+class Jobs(Resource):
     """`app.jobs`. Only `create` and `put` wait for a transaction's commit, and with the outbox, `cancel`."""
 
     def _route(self, job_id: str, *action: str) -> str:
@@ -134,7 +134,7 @@ class Jobs(_Resource):
         return self._send_event(self._route(job_id), name, value)
 
 
-class Executions(_Resource):
+class Executions(Resource):
     """`app.executions`."""
 
     def get(self, execution_id: str) -> Json:
