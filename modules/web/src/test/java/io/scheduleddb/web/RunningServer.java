@@ -302,7 +302,7 @@ public final class RunningServer implements AutoCloseable {
         // Only jobs that the first release can't create have these reasons.
         .filter(each ->
             !each.matches(
-                ".*/code: does not have a value .*\"code\":\"(dependency|unique_key|event|worker|children)\".*"))
+                ".*/code: does not have a value .*\"code\":\"(dependency|unique_key|event|sleep|worker|children)\".*"))
         // Only jobs with leases, which the first release can't create, have these error types.
         .filter(each ->
             !each.matches(

@@ -16,6 +16,7 @@ import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.ThrottledReceivers;
+import io.scheduleddb.scheduler.step.AwaitedWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,12 +60,10 @@ final class LeaseExplainer {
   /// Explains what a suspended execution waits for, the earliest deadline first.
   static List<Reason> suspended(StoredLease lease, JobStore.Reader reader) {
     StepRecords records = StepRecords.of(reader.notes(), lease.job(), lease.due());
-    List<StoredStep> waits = records == null ? List.of() : records.openWaits();
+    List<StoredStep> waits = records == null ? List.of() : AwaitedWaits.of(records);
     List<Reason> reasons = new ArrayList<>();
-    Instant until =
-        records == null || waits.isEmpty()
-            ? lease.timing().expiresAt()
-            : records.state().snoozedUntil;
+    Instant snoozeEnd = records == null ? null : records.state().snoozedUntil;
+    Instant until = snoozeEnd == null && waits.isEmpty() ? lease.timing().expiresAt() : snoozeEnd;
     if (until != null) {
       reasons.add(Reason.of(Code.SLEEP, "it is snoozing until " + until).with("until", until));
       addLackOfRoom(lease, reader, reasons);

@@ -20,6 +20,7 @@ import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.policy.FailedAttempts;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import io.scheduleddb.scheduler.policy.WorkerPresence;
+import io.scheduleddb.scheduler.step.AwaitedWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.HashMap;
@@ -160,7 +161,7 @@ final class IdleRules {
 
   private @Nullable Idle suspended(OpenExecution open, Sightings.Seen seen) {
     StepRecords records = open.steps();
-    List<StoredStep> waits = records == null ? List.of() : records.openWaits();
+    List<StoredStep> waits = records == null ? List.of() : AwaitedWaits.of(records);
     if (records == null || waits.isEmpty()) {
       return postponed(open, seen);
     }

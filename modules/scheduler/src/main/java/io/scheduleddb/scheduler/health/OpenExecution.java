@@ -11,6 +11,7 @@ import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.step.AwaitedWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,7 +113,7 @@ record OpenExecution(Job job, SlotEntry entry, JobStore.Reader reader) {
     StepRecords records = start.plus(limit).isAfter(now) ? null : steps();
     if (records != null) {
       start = latest(start, lastEnd(OpenExecution::isIntended));
-      if (isSuspended() && records.openWaits().stream().anyMatch(OpenExecution::isIntended)) {
+      if (isSuspended() && AwaitedWaits.of(records).stream().anyMatch(OpenExecution::isIntended)) {
         return Instant.MAX;
       }
     }

@@ -12,10 +12,12 @@ import io.scheduleddb.api.service.Obstacle;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.coordination.JobLocks;
+import io.scheduleddb.scheduler.step.AwaitedWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Derives the [ExecutionProgress] of open executions at one moment. The start of a call isn't
@@ -66,14 +68,21 @@ public record ProgressRules(
       return new ExecutionProgress.SuspendedInPause();
     }
     StepRecords records = StepRecords.of(store.notes(), entry.job(), entry.due());
-    List<StoredStep.Kind> kinds =
-        records == null ? List.of() : records.openWaits().stream().map(StoredStep::kind).toList();
+    List<StoredStep> waits = records == null ? List.of() : AwaitedWaits.of(records);
+    List<StoredStep.Kind> kinds = waits.stream().map(StoredStep::kind).toList();
+    Instant until =
+        Stream.concat(
+                waits.stream().map(StoredStep::until),
+                Stream.ofNullable(records == null ? null : records.state().snoozedUntil))
+            .filter(Objects::nonNull)
+            .min(Instant::compareTo)
+            .orElse(lease.timing().expiresAt());
     return new ExecutionProgress.Suspended(
         Stream.of(StoredStep.Kind.EVENT, StoredStep.Kind.CHILDREN)
             .filter(kinds::contains)
             .findFirst()
             .orElse(StoredStep.Kind.SLEEP),
-        lease.timing().expiresAt());
+        until);
   }
 
   private ExecutionProgress due(SlotEntry entry, JobId id) {
