@@ -239,6 +239,49 @@ class JobInspectionTest extends CommandLineTest {
   }
 
   @Test
+  void failedTriesAndTheLosersOfAWaitAreNotShownAsDoneOrPending() {
+    responses.put("GET /jobs/a", JOB);
+    String path = "GET /jobs/a/executions/2026-12-24T08%3A00%3A00Z";
+    responses.put(
+        "GET /executions?job=a&status=all&limit=500",
+        "{\"executions\":[{\"scheduled_at\":\"2026-12-24T08:00:00Z\"}]}");
+    responses.put(
+        path,
+        """
+        {"scheduled_at":"2026-12-24T08:00:00Z","input":{},
+         "attempts":[{"attempt":1,"log":["Try 1 of the step \\"card\\" failed: declined"]}]}
+        """);
+    responses.put(
+        path + "/steps",
+        """
+        {"steps":[{"name":"flight","kind":"step","done":true,"result":{"(failed)":{"reason":"sold out"}}},
+         {"name":"train","kind":"step","done":true},
+         {"name":"train (backoff)","kind":"sleep","done":true},
+         {"name":"train","use":2,"kind":"step","done":true},
+         {"name":"card","kind":"step","done":true,"attempt":1},
+         {"name":"withdrawn","kind":"event","started_at":"2026-12-24T08:00:01Z","until":"2027-12-24T07:59:00Z"},
+         {"name":"answer (deadline)","kind":"sleep","started_at":"2026-12-24T08:00:01Z"},
+         {"name":"answer","kind":"step","done":true,"result":{"event":"paid"}}]}
+        """);
+    assertEquals(0, runInNewYork("jobs", "execution", "a", "2026-12-24", "03:00:00"), this::err);
+    assertEquals(
+        List.of(
+            "failed: sold out",
+            "failed",
+            "done",
+            "result no longer stored",
+            "failed: declined",
+            "did not arrive",
+            "not reached",
+            "received paid"),
+        out()
+            .lines()
+            .filter(line -> line.matches(".*  (step|sleep|event)  .*"))
+            .map(line -> line.replaceFirst(".*  ", ""))
+            .toList());
+  }
+
+  @Test
   void aRedeliveryNeverGuessesACompletedOrAmbiguousExecution() {
     String path = "/jobs/a/executions/2026-12-24T08%3A00%3A00Z";
     responses.put("GET /jobs/a", JOB);

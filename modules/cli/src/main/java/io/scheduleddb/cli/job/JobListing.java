@@ -76,7 +76,7 @@ final class JobListing {
     return (JsonFields.text(row, "handler") + " " + Abbreviation.of(payload, 40)).strip();
   }
 
-  private static String truncate(String text, int length) {
+  static String truncate(String text, int length) {
     return text.length() > length ? text.substring(0, length - 1) + "…" : text;
   }
 
