@@ -15,6 +15,7 @@ import { executionPath, jobLink, jobPath, query, queuePath } from '../lib/links.
 import { useData } from '../lib/use-data.js';
 import { Waterfall } from '../waterfall/waterfall.js';
 import { AttemptDetails, traceOf } from './attempts.js';
+import { awaitedOf } from './calls.js';
 import { loadChildren, loadExecution, loadSteps } from './execution-api.js';
 import { describeWait } from './execution-table.js';
 import { LeasePanel, loadLeases } from './leases.js';
@@ -96,9 +97,9 @@ function Summary({ execution, wait }) {
 /** @param {{execution: Api.ExecutionDetails, steps: Api.Step[], can: Rights, onChange: () => void}} props */
 function Actions({ execution, steps, can, onChange }) {
   const { job_id: id, state, outcome } = execution;
-  const openWaits = outcome ? [] : steps.filter(step => !step.done);
+  const { waits: openWaits, undecided } = awaitedOf(steps, execution);
   const isSleeping = execution.waiting_for === 'sleep'
-    || (Boolean(execution.resumes_at) && openWaits.some(step => step.kind === 'sleep'));
+    || (Boolean(execution.resumes_at) && (undecided.length > 0 || openWaits.some(step => step.kind === 'sleep')));
   const events = openWaits.filter(step => step.kind === 'event').map(step => step.name);
   const failedChildren = repairableChildren(execution, steps);
   const hasFailed = outcome && outcome !== 'completed';
@@ -107,7 +108,7 @@ function Actions({ execution, steps, can, onChange }) {
     await retryNow(id, can).finally(onChange);
     toast('The retry was started.');
   };
-  const wake = () => confirmWake(execution, onChange);
+  const wake = () => confirmWake(execution, onChange, undecided.map(choice => choice.name));
   const repeat = () => confirmRedelivery(execution, can, onChange);
   const repair = () => confirmChildRepair(execution, failedChildren, onChange);
   const cancel = () => confirmAction({

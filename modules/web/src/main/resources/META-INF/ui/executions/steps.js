@@ -48,10 +48,15 @@ export const confirmEvent = ({ job_id: id, scheduled_at: at }, awaited, onChange
   },
 });
 
-/** @type {(execution: {job_id: string, namespace?: string}, onChange?: () => void) => Promise<void>} */
-export const confirmWake = (execution, onChange) => confirmAction({
+/**
+ * @param {{job_id: string, namespace?: string}} execution
+ * @param {() => void} [onChange]
+ * @param {string[]} [undecided] the names of its open waitForAny calls, whose deadlines are sleeps
+ */
+export const confirmWake = (execution, onChange, undecided = []) => confirmAction({
   title: `End the sleep of ${execution.job_id} now?`,
-  text: 'The handler continues early. This ends all sleeps of all of the job\'s executions.',
+  text: 'The handler continues early. This ends all sleeps of all of the job\'s executions.'
+    + undecided.map(name => ` The wait "${name}" times out, as if no event had arrived in time.`).join(''),
   action: 'End sleep',
   run: async () => {
     const job = await post(pathOf(execution, `${jobPath(execution.job_id)}/retry`)).finally(onChange);

@@ -1,9 +1,10 @@
 // Turns an execution's attempts, steps and children into the rows of its waterfall.
 import { statusColor, statusLabel, stateOf } from '../components/status.js';
 import { resultOf } from '../executions/execution-table.js';
-import { childCount, unsuccessfulChildren, useSuffix } from '../executions/steps.js';
+import { useSuffix } from '../executions/steps.js';
 import { elapsed, timeOfDay } from '../lib/format.js';
-import { executionLink, query } from '../lib/links.js';
+import { callSpans } from './call-spans.js';
+import { interval, stepSpans } from './step-spans.js';
 
 /**
  * @import { IconName } from '../components/icons.js'
@@ -31,78 +32,10 @@ import { executionLink, query } from '../lib/links.js';
  * @typedef {{execution: Api.ExecutionDetails, steps: LoadedStep[], children: Api.SettledExecution[]}} History
  */
 
-const MAX_CHILDREN_PER_GROUP = 6;
 /** A shorter wait before the first attempt gets no row. */
 const MIN_WAIT_MS = 100;
-/** @type {Record<string, IconName>} */
-const WAIT_ICONS = { sleep: 'moon', event: 'bolt', children: 'branch' };
 /** The SDKs' own records. */
 const INTERNAL_STEPS = ['(retried steps)', '(nested steps)'];
-
-/** @type {(times: {started_at: string, ended_at?: string}, now: number) => {start: number, end: number}} */
-function interval({ started_at: from, ended_at: to }, now) {
-  const start = Date.parse(from);
-  return { start, end: Math.max(start, to ? Date.parse(to) : now) };
-}
-
-/** @type {(step: Api.Step, hasEnded: boolean) => Pick<Span, 'color'|'state'|'message'|'isOpen'>} */
-function stepState(step, hasEnded) {
-  if (step.kind === 'failure' || step.timed_out) {
-    return { color: 'bad', message: step.timed_out ? 'Timed out' : 'Failed, and the handler caught the error' };
-  }
-  if (step.done) {
-    return unsuccessfulChildren(step) > 0
-      ? { color: 'bad', state: 'Incomplete' }
-      : { color: ['sleep', 'event'].includes(step.kind) ? 'asleep' : 'good', state: 'Done' };
-  }
-  const deadline = step.until && `${step.kind === 'sleep' ? 'Wakes' : 'Times out'} ${timeOfDay(step.until)}`;
-  return hasEnded ? { color: 'calm', message: 'Not finished' } : { color: 'asleep', message: deadline, isOpen: true };
-}
-
-/** @type {(child: Api.SettledExecution, now: number) => Span} */
-function childSpan(child, now) {
-  const { attempts, outcome, first_started_at: firstPass } = child;
-  const [state, last] = [stateOf(child), attempts.at(-1)];
-  const color = statusColor(state);
-  return {
-    key: child.execution_id, depth: 2, icon: color === 'bad' ? 'cross' : 'box', color,
-    name: child.child_key ?? child.job_id,
-    ...outcome ? { note: child.handler, state: statusLabel(state) } : { note: statusLabel(state) },
-    message: last?.error_type ? resultOf(last) : child.reason,
-    href: executionLink(child.job_id, child.scheduled_at),
-    isWork: Boolean(outcome) && !firstPass && attempts.length === 1, isOpen: !outcome,
-    ...interval({
-      started_at: firstPass ?? attempts[0]?.started_at ?? child.scheduled_at,
-      ended_at: outcome && (last?.ended_at ?? child.recorded_at),
-    }, now),
-  };
-}
-
-/** @type {(a: Span, b: Span) => number} */
-const byName = (a, b) => a.name.localeCompare(b.name, undefined, { numeric: true });
-
-/** @type {(step: LoadedStep, history: History, now: number) => Span[]} the step, and some of its children */
-function stepSpans(step, { execution, children }, now) {
-  const { name, use, kind, total = 0, resultJson } = step;
-  const { start, end } = interval(step, now);
-  // Older children are from before a restart.
-  const members = children.filter(child => child.child_group === name && child.child_group_use === use)
-    .filter(child => !child.outcome || Date.parse(child.recorded_at ?? '') >= start)
-    .slice(0, MAX_CHILDREN_PER_GROUP);
-  // The group can name failed children that aren't among the loaded ones.
-  const failures = step.failures?.filter(each => !members.some(child => child.job_id === each.job_id));
-  /** @type {Span[]} */
-  const rest = total <= members.length ? [] : [{
-    key: `rest ${use} ${name}`, depth: 2, icon: 'more', color: 'calm', start, end,
-    name: childCount(total - members.length, members.length > 0 ? 'more ' : ''),
-    href: `#/executions${query({ parent: execution.execution_id })}`,
-  }];
-  return [{
-    key: `step ${use} ${name}`, depth: 1, icon: WAIT_ICONS[kind] ?? (kind === 'failure' ? 'cross' : 'check'),
-    name: name + useSuffix(use), note: kind === 'children' ? childCount(total) : resultJson?.replace(/^null$/, ''),
-    step: { ...step, failures }, isWork: kind === 'step', start, end, ...stepState(step, Boolean(execution.outcome)),
-  }, ...members.map(child => childSpan(child, now)).sort(byName), ...rest];
-}
 
 /** @type {(attempt: Api.Attempt, steps: Span[]) => Span[]} a step that threw is stored only as a name */
 function failedStep(attempt, steps) {
@@ -141,17 +74,20 @@ function unfinishedWork(number, { execution, steps }, now) {
   }];
 }
 
-/** @type {(number: number, history: History, now: number) => Span[]} the attempt, followed by its steps */
-function attemptSpans(number, history, now) {
+/**
+ * Returns the attempt, followed by its steps.
+ * @type {(number: number, history: History, calls: Map<LoadedStep, Span[]>, now: number) => Span[]}
+ */
+function attemptSpans(number, history, calls, now) {
   const { execution } = history;
   const index = execution.attempts.findIndex(each => each.attempt === number);
   const attempt = execution.attempts[index];
   const steps = history.steps.filter(step => step.attempt === number && !INTERNAL_STEPS.includes(step.name))
     .sort((a, b) => Date.parse(a.started_at) - Date.parse(b.started_at))
-    .flatMap(step => stepSpans(step, history, now));
+    .flatMap(step => calls.get(step) ?? stepSpans(step, history, now));
   const passes = [...execution.passes ?? [], ...execution.attempts].filter(each => each.attempt === number)
     .map(each => interval(each, now));
-  const parts = [...passes, ...steps.filter(each => each.step)];
+  const parts = [...passes, ...steps.filter(each => each.depth === 1)];
   if (parts.length === 0) {
     return [];
   }
@@ -198,11 +134,12 @@ export function spansOf(history, clock) {
   const numbers = new Set([...execution.attempts, ...execution.passes ?? [], ...steps].map(each => each.attempt));
   // The history doesn't record which attempt began a redelivery.
   const gapName = ['redelivered', 'backfilled'].includes(execution.origin) ? 'Between attempts' : 'Waited to retry';
+  const calls = callSpans(history, now);
   let idleSince = Date.parse(execution.scheduled_at);
   /** @type {Span[]} */
   const spans = [];
   for (const number of [...numbers].sort((a, b) => a - b)) {
-    const rows = attemptSpans(number, history, now);
+    const rows = attemptSpans(number, history, calls, now);
     if (rows[0]?.start - idleSince >= MIN_WAIT_MS) {
       const name = spans.length === 0 ? 'Waited to start' : gapName;
       spans.push({

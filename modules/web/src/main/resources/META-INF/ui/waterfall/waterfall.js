@@ -39,12 +39,12 @@ const foldedSpan = spans => ({
 });
 
 /** @type {(span: Span) => View} */
-function stepDetails({ name, start, end, step }) {
+function stepDetails({ name, start, step }) {
   const json = step?.resultJson ?? 'null';
   return facts([
     ['Name', html`<bdi>${name}</bdi>`],
     ['Started', dateTime(start, undefined, true)],
-    ['Ended', step?.done && dateTime(end, undefined, true)],
+    ['Ended', step?.ended_at && dateTime(step.ended_at, undefined, true)],
     ['Result', json !== 'null' && html`
       <${CodeBlock} text=${indent(json)} exact=${json} label="the result of ${name}" />`],
   ]);

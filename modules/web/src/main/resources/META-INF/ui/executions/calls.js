@@ -1,0 +1,144 @@
+// Finds the calls of tryStep and waitForAny among the ordinary steps and waits that the SDKs store for them.
+// Completion deletes the values of steps, so names, times and orders must be enough wherever they can be.
+
+const BACKOFF = ' (backoff)';
+const DEADLINE = ' (deadline)';
+const FAILED = '(failed)';
+/** The events of waitForAny stay open for 365 days, less the time that was left of the lease. */
+const MIN_OPEN_MS = 300 * 86_400_000;
+
+/**
+ * @import { LoadedStep } from './execution-api.js'
+ *
+ * @typedef {object} Try
+ * @property {LoadedStep} step
+ * @property {'failed'|'succeeded'|'unknown'} outcome
+ * @property {string} [reason]
+ * @property {LoadedStep} [backoff]
+ *
+ * @typedef {object} Choice a call of waitForAny
+ * @property {string} name
+ * @property {LoadedStep} deadline
+ * @property {LoadedStep[]} events those that are known to belong to it
+ * @property {LoadedStep} [decision]
+ * @property {LoadedStep} [winner] an event or the deadline
+ */
+
+/** @type {(step: LoadedStep, suffix: string) => string|undefined} the name of the call that a sleep belongs to */
+const callOf = ({ kind, name }, suffix) =>
+  kind === 'sleep' && name.endsWith(suffix) ? name.slice(0, -suffix.length) : undefined;
+
+/** @type {(each: Try, number: number, attempts: Api.Attempt[]) => Try} completes a try whose value is deleted */
+function withLog(each, number, attempts) {
+  const attempt = attempts.find(({ attempt: n }) => n === each.step.attempt);
+  /** @type {(n: number) => string|undefined} */
+  const reasonOf = n => {
+    const prefix = `Try ${n} of the step "${each.step.name}" failed: `;
+    const line = attempt?.log?.findLast(text => text.includes(prefix));
+    return line?.slice(line.indexOf(prefix) + prefix.length);
+  };
+  const reason = reasonOf(number);
+  if (reason !== undefined) {
+    return { ...each, outcome: 'failed', reason };
+  }
+  // A log loses its oldest lines first, unless the worker has crashed.
+  const hasSucceeded = each.outcome === 'unknown' && !attempt?.error_type && reasonOf(number - 1) !== undefined;
+  return hasSucceeded ? { ...each, outcome: 'succeeded' } : each;
+}
+
+/** @type {(steps: LoadedStep[], attempts: Api.Attempt[]) => Try[][]} `steps` are all uses and backoffs of one name */
+function triesOf(steps, attempts) {
+  /** @type {Try[][]} */
+  const calls = [];
+  steps.forEach((step, i) => {
+    if (step.kind === 'step') {
+      const failure = Object(step.result)[FAILED];
+      const isDeleted = step.resultJson === undefined;
+      const backoff = (failure || isDeleted) && steps[i + 1]?.kind === 'sleep' ? steps[i + 1] : undefined;
+      const call = calls.at(-1)?.at(-1)?.backoff ? calls.pop() ?? [] : [];
+      const outcome = failure || backoff ? 'failed' : isDeleted && call.length > 0 ? 'unknown' : 'succeeded';
+      calls.push([...call, { step, outcome, reason: failure ? String(failure.reason) : undefined, backoff }]);
+    }
+  });
+  // The log doesn't say which call of a repeated name it means.
+  return calls.length === 1 && steps[0].resultJson === undefined
+    ? [calls[0].map((each, i) => withLog(each, i + 1, attempts))]
+    : calls;
+}
+
+/** @type {(steps: LoadedStep[], execution: Api.ExecutionDetails) => Try[][]} the calls with a failed try */
+export function failedTries(steps, execution) {
+  /** @type {Map<string, LoadedStep[]>} */
+  const byName = new Map();
+  for (const step of steps) {
+    const name = step.kind === 'step' ? step.name : callOf(step, BACKOFF);
+    if (name !== undefined) {
+      byName.set(name, [...byName.get(name) ?? [], step]);
+    }
+  }
+  return [...byName.values()].flatMap(uses => triesOf(uses, execution.attempts))
+    .filter(tries => tries[0].outcome === 'failed');
+}
+
+/** @type {(steps: LoadedStep[], execution: Api.ExecutionDetails) => LoadedStep[]} the events of all waitForAny calls */
+export function keptEvents(steps, execution) {
+  const starts = new Set(steps.filter(step => callOf(step, DEADLINE) !== undefined).map(step => step.started_at));
+  return steps.filter(step => step.kind === 'event' && starts.has(step.started_at)
+    && Date.parse(step.until ?? '') > Date.parse(execution.scheduled_at) + MIN_OPEN_MS);
+}
+
+/** @type {(choice: Choice, steps: LoadedStep[], kept: LoadedStep[]) => LoadedStep|undefined} */
+function winnerOf({ deadline, events, decision }, steps, kept) {
+  if (decision?.resultJson !== undefined) {
+    const { event } = Object(decision.result);
+    return event === null ? deadline : steps.findLast(step => step.kind === 'event' && step.name === event);
+  }
+  // An event that another call has opened may be in this call's list too, or not.
+  const others = kept.filter(event =>
+    !events.includes(event) && Date.parse(event.ended_at ?? '') >= Date.parse(deadline.started_at));
+  const ended = [...events, deadline, ...others]
+    .filter(step => step.done && Number(step.order) < Number(decision?.order))
+    .sort((a, b) => Number(a.order) - Number(b.order));
+  return others.includes(ended[0]) && ended.length > 1 ? undefined : ended[0];
+}
+
+/** @type {(steps: LoadedStep[], execution: Api.ExecutionDetails) => Choice[]} the calls that had to wait */
+export function choicesOf(steps, execution) {
+  const kept = keptEvents(steps, execution);
+  /** @type {Map<string, LoadedStep[]>} the rounds of a loop share their events, which only the first one begins */
+  const previous = new Map();
+  return steps.flatMap((deadline, i) => {
+    const name = callOf(deadline, DEADLINE);
+    if (name === undefined || kept.length === 0) {
+      return [];
+    }
+    const wasOpen = kept.filter(event => Date.parse(event.started_at) <= Date.parse(deadline.started_at)
+      && !(Date.parse(event.ended_at ?? '') < Date.parse(deadline.started_at)));
+    const known = wasOpen.filter(event => event.started_at === deadline.started_at
+      || name === `${event.name} (wait)` || previous.get(name)?.includes(event));
+    const events = known.length > 0 ? known : wasOpen;
+    previous.set(name, events);
+    const decision = steps.slice(i)
+      .find(step => step.kind === 'step' && step.name === name && step.use === deadline.use);
+    const winner = winnerOf({ name, deadline, events, decision }, steps, kept);
+    const all = winner && winner !== deadline && !events.includes(winner) ? [winner, ...events] : events;
+    return [{ name, deadline, events: all, decision, winner }];
+  });
+}
+
+/**
+ * Returns the open waits without those that decided calls have left behind. Nothing records which of the open events a
+ * later call lists, so they all count while any call is undecided.
+ * @type {(steps: LoadedStep[], execution: Api.ExecutionDetails) => {waits: LoadedStep[], undecided: Choice[]}}
+ */
+export function awaitedOf(steps, execution) {
+  if (execution.outcome) {
+    return { waits: [], undecided: [] };
+  }
+  const choices = choicesOf(steps, execution);
+  const undecided = choices.filter(choice => !choice.decision);
+  const ignored = new Set([
+    ...choices.map(choice => choice.deadline), ...undecided.length > 0 ? [] : keptEvents(steps, execution),
+  ]);
+  return { waits: steps.filter(step => !step.done && !ignored.has(step)), undecided };
+}
