@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, beforeEach, describe, it } from 'node:test';
 import { TestNode } from '../src/testing.js';
 import { ManualShell, matches, missingTools, recipes } from './support/manual-shell.js';
+import './support/resumable-examples.js';
 
 const SANDBOX_GUIDES = [
   'webhooks',
