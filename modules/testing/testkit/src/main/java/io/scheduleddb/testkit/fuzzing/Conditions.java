@@ -20,7 +20,7 @@ final class Conditions {
     QUOTAS,
     /// Queues have `keep_completed`.
     RETENTION,
-    /// Queues are fair, or have strict priorities or key rates.
+    /// Queues are fair, or have strict priorities, key rates or `key_backoff: release`.
     QUEUE_ORDER,
     /// Jobs share concurrency keys.
     KEYS,
@@ -35,12 +35,17 @@ final class Conditions {
   private static final String QUEUE = "shared";
 
   final Random random;
+
+  /// Also applies to the seeds without conditions.
+  final KeySettings keySettings;
+
   private final Set<Condition> drawn = EnumSet.noneOf(Condition.class);
   private final long placementSeed;
   private final int keys;
 
   Conditions(long seed) {
     random = new Random(new SplittableRandom(seed).split().nextLong());
+    keySettings = new KeySettings(new Random(new SplittableRandom(~seed).split().nextLong()));
     // The divisor is coprime to those of HistoryKind.
     boolean draws = seed % 7 == 0 || seed % 7 == 5;
     for (Condition condition : Condition.values()) {

@@ -191,6 +191,10 @@ final class JobGenerator {
     conditions.place(job);
   }
 
+  KeySettings keySettings() {
+    return conditions.keySettings;
+  }
+
   /// Returns the name of a random queue.
   String queue() {
     return "q" + random.nextInt(QUEUES);

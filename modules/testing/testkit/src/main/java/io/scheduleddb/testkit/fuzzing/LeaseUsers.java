@@ -93,7 +93,7 @@ final class LeaseUsers {
     for (String name : QUEUES) {
       Queue queue =
           limits == Limits.ORDERED_QUEUES
-              ? QueueOrderHistory.settings(name, random)
+              ? conditions.keySettings.draw(QueueOrderHistory.settings(name, random))
               : new Queue(name, rate(), random.nextInt(4), 1 + random.nextInt(2), false, null);
       insist(cluster, new QueueCommand.PutQueue(queue, true));
     }

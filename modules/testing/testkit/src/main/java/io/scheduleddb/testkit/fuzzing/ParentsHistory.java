@@ -69,7 +69,8 @@ final class ParentsHistory {
               it.keyConcurrency = limit;
               it.order = new Queue.Order(random.nextBoolean(), random.nextBoolean());
             });
-    LeaseUsers.insist(cluster, new QueueCommand.PutQueue(queue, true));
+    LeaseUsers.insist(
+        cluster, new QueueCommand.PutQueue(setup.conditions.keySettings.drawBackoff(queue), true));
   }
 
   void play() {

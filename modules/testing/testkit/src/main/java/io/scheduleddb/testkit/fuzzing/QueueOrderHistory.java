@@ -29,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A random history of backlogs in queues whose order and rate limits change. Handlers report rate
+/// A random history of backlogs in queues whose order and limits change. Handlers report rate
 /// limits, and in every other history the queues compete for the quota of their namespace.
 final class QueueOrderHistory implements SimulationObserver {
   private static final String CALLS = LeaseUsers.TEAM.qualify("calls");
@@ -66,7 +66,7 @@ final class QueueOrderHistory implements SimulationObserver {
         name,
         rate(random),
         random.nextInt(4),
-        fair && random.nextInt(3) > 0 ? 0 : 1 + random.nextInt(3),
+        fair && random.nextInt(3) > 1 ? 0 : 1 + random.nextInt(3),
         false,
         null,
         null,
@@ -77,6 +77,10 @@ final class QueueOrderHistory implements SimulationObserver {
         null,
         Queue.KeyBackoff.HOLD,
         KeyOverrides.NONE);
+  }
+
+  private Queue withKeys(Queue queue) {
+    return setup.conditions.keySettings.draw(queue);
   }
 
   private static Queue.@Nullable Rate rate(Random random) {
@@ -94,7 +98,8 @@ final class QueueOrderHistory implements SimulationObserver {
         new NamespaceCommand.PutNamespace(
             LeaseUsers.TEAM, new Quota(0, null, null, random.nextInt(2))));
     QUEUES.forEach(name ->
-        LeaseUsers.insist(cluster, new QueueCommand.PutQueue(settings(name, random), true)));
+        LeaseUsers.insist(
+            cluster, new QueueCommand.PutQueue(withKeys(settings(name, random)), true)));
     for (int i = 0; i < 4; i++) {
       LeaseRequest template = new LeaseRequest(QUEUES.get(i % 2), HANDLERS, "w" + i, 1, null);
       workers.add(new SimulatedWorker(cluster, template, calm, this::begin));
@@ -118,14 +123,16 @@ final class QueueOrderHistory implements SimulationObserver {
 
   private void act() {
     String queue = QUEUES.get(random.nextInt(QUEUES.size()));
-    switch (random.nextInt(12)) {
-      case 0 -> ask(services -> services.queues().put(settings(queue, random), null));
+    switch (random.nextInt(14)) {
+      case 0 -> ask(services -> services.queues().put(withKeys(settings(queue, random)), null));
       case 1 -> ask(services -> services.queues().put(Queue.unlimited(queue), null));
       case 2 -> ask(services -> services.queues().resume(queue));
       case 3 ->
           ask(services ->
               services.jobs().cancel(id(random.nextInt(jobs + 1)), null, Precondition.none()));
       case 4 -> overtakeUnqueued(QUEUES.getFirst());
+      case 5, 6 ->
+          ask(services -> services.queues().put(withKeys(services.queues().settings(queue)), null));
       default -> {
         String key = random.nextInt(4) == 0 ? null : "k" + random.nextInt(3);
         long priority = random.nextInt(3) == 0 ? random.nextInt(10) : 5;

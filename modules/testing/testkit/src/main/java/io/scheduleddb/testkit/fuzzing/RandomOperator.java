@@ -174,6 +174,9 @@ final class RandomOperator {
             it.keepCompleted = KEEP_COMPLETED;
           }
         });
+    if (after.reorders() && !before.reorders()) {
+      after = conditions.keySettings.drawBackoff(after);
+    }
     if (!after.equals(before)) {
       var _ = leader.submit(new QueueCommand.PutQueue(after, true));
     }

@@ -61,6 +61,10 @@ final class RandomUsers {
     this.generator = generator;
   }
 
+  KeySettings keySettings() {
+    return generator.keySettings();
+  }
+
   Random random() {
     return cluster.random();
   }

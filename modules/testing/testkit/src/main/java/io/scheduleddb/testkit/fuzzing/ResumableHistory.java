@@ -136,7 +136,7 @@ final class ResumableHistory {
   private Queue settings() {
     return setup.conditions.has(Conditions.Condition.KEYS)
         ? Queue.unlimited(QUEUE)
-        : QueueOrderHistory.settings(QUEUE, random);
+        : setup.conditions.keySettings.draw(QueueOrderHistory.settings(QUEUE, random));
   }
 
   /// Fills the namespace with parents. Only work that is open when the faults end can show a

@@ -82,7 +82,9 @@ final class UserActions {
           case 0 -> new QueueCommand.DeleteQueue(name);
           case 1 -> new QueueCommand.PauseQueue(name, true, null);
           case 2 -> new QueueCommand.PauseQueue(name, false, null);
-          default -> new QueueCommand.PutQueue(limits(name, random), random.nextBoolean());
+          default ->
+              new QueueCommand.PutQueue(
+                  users.keySettings().draw(limits(name, random)), random.nextBoolean());
         });
   }
 

@@ -52,7 +52,7 @@ final class KeysTakeTurns extends OrderPromise {
 
   private void checkKey(QueueTicket ticket, Step step, Instant now, JobStore.Reader store) {
     var limit = store.queues().standing(ticket.placement(), ticket.job(), ticket.due()).keyLimit();
-    Queue.Rate rate = step.queue().keyRate();
+    Queue.Rate rate = step.queue().rateOf(ticket.placement().key());
     if (limit != null && (rate != null || limit.rate() == KeyLimit.NO_RATE)) {
       Instant opensAt = rate == null ? limit.heldUntil() : limit.opensAt(rate);
       check(

@@ -94,7 +94,7 @@ final class LeaseLimitsHold extends LeasePromise {
     String key = placement.key();
     if (key != null) {
       long holders = inQueue.stream().filter(other -> key.equals(other.key())).count();
-      checkBelow(holders, queue.keyConcurrency(), "key", starting, running);
+      checkBelow(holders, queue.concurrencyOf(key), "key", starting, running);
     }
   }
 

@@ -21,14 +21,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Under one leader, the calls in flight never exceed their queue's concurrency. The calls with one
-/// concurrency key never exceed the queue's limit per key, on any node. No call starts while the
-/// node's store shows its queue as paused or throttled by a receiver.
+/// concurrency key never exceed that key's highest limit so far, on any node. No call starts while
+/// the node's store shows its queue as paused or throttled by a receiver.
 ///
 /// The check ignores calls that started before the limit was set. It also ignores executions whose
 /// job was moved or deleted while they were open.
 final class LimitsHold extends Promise {
   private final Map<String, Setting> settings = new HashMap<>();
-  private final Map<String, Integer> maxKeyConcurrency = new HashMap<>();
+  private final Map<String, Set<Queue>> allSettings = new HashMap<>();
   private final Map<String, Instant> starts = new HashMap<>();
   private final Map<String, Integer> redeliveriesAtStart = new HashMap<>();
   private final Set<JobHistory> histories = new HashSet<>();
@@ -56,7 +56,7 @@ final class LimitsHold extends Promise {
           };
       if (queue != null) {
         settings.put(node + " " + queue.name(), new Setting(queue, node.now()));
-        maxKeyConcurrency.merge(queue.name(), queue.keyConcurrency(), Math::max);
+        allSettings.computeIfAbsent(queue.name(), _ -> new HashSet<>()).add(queue);
       }
     }
   }
@@ -116,7 +116,11 @@ final class LimitsHold extends Promise {
         inFlight += counted && setting != null && isUnder(setting, busy, call) ? 1 : 0;
       }
     }
-    int keyLimit = maxKeyConcurrency.getOrDefault(placement.name(), 1);
+    int keyLimit =
+        allSettings.getOrDefault(placement.name(), Set.of()).stream()
+            .mapToInt(queue -> queue.concurrencyOf(placement.key()))
+            .max()
+            .orElse(1);
     check(
         placement.key() == null || withKey <= keyLimit,
         "calls exceed the limit of their concurrency key",

@@ -29,6 +29,7 @@ public final class OrderRecorder extends Promise {
   private final List<OrderPromise> promises =
       List.of(
           new KeysTakeTurns(),
+          new KeysUseTheirShares(),
           new PrioritiesAreStrict(),
           new StartsStayWithinRates(),
           new ReportedRateLimitsHold(),

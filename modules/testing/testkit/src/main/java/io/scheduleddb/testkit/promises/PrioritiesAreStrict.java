@@ -47,6 +47,7 @@ final class PrioritiesAreStrict extends OrderPromise {
   private static boolean followsUnqueued(QueueTicket waiting, Step step) {
     String key = waiting.placement().jobKey();
     return key != null
+        && !step.queue().releasesKeys()
         && step.tickets().stream()
             .anyMatch(other ->
                 other.stage() == QueueTicket.Stage.AHEAD

@@ -37,7 +37,7 @@ final class StartsStayWithinRates extends OrderPromise {
       String key = start.placement().key();
       if (key != null) {
         checkRate(
-            step.queue().keyRate(),
+            step.queue().rateOf(key),
             inQueue.stream().filter(it -> key.equals(it.placement().key())).toList());
       }
     }

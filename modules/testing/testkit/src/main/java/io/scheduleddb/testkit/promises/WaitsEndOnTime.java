@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.lease.LeaseReport;
@@ -260,7 +261,9 @@ final class WaitsEndOnTime extends Promise {
     QueueTicket ticket = ticket(seen);
     check(
         !lease.phase().isOpen()
-            && (snoozeEnd != null || ticket == null || !ticket.stage().hasKey()),
+            && (ticket == null
+                || !ticket.stage().hasKey()
+                || (snoozeEnd != null && !releasesKey(ticket))),
         "a suspended execution holds capacity",
         suspension);
     if (held.contains(seen)) {
@@ -311,5 +314,10 @@ final class WaitsEndOnTime extends Promise {
   private boolean hasEnded(JobId id) {
     Job child = store.job(id);
     return child == null || (child.status().isFinal() && store.entries(child.number()).isEmpty());
+  }
+
+  private boolean releasesKey(QueueTicket ticket) {
+    Queue queue = store.queues().queue(ticket.placement().name());
+    return queue != null && queue.releasesKeys();
   }
 }
