@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Thrown by a handler to fail an attempt with an exact message, and to control its retry. It also
  * applies as the cause of a {@link CompletionException} or an {@link ExecutionException}.
  */
-public final class JobFailedException extends RuntimeException {
+public sealed class JobFailedException extends RuntimeException permits StepFailedException {
   private static final long serialVersionUID = 1L;
 
   private final boolean isPermanent;
@@ -24,7 +24,7 @@ public final class JobFailedException extends RuntimeException {
     this(message, false, null, false, false);
   }
 
-  private JobFailedException(
+  JobFailedException(
       String message,
       boolean isPermanent,
       @Nullable Duration retryAfter,

@@ -2,8 +2,11 @@ package io.scheduleddb.client;
 
 import io.scheduleddb.client.replay.PassHost;
 import io.scheduleddb.client.text.ErrorText;
+import io.scheduleddb.client.transaction.UncountedFailure;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a pass to its lease, and to the exceptions of the public API. */
@@ -70,6 +73,11 @@ record LeaseHost(String handler, LeaseState state, StepRequests requests, Handle
   }
 
   @Override
+  public RuntimeException newStepFailure(String step, String reason) {
+    return new StepFailedException(step, reason);
+  }
+
+  @Override
   public Error newSuspension() {
     return new JobSuspension();
   }
@@ -87,5 +95,24 @@ record LeaseHost(String handler, LeaseState state, StepRequests requests, Handle
   @Override
   public boolean isRateLimit(Throwable error) {
     return JobFailedException.unwrap(error) instanceof JobFailedException e && e.isRateLimited();
+  }
+
+  @Override
+  public boolean isUncounted(Throwable error) {
+    return UncountedFailure.isMarked(error);
+  }
+
+  @Override
+  public String reasonOf(Throwable error) {
+    return JobFailedException.unwrap(error) instanceof JobFailedException e
+        ? String.valueOf(e.getMessage())
+        : ErrorText.summary(error);
+  }
+
+  @Override
+  public Optional<Duration> retryDelay(Throwable error) {
+    return JobFailedException.unwrap(error) instanceof JobFailedException e
+        ? e.retryDelay()
+        : Optional.empty();
   }
 }

@@ -4,6 +4,7 @@ import io.scheduleddb.client.json.JsonWriter;
 import io.scheduleddb.client.replay.HandlerPass;
 import io.scheduleddb.client.replay.HandlerThreads;
 import io.scheduleddb.client.replay.StepId;
+import io.scheduleddb.client.replay.Tries;
 import io.scheduleddb.client.text.ErrorText;
 import java.lang.reflect.Type;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the steps of one lease. It is created when the handler first uses a step or a wait. */
@@ -72,31 +74,41 @@ final class LeaseSteps {
       throws Exception {
     return pass.<@Nullable Object>step(
         name,
-        id -> {
-          try {
-            return run(id, type, work, scope);
-          } catch (Exception | Error e) {
-            valueBytes.remove(id);
-            throw e;
-          }
-        },
+        id -> run(id, type, work, scope, json -> {}),
         entry -> Payloads.decode(entry.get("result"), type, codec));
   }
 
-  /** Runs the work, and returns its value as JSON. */
-  private @Nullable Object run(StepId id, Type type, Callable<?> work, StepScope scope)
+  @Nullable Object tryStep(Tries.Request request, Type type, Callable<?> work, StepScope scope)
+      throws Exception {
+    Tries tries = pass.tries();
+    return tries.<@Nullable Object>run(
+        request,
+        id -> run(id, type, work, scope, json -> tries.checkValue(id, json)),
+        entry -> Payloads.decode(entry.get("result"), type, codec));
+  }
+
+  /** Runs the work, and returns its value as JSON. The check can still roll the scope back. */
+  private @Nullable Object run(
+      StepId id, Type type, Callable<?> work, StepScope scope, Consumer<@Nullable Object> check)
       throws Exception {
     requests.requireRunning();
     AtomicReference<Optional<Object>> json = new AtomicReference<>();
-    scope.run(() -> {
-      // The scope may have waited for a connection.
-      requests.requireRunning();
-      Object value = work.call();
-      if (Thread.currentThread().isInterrupted()) {
+    try {
+      scope.run(() -> {
+        // The scope may have waited for a connection.
         requests.requireRunning();
-      }
-      json.set(Optional.ofNullable(encode(id, type, value)));
-    });
+        Object value = work.call();
+        if (Thread.currentThread().isInterrupted()) {
+          requests.requireRunning();
+        }
+        Object encoded = encode(id, type, value);
+        check.accept(encoded);
+        json.set(Optional.ofNullable(encoded));
+      });
+    } catch (Exception | Error e) {
+      valueBytes.remove(id);
+      throw e;
+    }
     return Objects.requireNonNull(
             json.get(), "the step's scope returned although its work didn't finish")
         .orElse(null);

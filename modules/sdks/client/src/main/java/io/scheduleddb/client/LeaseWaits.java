@@ -67,12 +67,32 @@ final class LeaseWaits {
 
   <T> EventResult<T> event(String name, Type type, Duration timeout) {
     Duration limit = rounded(timeout, SHORTEST_WAIT);
-    return await(
-        "waitForEvent",
-        name,
-        "event",
-        id -> stored("event", id, "timeout", limit),
-        step -> EventResult.of(step, type, origin.namespaced().codec()));
+    return interruptible(() ->
+        pass.choices()
+            .awaitEvent(
+                name,
+                limit,
+                this::warnOfKey,
+                entry ->
+                    EventResult.<T>of(
+                        new Step(JsonObject.of(entry)), type, origin.namespaced().codec())));
+  }
+
+  AnyEvent anyEvent(String name, List<String> events, Duration timeout) {
+    return anyEvent(name, events, Map.of("delay", rounded(timeout, SHORTEST_WAIT).toString()));
+  }
+
+  AnyEvent anyEvent(String name, List<String> events, Instant deadline) {
+    return anyEvent(name, events, Map.of("until", deadline.toString()));
+  }
+
+  private AnyEvent anyEvent(String name, List<String> events, Map<String, Object> end) {
+    Step winner =
+        interruptible(
+                () -> pass.choices().awaitAny(name, List.copyOf(events), end, this::warnOfKey))
+            .map(entry -> new Step(JsonObject.of(entry)))
+            .orElse(null);
+    return new AnyEvent(name, winner, origin.namespaced().codec());
   }
 
   ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {
@@ -115,9 +135,17 @@ final class LeaseWaits {
       String kind,
       HandlerPass.Work<PendingWait, InterruptedException> begin,
       Function<Step, R> read) {
+    return interruptible(() ->
+        pass.await(method, name, kind, begin, entry -> read.apply(new Step(JsonObject.of(entry)))));
+  }
+
+  private interface Blocking<R extends @Nullable Object> {
+    R get() throws InterruptedException;
+  }
+
+  private <R extends @Nullable Object> R interruptible(Blocking<R> wait) {
     try {
-      return pass.await(
-          method, name, kind, begin, entry -> read.apply(new Step(JsonObject.of(entry))));
+      return wait.get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       RuntimeException error = NoAnswerException.interrupted(e);
@@ -126,12 +154,16 @@ final class LeaseWaits {
     }
   }
 
-  private PendingWait stored(String nameField, StepId id, String field, @Nullable Object value) {
+  private void warnOfKey() {
     if (lease.bool("hold_key_unset").orElse(false)) {
       host.warn(
           "key",
           "waits while its job has a concurrency key, so other jobs with that key can run in between; set holdKey to true to keep the key, or to false to accept this");
     }
+  }
+
+  private PendingWait stored(String nameField, StepId id, String field, @Nullable Object value) {
+    warnOfKey();
     Map<String, Object> fields = id.fields(nameField);
     if (value != null) {
       fields.put(field, value.toString());

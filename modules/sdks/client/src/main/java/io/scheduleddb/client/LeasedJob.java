@@ -4,6 +4,7 @@ import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;
 import io.scheduleddb.client.replay.HandlerThreads;
 import io.scheduleddb.client.replay.StepId;
+import io.scheduleddb.client.replay.Tries;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
@@ -199,11 +200,21 @@ final class LeasedJob implements JobContext {
   }
 
   @Override
+  public @Nullable Object tryStep(
+      String name, Type type, int attempts, Duration backoff, Callable<?> work, StepScope scope)
+      throws Exception {
+    var request =
+        new Tries.Request(name, attempts, backoff, () -> idempotencyKey(name), this::sleep);
+    return steps().tryStep(request, type, work, scope);
+  }
+
+  @Override
   public String idempotencyKey(String step) {
     LeaseSteps used = steps;
     String use = used == null ? step : used.pass().keyText(step);
     String identity = webhookId() + "\n" + lease.integer("restarts").orElse(0L) + "\n" + use;
-    return StepId.digest(identity, 16);
+    String shared = used == null ? null : used.pass().tries().sharedKey(step);
+    return shared == null ? StepId.digest(identity, 16) : shared;
   }
 
   @Override
@@ -235,6 +246,16 @@ final class LeasedJob implements JobContext {
   @Override
   public <T> EventResult<T> waitForEvent(String name, Type type, Duration timeout) {
     return steps().waits().event(name, type, timeout);
+  }
+
+  @Override
+  public AnyEvent waitForAny(String name, List<String> events, Duration timeout) {
+    return steps().waits().anyEvent(name, events, timeout);
+  }
+
+  @Override
+  public AnyEvent waitForAny(String name, List<String> events, Instant deadline) {
+    return steps().waits().anyEvent(name, events, deadline);
   }
 
   @Override

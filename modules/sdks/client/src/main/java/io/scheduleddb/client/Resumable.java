@@ -3,6 +3,7 @@ package io.scheduleddb.client;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +25,12 @@ import org.jspecify.annotations.Nullable;
  * wait ends the handler with a {@link JobSuspension}, and holds no worker. It can't be inside a
  * step.
  *
- * <p>Several threads can call steps and waits. A wait then blocks until it is over or no thread can
- * continue, and the calls return in the order in which they first finished. {@code invokeAll} and
- * {@code invokeAny} therefore work, provided that each branch has a thread, and that work outside
- * steps takes less than a minute.
+ * <p>Several threads can call steps and waits, as in {@code invokeAll}. A wait then blocks until it
+ * is over or no thread can continue. To race events, use {@link #waitForAny}.
  *
- * <p>If the handler catches a step's exception and then waits or starts another step, that step
- * throws an exception of the same class in later passes, without running.
+ * <p>To act on a step's failure, use {@link #tryStep} and catch {@link StepFailedException}. A
+ * plain step throws its first exception. If the handler catches that and then waits or starts
+ * another step, later passes get an exception of the same class, and the step doesn't run.
  */
 public interface Resumable {
   /**
@@ -61,12 +61,7 @@ public interface Resumable {
    * @throws Exception if the work throws or the handler is stopped
    */
   default void step(String name, StepAction work) throws Exception {
-    Callable<@Nullable Object> withoutValue =
-        () -> {
-          work.run();
-          return null;
-        };
-    step(name, Object.class, withoutValue, StepAction::run);
+    step(name, Object.class, withoutValue(work), StepAction::run);
   }
 
   /**
@@ -77,6 +72,97 @@ public interface Resumable {
   default @Nullable Object step(String name, Type type, Callable<?> work, StepScope scope)
       throws Exception {
     throw unsupported();
+  }
+
+  /**
+   * Runs a step with three attempts; see {@link #tryStep(String, Class, int, Callable)}.
+   *
+   * @throws Exception if the last try has failed, or the handler is stopped
+   */
+  default <T> T tryStep(String name, Class<T> type, Callable<? extends T> work) throws Exception {
+    return tryStep(name, type, 3, work);
+  }
+
+  /**
+   * Runs a step with its own retries, so that the handler can act on its failure. The backoff is a
+   * sleep that doubles from a second up to an hour. All tries have the same {@link
+   * #idempotencyKey}, and none can contain another step.
+   *
+   * <pre>{@code
+   * WorkHandler trip = job -> {
+   *   try {
+   *     job.tryStep("flight", String.class, 5, () -> "LH 400");
+   *   } catch (StepFailedException e) {
+   *     job.step("cancel hotel", () -> System.out.println(e.reason()));
+   *     throw e;
+   *   }
+   * };
+   * }</pre>
+   *
+   * <p>{@link JobFailedException#permanent} ends the tries, and {@link
+   * JobFailedException#retryAfter} replaces one backoff. A stop, a rate limit and an {@link Error}
+   * pass through, and count as no try.
+   *
+   * @param attempts from 1 to 100
+   * @throws StepFailedException if the last try has failed, in this pass or an earlier one
+   * @throws Exception if the handler is stopped
+   */
+  default <T> T tryStep(String name, Class<T> type, int attempts, Callable<? extends T> work)
+      throws Exception {
+    return tryStep(name, type, attempts, Duration.ofSeconds(1), work);
+  }
+
+  /**
+   * Tries a step that has another first backoff, or whose value has a generic type.
+   *
+   * @param backoff at most 30 days. One above an hour doesn't double
+   * @throws Exception if the last try has failed, or the handler is stopped
+   */
+  @SuppressWarnings({"unchecked", "NullAway"}) // The value is null only if the work returns null.
+  default <T> T tryStep(
+      String name, Type type, int attempts, Duration backoff, Callable<? extends T> work)
+      throws Exception {
+    return (T) tryStep(name, type, attempts, backoff, work, StepAction::run);
+  }
+
+  /**
+   * Tries a step that has no value three times.
+   *
+   * @throws Exception if the last try has failed, or the handler is stopped
+   */
+  default void tryStep(String name, StepAction work) throws Exception {
+    tryStep(name, 3, work);
+  }
+
+  /**
+   * Tries a step that has no value.
+   *
+   * @throws Exception if the last try has failed, or the handler is stopped
+   */
+  default void tryStep(String name, int attempts, StepAction work) throws Exception {
+    tryStep(name, attempts, Duration.ofSeconds(1), work);
+  }
+
+  /**
+   * Tries a step that has no value, with another first backoff.
+   *
+   * @throws Exception if the last try has failed, or the handler is stopped
+   */
+  default void tryStep(String name, int attempts, Duration backoff, StepAction work)
+      throws Exception {
+    tryStep(name, Object.class, attempts, backoff, withoutValue(work), StepAction::run);
+  }
+
+  /**
+   * Runs each try of a step in a scope, such as a transaction. A try also fails if the scope
+   * throws.
+   *
+   * @throws Exception if the last try has failed, or the handler is stopped
+   */
+  default @Nullable Object tryStep(
+      String name, Type type, int attempts, Duration backoff, Callable<?> work, StepScope scope)
+      throws Exception {
+    throw unsupported("tryStep");
   }
 
   /**
@@ -157,6 +243,32 @@ public interface Resumable {
   }
 
   /**
+   * Suspends the execution until the first of several events is sent to it, or until the timeout.
+   * The times of arrival decide, and the winner is stored under {@code name}. The events stay open
+   * for later calls and aren't consumed, so one that has arrived wins again.
+   *
+   * <pre>{@code
+   * WorkHandler offer = job -> {
+   *   AnyEvent answer = job.waitForAny("answer", List.of("paid", "withdrawn"), Duration.ofDays(7));
+   *   if (answer.is("paid")) {
+   *     job.step("ship", () -> System.out.println(answer.value(String.class)));
+   *   }
+   * };
+   * }</pre>
+   *
+   * @param events 1 to 100 distinct names
+   * @param timeout at most 366 days. One below a second is a second
+   */
+  default AnyEvent waitForAny(String name, List<String> events, Duration timeout) {
+    throw unsupported("waitForAny");
+  }
+
+  /** Waits for the first of several events until this time. A later event doesn't count. */
+  default AnyEvent waitForAny(String name, List<String> events, Instant deadline) {
+    throw unsupported("waitForAny");
+  }
+
+  /**
    * Returns whether the handler has ended in a wait. For an interceptor, the handler then returns
    * normally.
    */
@@ -164,8 +276,19 @@ public interface Resumable {
     return false;
   }
 
+  private static Callable<@Nullable Object> withoutValue(StepAction work) {
+    return () -> {
+      work.run();
+      return null;
+    };
+  }
+
   private UnsupportedOperationException unsupported() {
+    return unsupported("steps and waits");
+  }
+
+  private UnsupportedOperationException unsupported(String feature) {
     return new UnsupportedOperationException(
-        getClass().getName() + " doesn't implement steps and waits");
+        getClass().getName() + " doesn't implement " + feature);
   }
 }

@@ -28,15 +28,18 @@ class OlderServerStepsTest {
 
   private final BlockingQueue<JsonObject> accepted = new LinkedBlockingQueue<>();
 
+  /** What a later release adds to the lease. */
+  private String newerFields = "";
+
   /** Runs one pass, and returns its last report. */
   private Map<String, Object> run(String steps, WorkHandler handler) throws Exception {
     AtomicBoolean isLeased = new AtomicBoolean();
     CountDownLatch ended = new CountDownLatch(1);
     String lease =
         """
-        {"token":"t","job_id":"a","handler":"h","webhook_id":"a@0","attempt":1,"steps":[%s]}\
+        {"token":"t","job_id":"a","handler":"h","webhook_id":"a@0","attempt":1,%s"steps":[%s]}\
         """
-            .formatted(steps);
+            .formatted(newerFields, steps);
     try (ScriptedNode node =
             new ScriptedNode(request -> {
               if (request.line().contains("/leases/batch")) {
@@ -129,6 +132,15 @@ class OlderServerStepsTest {
           String.valueOf(report.get("error")).contains("needs release 1.3"), report::toString);
       assertNull(report.get("final"));
     }
+  }
+
+  @Test
+  void waitForAnyIsRetriedUntilAllNodesStoreMarks() throws Exception {
+    newerFields = "\"last_order\":0,";
+    Map<String, Object> report = run("", job -> job.waitForAny("a", List.of("b"), HOUR));
+    assertEquals(
+        "waitForAny(\"a\") needs release 1.4 on all nodes of the cluster", report.get("error"));
+    assertNull(report.get("final"));
   }
 
   @Test

@@ -1,11 +1,11 @@
 package io.scheduleddb.spring;
 
 import io.scheduleddb.client.JobContext;
-import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.client.StepAction;
 import io.scheduleddb.client.StepScope;
+import io.scheduleddb.client.transaction.UncountedFailure;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,8 @@ import org.springframework.dao.DataAccessException;
  * <p>The record is the last write of the step's transaction, and its primary key lets only one
  * worker commit. It is read outside the transaction, where it can't cause a serialization failure:
  * before the work, and again after a failure. The second read covers a commit whose response was
- * lost, and a worker that has lost its lease but committed first.
+ * lost, and a worker that has lost its lease but committed first. If a read fails, the step may
+ * have committed, so {@code tryStep} must not give up on it.
  */
 final class RecordedStep implements Callable<@Nullable Object>, StepScope {
   private final StepRecordTable records;
@@ -41,7 +42,7 @@ final class RecordedStep implements Callable<@Nullable Object>, StepScope {
   @Override
   public void run(StepAction work) throws Exception {
     String key = job.idempotencyKey(call.name());
-    if (!find(key)) {
+    if (!findBefore(key)) {
       try {
         transaction.run(
             () -> {
@@ -68,11 +69,19 @@ final class RecordedStep implements Callable<@Nullable Object>, StepScope {
     return isRecorded;
   }
 
+  private boolean findBefore(String key) {
+    try {
+      return find(key);
+    } catch (DataAccessException e) {
+      throw UncountedFailure.mark(e);
+    }
+  }
+
   private boolean findAfter(String key, Exception failure) {
     try {
       return find(key);
     } catch (DataAccessException alsoFailed) {
-      failure.addSuppressed(alsoFailed);
+      UncountedFailure.mark(failure).addSuppressed(alsoFailed);
       return false;
     }
   }
@@ -95,7 +104,7 @@ final class RecordedStep implements Callable<@Nullable Object>, StepScope {
               ? String.valueOf(value)
               : codec.toJson(value, call.type());
     } catch (Exception e) {
-      throw JobFailedException.permanent(
+      throw StepTransaction.misuse(
           "the value of the step \"" + call.name() + "\" can't be stored: " + e.getMessage());
     }
     return value;

@@ -88,7 +88,7 @@ final class StepGuard implements TransactionSynchronization {
       throw violation;
     }
     if (routes.stream().anyMatch(RoutingWatch::hasChanged)) {
-      throw JobFailedException.permanent(
+      throw StepTransaction.misuse(
           "the step \"%s\" was rolled back, because it changed the routing key of the DataSource after its transaction had connected; choose the key before the step, or use job.step with scheduled-db.steps.transactional=false"
               .formatted(step));
     }
@@ -151,7 +151,7 @@ final class StepGuard implements TransactionSynchronization {
   private void requireIsolation(int level, String subject) {
     if (level != TransactionDefinition.ISOLATION_DEFAULT && level > isolation()) {
       violation =
-          JobFailedException.permanent(
+          StepTransaction.misuse(
               "%s needs the isolation level %s, but would join the transaction of the step \"%s\" at %s; give the step that level with TransactionalSteps, or use job.step with scheduled-db.steps.transactional=false"
                   .formatted(subject, levelName(level), step, levelName(isolation())));
       throw violation;

@@ -4,6 +4,7 @@ import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.StepAction;
 import io.scheduleddb.client.StepScope;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -33,8 +34,25 @@ final class StepRunner {
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private final StepIsolation isolation = new StepIsolation(this::warnOnce);
 
-  /** The arguments of {@link JobContext#step}. */
-  record Call(String name, Type type, Callable<?> work, StepScope scope) {}
+  /**
+   * The arguments of {@link JobContext#step} or {@link JobContext#tryStep}. The latter enters the
+   * scope once for each try, and stores a failure after leaving it.
+   */
+  record Call(String name, Type type, Callable<?> work, StepScope scope, @Nullable Retry retry) {
+    Call(String name, Type type, Callable<?> work, StepScope scope) {
+      this(name, type, work, scope, null);
+    }
+
+    private @Nullable Object passTo(JobContext job, Callable<?> wrapped, StepScope chosen)
+        throws Exception {
+      return retry == null
+          ? job.step(name, type, wrapped, chosen)
+          : job.tryStep(name, type, retry.attempts, retry.backoff, wrapped, chosen);
+    }
+  }
+
+  /** The options of {@link JobContext#tryStep}. */
+  record Retry(int attempts, Duration backoff) {}
 
   /** Marks the scope of a step whose transaction has been chosen. */
   private record Chosen(StepScope scope) implements StepScope {
@@ -77,7 +95,7 @@ final class StepRunner {
    */
   @Nullable Object run(JobContext job, Call call) throws Exception {
     if (call.scope() instanceof Chosen) {
-      return job.step(call.name(), call.type(), call.work(), call.scope());
+      return call.passTo(job, call.work(), call.scope());
     }
     if (Boolean.FALSE.equals(isTransactional) || manager.get().isEmpty()) {
       return run(job, call, PLAIN);
@@ -105,9 +123,8 @@ final class StepRunner {
         && propagation != TransactionDefinition.PROPAGATION_NEVER) {
       return inTransaction(job, call, definition, LOG::debug);
     }
-    return job.step(
-        call.name(),
-        call.type(),
+    return call.passTo(
+        job,
         call.work(),
         new Chosen(work ->
             call.scope()
@@ -143,11 +160,7 @@ final class StepRunner {
     }
     StepScope inner = scope;
     Object value =
-        job.step(
-            call.name(),
-            call.type(),
-            work,
-            new Chosen(action -> call.scope().run(() -> inner.run(action))));
+        call.passTo(job, work, new Chosen(action -> call.scope().run(() -> inner.run(action))));
     transaction.throwIfCallbackFailed();
     return value;
   }

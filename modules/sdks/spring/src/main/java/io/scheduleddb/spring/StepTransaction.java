@@ -3,6 +3,7 @@ package io.scheduleddb.spring;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.StepAction;
 import io.scheduleddb.client.StepScope;
+import io.scheduleddb.client.transaction.UncountedFailure;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -47,10 +48,15 @@ final class StepTransaction implements StepScope, TransactionSynchronization {
     MethodAttempt attempt = MethodAttempt.current();
     if (TransactionSynchronizationManager.isActualTransactionActive()
         || (attempt != null && !attempt.transactions().isEmpty())) {
-      throw JobFailedException.permanent(
+      throw misuse(
           call
               + " was called inside a transaction; call it outside @Transactional methods and transactional steps, because a rollback would undo work that counts as done");
     }
+  }
+
+  /** Returns a permanent failure that no {@code tryStep} takes for a failure of its work. */
+  static JobFailedException misuse(String message) {
+    return UncountedFailure.mark(JobFailedException.permanent(message));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.scheduleddb.spring;
 
+import io.scheduleddb.client.AnyEvent;
 import io.scheduleddb.client.ChildGroup;
 import io.scheduleddb.client.EventResult;
 import io.scheduleddb.client.JobContext;
@@ -80,6 +81,15 @@ final class TransactionalJobContext implements JobContext {
   }
 
   @Override
+  public @Nullable Object tryStep(
+      String name, Type type, int attempts, Duration backoff, Callable<?> work, StepScope scope)
+      throws Exception {
+    StepTransaction.requireNone("tryStep(\"" + name + "\")");
+    var retry = new StepRunner.Retry(attempts, backoff);
+    return steps.run(job, new StepRunner.Call(name, type, work, scope, retry));
+  }
+
+  @Override
   public void sleep(String name, Duration duration) {
     StepTransaction.requireNone("sleep(\"" + name + "\")");
     job.sleep(name, duration);
@@ -114,6 +124,18 @@ final class TransactionalJobContext implements JobContext {
   public <T> EventResult<T> waitForEvent(String name, Type type, Duration timeout) {
     StepTransaction.requireNone("waitForEvent(\"" + name + "\")");
     return job.waitForEvent(name, type, timeout);
+  }
+
+  @Override
+  public AnyEvent waitForAny(String name, List<String> events, Duration timeout) {
+    StepTransaction.requireNone("waitForAny(\"" + name + "\")");
+    return job.waitForAny(name, events, timeout);
+  }
+
+  @Override
+  public AnyEvent waitForAny(String name, List<String> events, Instant deadline) {
+    StepTransaction.requireNone("waitForAny(\"" + name + "\")");
+    return job.waitForAny(name, events, deadline);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.scheduleddb.spring;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.StepAction;
 import java.lang.reflect.Type;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionDefinition;
@@ -20,6 +21,8 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
  * value, so a crash after the commit doesn't repeat its writes.
  */
 public final class TransactionalSteps {
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
+
   private final StepRunner runner;
   private final TransactionDefinition definition;
 
@@ -77,12 +80,60 @@ public final class TransactionalSteps {
    * @throws Exception if the work throws, its transaction fails, or the handler is stopped
    */
   public void step(JobContext job, String name, StepAction work) throws Exception {
-    Callable<@Nullable Object> withoutValue =
-        () -> {
-          work.run();
-          return null;
-        };
     runner.run(
-        job, new StepRunner.Call(name, Object.class, withoutValue, StepAction::run), definition);
+        job,
+        new StepRunner.Call(name, Object.class, withoutValue(work), StepAction::run),
+        definition);
+  }
+
+  /**
+   * Runs a step with its own retries, like {@link JobContext#tryStep(String, Class, int,
+   * Callable)}. Each try has its own transaction, and also fails if that can't commit.
+   *
+   * @throws Exception if the last try has failed, or the handler is stopped
+   */
+  public <T> T tryStep(
+      JobContext job, String name, Class<T> type, int attempts, Callable<? extends T> work)
+      throws Exception {
+    return tryStep(job, name, type, attempts, FIRST_BACKOFF, work);
+  }
+
+  /**
+   * Tries a step that has another first backoff, or whose value has a generic type.
+   *
+   * @throws Exception if the last try has failed, or the handler is stopped
+   */
+  @SuppressWarnings({"unchecked", "NullAway"}) // The value is null only if the work returns null.
+  public <T> T tryStep(
+      JobContext job,
+      String name,
+      Type type,
+      int attempts,
+      Duration backoff,
+      Callable<? extends T> work)
+      throws Exception {
+    var retry = new StepRunner.Retry(attempts, backoff);
+    return (T)
+        runner.run(job, new StepRunner.Call(name, type, work, StepAction::run, retry), definition);
+  }
+
+  /**
+   * Tries a step that has no value.
+   *
+   * @throws Exception if the last try has failed, or the handler is stopped
+   */
+  public void tryStep(JobContext job, String name, int attempts, StepAction work) throws Exception {
+    var retry = new StepRunner.Retry(attempts, FIRST_BACKOFF);
+    runner.run(
+        job,
+        new StepRunner.Call(name, Object.class, withoutValue(work), StepAction::run, retry),
+        definition);
+  }
+
+  private static Callable<@Nullable Object> withoutValue(StepAction work) {
+    return () -> {
+      work.run();
+      return null;
+    };
   }
 }

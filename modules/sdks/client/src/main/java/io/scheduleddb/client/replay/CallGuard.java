@@ -53,8 +53,8 @@ final class CallGuard {
       if (!late.unwound.contains(Thread.currentThread()) && (isBranch || pass.isOpen())) {
         caught.calling(isBranch, !kind.equals("step"));
       }
-      StepCall call = new StepCall(names.next(name), kind, isBranch, ++pass.serial);
-      admit(call, method);
+      StepCall call = new StepCall(names.next(name), method, kind, isBranch, ++pass.serial);
+      admit(call);
       pass.hasBranches |= !call.isNested && (isBranch || pass.threads.hasForked());
       boolean isRetry = caught.previousTry(call) != null;
       if (!isRetry && !call.isNested && !pass.isSequential() && gate.races.needsTrial(call)) {
@@ -71,10 +71,13 @@ final class CallGuard {
     }
   }
 
-  private void admit(StepCall call, String method) {
+  private void admit(StepCall call) {
     if (!call.isStep() && isWorking()) {
       throw pass.reject(
-          INSIDE_STEP, method + (call.isSnooze() ? "()" : "(\"" + call.id.name() + "\")"));
+          INSIDE_STEP, call.method + (call.isSnooze() ? "()" : "(\"" + call.id.name() + "\")"));
+    }
+    if (isWorking()) {
+      refuseNestedTries(call);
     }
     RuntimeException overtaken = pass.isOpen() ? gate.races.changedWinner(call) : null;
     if (overtaken == null && pass.failure == null) {
@@ -95,6 +98,18 @@ final class CallGuard {
     }
     if (!call.isSnooze()) {
       names.begin(call, isWorking());
+    }
+  }
+
+  /** A backoff can't be inside a step, and a further try would repeat the names inside it. */
+  private void refuseNestedTries(StepCall call) {
+    for (StepCall outer : pass.calls) {
+      if (outer.encloses(call)
+          && (outer.method.equals(Tries.METHOD) || call.method.equals(Tries.METHOD))) {
+        throw pass.reject(
+            "%s(\"%s\") was called inside %s(\"%s\"), but tryStep can't be nested with steps; call them one after the other, or retry several steps as a child with call",
+            call.method, call.id.name(), outer.method, outer.id.name());
+      }
     }
   }
 

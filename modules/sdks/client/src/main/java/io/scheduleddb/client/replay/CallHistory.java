@@ -57,6 +57,7 @@ final class CallHistory {
       }
     }
     readEntries();
+    marks.subjects(Mark.OPEN).forEach(known::remove);
     horizon = known.values().stream().mapToLong(PastCall::since).max().orElse(0);
     missing.putAll(known);
     marks.subjects(Mark.FREE).forEach(missing::remove);

@@ -179,7 +179,7 @@ final class CaughtFailures {
       } else {
         pass.host.warn(
             "unstored",
-            "continues after a failure of the step %s that isn't stored, because the execution has 100 failures or 900 steps, or its class can't be created. A retry runs that step again; catch the exception inside the step and return a value"
+            "continues after a failure of the step %s that isn't stored, because the execution has 100 failures or 900 steps, or its class can't be created. A retry runs that step again; use tryStep, or catch the exception inside the step and return a value"
                 .formatted(each.id));
       }
     }

@@ -20,6 +20,8 @@ public final class HandlerPass {
   private final PassGate gate;
   private final PassOutcome outcome;
   private final CallGuard guard;
+  private final Tries tries;
+  private final Choices choices;
 
   /** Runs a step and returns its value as JSON, or prepares a wait. */
   @FunctionalInterface
@@ -41,6 +43,16 @@ public final class HandlerPass {
     gate = new PassGate(pass, order, late, reports, caught);
     guard = new CallGuard(pass, names, order, caught, late, gate);
     outcome = new PassOutcome(pass, order, caught, late, reports, gate);
+    tries = new Tries(this, pass, names);
+    choices = new Choices(this, pass, names);
+  }
+
+  public Tries tries() {
+    return tries;
+  }
+
+  public Choices choices() {
+    return choices;
   }
 
   public PassOutcome outcome() {
@@ -75,7 +87,13 @@ public final class HandlerPass {
   /** Runs a step unless it is stored, and converts its entry before its turn. */
   public <R extends @Nullable Object> R step(
       String name, Work<?, ?> work, Function<Map<?, ?>, R> read) throws Exception {
-    StepCall call = guard.enter("step", name, "step");
+    tries.forgetKey(name);
+    return step("step", name, work, read);
+  }
+
+  <R extends @Nullable Object> R step(
+      String method, String name, Work<?, ?> work, Function<Map<?, ?>, R> read) throws Exception {
+    StepCall call = guard.enter(method, name, "step");
     try {
       if (!pass.locked(() -> pass.stored.isDone(call.id))) {
         start(call);
@@ -183,6 +201,10 @@ public final class HandlerPass {
         addWait(call, begin.run(call.id));
         if (!gate.await(call, Phase.WAITING)) {
           throw guard.unwind(call);
+        }
+        if (call.wait instanceof Choice choice) {
+          reports.storeFailures(() -> caught.takeBefore(call));
+          reports.store(new Note(call.id, "step", pass.locked(choice::decision).orElseThrow()));
         }
       }
       return deliver(call, read);

@@ -76,6 +76,7 @@ final class LateCalls {
   private boolean hasUnclaimedEventBefore(Rank rank) {
     return pass.stored.leased.stream()
         .filter(each -> each.is("event") && !pass.made.containsKey(each.id()))
+        .filter(each -> !pass.openEvents.isKept(each.id()))
         .anyMatch(each -> pass.stored.rank(each.id()).compareTo(rank) < 0);
   }
 

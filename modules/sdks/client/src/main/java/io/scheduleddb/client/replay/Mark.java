@@ -49,7 +49,9 @@ enum Mark {
   /** A branch has stayed blocked after its wait, so results no longer wait for blocked ones. */
   DEPENDENT,
   /** A branch has worked for the whole period, so the pass doesn't wait for busy branches. */
-  ENDLESS;
+  ENDLESS,
+  /** ID: the wait belongs to a {@code waitForAny}, so no pass repeats it as a call of its own. */
+  OPEN;
 
   static final String SDK_PREFIX = "j:";
 

@@ -133,7 +133,7 @@ final class PassGate {
 
   private void advance() {
     for (StepCall call : pass.calls) {
-      if (call.phase == Phase.WAITING && pass.stored.isDone(call.id)) {
+      if (call.phase == Phase.WAITING && hasEnded(call)) {
         release(call);
       }
     }
@@ -167,6 +167,12 @@ final class PassGate {
       branches.delivered(next, now());
       release(next);
     }
+  }
+
+  private boolean hasEnded(StepCall call) {
+    return call.wait instanceof Choice choice
+        ? choice.decision().isPresent()
+        : pass.stored.isDone(call.id);
   }
 
   private Stream<StepCall> ready() {

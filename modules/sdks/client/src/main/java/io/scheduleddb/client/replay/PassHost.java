@@ -1,6 +1,8 @@
 package io.scheduleddb.client.replay;
 
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What a pass needs from its worker. Only {@link #send} blocks. */
@@ -32,6 +34,8 @@ public interface PassHost {
 
   RuntimeException newFailure(String message, boolean isFinal);
 
+  RuntimeException newStepFailure(String step, String reason);
+
   Error newSuspension();
 
   boolean isSuspension(Throwable error);
@@ -39,4 +43,12 @@ public interface PassHost {
   boolean isFinal(Throwable error);
 
   boolean isRateLimit(Throwable error);
+
+  /** Returns whether an exception is the library's own, so that no try has failed. */
+  boolean isUncounted(Throwable error);
+
+  /** Returns the text with which an exception would fail an attempt. */
+  String reasonOf(Throwable error);
+
+  Optional<Duration> retryDelay(Throwable error);
 }

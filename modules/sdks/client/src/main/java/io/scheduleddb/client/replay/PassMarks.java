@@ -61,8 +61,10 @@ final class PassMarks {
     return find(type, subject).map(words -> words[words.length - 1]);
   }
 
+  /** Returns whether there are none but those of {@code waitForAny}, which shows no concurrency. */
   boolean isEmpty() {
-    return all.isEmpty();
+    return all.isEmpty()
+        || (all.first().startsWith(Mark.OPEN.prefix) && all.last().startsWith(Mark.OPEN.prefix));
   }
 
   LongStream numbers(Mark type, String prefix, int index) {

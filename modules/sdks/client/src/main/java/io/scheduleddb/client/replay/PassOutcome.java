@@ -122,7 +122,10 @@ public final class PassOutcome {
     if (causes(chain).anyMatch(each -> !each.isOld && each.status != Status.PERMANENT)) {
       return thrown;
     }
-    boolean threwSuspension = thrown != null && pass.host.isSuspension(thrown);
+    // A join can rethrow the failure of one branch's tryStep while another branch waits.
+    boolean threwSuspension =
+        thrown != null
+            && (pass.host.isSuspension(thrown) || chain.stream().anyMatch(this::isFailedTryStep));
     if (isHandler) {
       late.handlerEnded(threwSuspension);
       caught.hidden().ifPresent(each -> failUnobserved(each.id, each.error));
@@ -135,6 +138,10 @@ public final class PassOutcome {
           "threw after its suspension, which still applies: " + ErrorText.summary(thrown));
     }
     return null;
+  }
+
+  private boolean isFailedTryStep(Throwable error) {
+    return caught.permanent.contains(error) && pass.host.isFinal(error);
   }
 
   void failUnobserved(StepId id, Throwable error) {
@@ -150,6 +157,9 @@ public final class PassOutcome {
 
   private Throwable asPermanent(Throwable thrown) {
     List<Throwable> chain = ErrorText.chain(thrown);
+    if (pass.host.isFinal(thrown) && chain.stream().anyMatch(this::isFailedTryStep)) {
+      return thrown;
+    }
     return causes(chain)
         .filter(each -> each.status == Status.PERMANENT)
         .map(each ->
@@ -222,7 +232,7 @@ public final class PassOutcome {
       }
       if (ids.isEmpty() && !isFinal && each.isSeen) {
         String predicate =
-            "%s after the step %s has failed and later steps have run. That step will run again, but no stored step will. If the later steps undo or replace work, throw JobFailedException.permanent after them. If they release a lock, take and release it inside the step that needs it"
+            "%s after the step %s has failed and later steps have run. That step will run again, but no stored step will. If the later steps undo or replace work, or release a lock, run the failing step with tryStep, which retries it first, and catch only StepFailedException"
                 .formatted(action, each.id);
         pass.host.log("The handler " + predicate);
         pass.host.warn("retry", predicate);

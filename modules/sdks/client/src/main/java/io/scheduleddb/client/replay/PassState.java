@@ -21,6 +21,7 @@ final class PassState {
   final PassTimer timer;
   final StoredSteps stored;
   final PassMarks marks;
+  final OpenEvents openEvents;
 
   /** The calls that haven't returned. */
   final Set<StepCall> calls = new LinkedHashSet<>();
@@ -59,6 +60,7 @@ final class PassState {
     this.timer = timer;
     stored = new StoredSteps(lease);
     marks = new PassMarks(lease);
+    openEvents = new OpenEvents(this, lease);
     failedStep = lease.get("failed_step");
   }
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /** What a call waits for. */
-public sealed interface PendingWait {
+public sealed interface PendingWait permits PendingWait.Stored, PendingWait.Snooze, Choice {
   /** A sleep, a group or an event, as an element of {@code waits} in a request. */
   record Stored(Map<String, Object> fields) implements PendingWait {}
 

@@ -20,9 +20,16 @@ final class StepCall {
     READY
   }
 
+  /** The kind of a {@code waitForAny}, which blocks like a wait but is stored as a step. */
+  static final String CHOICE = "choice";
+
   final StepId id;
   final int serial;
   final String kind;
+
+  /** The method that the handler has called. */
+  final String method;
+
   final Thread thread = Thread.currentThread();
   final boolean isBranch;
 
@@ -70,10 +77,11 @@ final class StepCall {
   /** The time since the last activity that must pass before its result is delivered. */
   long delayMs;
 
-  StepCall(StepId id, String kind, boolean isBranch, int serial) {
+  StepCall(StepId id, String method, String kind, boolean isBranch, int serial) {
     this.id = id;
     this.serial = serial;
     this.role = isBranch ? Mark.BRANCH : Mark.HANDLER;
+    this.method = method;
     this.kind = kind;
     this.isBranch = isBranch;
   }
@@ -87,6 +95,10 @@ final class StepCall {
 
   boolean isStep() {
     return kind.equals("step");
+  }
+
+  String storedKind() {
+    return kind.equals(CHOICE) ? "step" : kind;
   }
 
   boolean isSnooze() {

@@ -29,10 +29,15 @@ final class StepNames {
   }
 
   void checkLength(String subject, String name) {
-    if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
+    checkLength(subject, name, "");
+  }
+
+  /** Leaves room for a suffix, with which the name of a related wait ends. */
+  void checkLength(String subject, String name, String suffix) {
+    int limit = MAX_NAME_LENGTH - suffix.length();
+    if (name.isEmpty() || name.length() > limit) {
       throw pass.reject(
-          "%s \"%.200s\" has %d characters; expected 1 to %d",
-          subject, name, name.length(), MAX_NAME_LENGTH);
+          "%s \"%.200s\" has %d characters; expected 1 to %d", subject, name, name.length(), limit);
     }
   }
 
@@ -49,7 +54,13 @@ final class StepNames {
     String name = call.id.name();
     checkLength("the step name", name);
     if (!pending.add(name)) {
-      throw usedTwice(name, "concurrently, or after it lost a race; add an ID to the name");
+      boolean isRaced = call.kind.equals("event") || call.kind.equals("sleep");
+      throw usedTwice(
+          name,
+          "concurrently, or after it lost a race; add an ID to the name"
+              + (isRaced
+                  ? ", or race events and a deadline with waitForAny, which can be repeated"
+                  : ""));
     }
     if (isInsideStep) {
       usedInsideSteps.add(name);
@@ -75,10 +86,12 @@ final class StepNames {
 
   private void admit(StepCall call, StoredSteps stored) {
     StepEntry before = stored.get(call.id);
-    if (before != null && !before.is(call.kind) && !(call.isStep() && before.is("failure"))) {
+    if (before != null
+        && !before.is(call.storedKind())
+        && !(call.isStep() && before.is("failure"))) {
       throw pass.reject(
           "the step %s was stored with the kind %s, but is now used with the kind %s; choose another name",
-          call.id, String.valueOf(before.json().get("kind")), call.kind);
+          call.id, String.valueOf(before.json().get("kind")), call.storedKind());
     }
     if (stored.named.add(call.id) && stored.named.size() > StoredSteps.MAX_STEPS) {
       throw pass.reject(

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +22,23 @@ record Suspension(
     for (StepCall call : calls) {
       if (call.wait instanceof PendingWait.Stored stored) {
         waits.add(stored.fields());
+      } else if (call.wait instanceof Choice choice) {
+        // Concurrent calls can share an event, which a request must list only once.
+        choice.waits().stream().filter(each -> isNew(each, waits)).forEach(waits::add);
       } else if (call.wait instanceof PendingWait.Snooze snooze) {
         delay = delay == null || snooze.delay().compareTo(delay) < 0 ? snooze.delay() : delay;
       }
     }
     return new Suspension(waits, delay, !calls.stream().allMatch(StepCall::isSnooze));
+  }
+
+  private static boolean isNew(Map<String, Object> wait, List<Map<String, Object>> listed) {
+    Object event = wait.get("event");
+    return event == null
+        || listed.stream()
+            .noneMatch(each ->
+                event.equals(each.get("event"))
+                    && Objects.equals(each.get("use"), wait.get("use")));
   }
 
   Suspension withoutDelay() {

@@ -1,2 +1,2 @@
-/** Shows the starter the requests that bypass a thread's transaction. Not public API. */
+/** What the client and the starter's transactions tell each other. Not public API. */
 package io.scheduleddb.client.transaction;

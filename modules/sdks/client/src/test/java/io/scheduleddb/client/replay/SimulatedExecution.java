@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.text.ErrorText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Runs the passes of one execution on a fake clock, with kills, shutdowns and outages. */
 final class SimulatedExecution {
@@ -188,6 +192,54 @@ final class SimulatedExecution {
     }
 
     @Override
+    public String tryStep(String name, int attempts, TriedWork work) throws Exception {
+      log("tries " + name + " " + new StepId(name, 1).markId());
+      Supplier<String> key =
+          () -> Objects.requireNonNullElse(engine.tries().sharedKey(name), engine.keyText(name));
+      return engine
+          .tries()
+          .run(
+              new Tries.Request(name, attempts, Duration.ofSeconds(1), key, this::backOff),
+              _ -> {
+                if (isStopped()) {
+                  throw new InterruptedException();
+                }
+                return work.run(key.get());
+              },
+              entry -> (String) entry.get("result"));
+    }
+
+    private void backOff(String name, Duration delay) {
+      try {
+        sleep(name, delay.toMillis());
+      } catch (RuntimeException e) {
+        throw e;
+      } catch (Exception e) {
+        throw new IllegalStateException(e);
+      }
+    }
+
+    @Override
+    public String waitForAny(String name, List<String> events, Map<String, Object> end)
+        throws Exception {
+      log("chooses " + name + " " + new StepId(name, 1).markId());
+      return engine
+          .choices()
+          .awaitAny(name, events, end, () -> {})
+          .map(entry -> (String) entry.get("result"))
+          .orElse(null);
+    }
+
+    @Override
+    public String waitForEvent(String name, long timeout) throws Exception {
+      log("awaits " + name + " " + new StepId(name, 1).markId());
+      return engine
+          .choices()
+          .awaitEvent(
+              name, Duration.ofMillis(timeout), () -> {}, entry -> (String) entry.get("result"));
+    }
+
+    @Override
     public void effect(String text) {
       point();
       effects.add(text);
@@ -268,6 +320,26 @@ final class SimulatedExecution {
     @Override
     public RuntimeException newFailure(String message, boolean isFinal) {
       return isFinal ? new FinalFailure(message) : new IllegalStateException(message);
+    }
+
+    @Override
+    public RuntimeException newStepFailure(String step, String reason) {
+      return new FinalFailure(step + " failed: " + reason);
+    }
+
+    @Override
+    public boolean isUncounted(Throwable error) {
+      return false;
+    }
+
+    @Override
+    public String reasonOf(Throwable error) {
+      return error.getMessage();
+    }
+
+    @Override
+    public Optional<Duration> retryDelay(Throwable error) {
+      return Optional.empty();
     }
 
     @Override

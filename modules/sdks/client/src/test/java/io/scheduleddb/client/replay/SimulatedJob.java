@@ -2,6 +2,7 @@ package io.scheduleddb.client.replay;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
@@ -14,12 +15,32 @@ interface SimulatedJob {
     String run(SimulatedJob job) throws Exception;
   }
 
+  interface TriedWork {
+    String run(String key) throws Exception;
+  }
+
   SimulatedThreads threads();
 
   String step(String name, Callable<String> work) throws Exception;
 
   /** Waits, and returns whether the time ran out. */
   boolean await(String kind, String name, long millis) throws Exception;
+
+  /** Gives the work its idempotency key, and throws a {@code FinalFailure} after the last try. */
+  default String tryStep(String name, int attempts, TriedWork work) throws Exception {
+    throw new UnsupportedOperationException();
+  }
+
+  /** Returns the event's value, or null after the deadline, which has a delay or a time. */
+  default String waitForAny(String name, List<String> events, Map<String, Object> end)
+      throws Exception {
+    throw new UnsupportedOperationException();
+  }
+
+  /** Returns the value, or null after the timeout. */
+  default String waitForEvent(String name, long timeout) throws Exception {
+    throw new UnsupportedOperationException();
+  }
 
   void effect(String text);
 

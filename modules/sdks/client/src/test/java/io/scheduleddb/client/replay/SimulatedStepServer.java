@@ -1,14 +1,16 @@
 package io.scheduleddb.client.replay;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,8 @@ final class SimulatedStepServer {
   private final Map<StepId, Map<String, Object>> steps = new LinkedHashMap<>();
   private final Map<StepId, Long> ends = new LinkedHashMap<>();
   private final Map<String, Long> eventTimes = new HashMap<>();
+  private final Map<StepId, Long> unawaited = new LinkedHashMap<>();
+  private final Set<StepId> timingOut = new HashSet<>();
   private long lastOrder;
   private String failedStep;
   private boolean hasCrashed;
@@ -46,11 +50,25 @@ final class SimulatedStepServer {
     lease.put("steps", steps.values().stream().map(HashMap::new).toList());
     lease.put("marks", List.copyOf(marks));
     lease.put("failed_step", failedStep);
+    lease.put("scheduled_at", Instant.EPOCH.toString());
+    lease.put("expires_at", Instant.ofEpochMilli(time.now + SimulatedJob.HOUR).toString());
+    lease.put("work_timeout", "PT1H");
     return lease;
   }
 
   void sendEarly(String event) {
     finish(entry(new StepId(event, 1), "event"), time.now);
+  }
+
+  /** Sends an event at this time, whether or not it is awaited. Its value is its name. */
+  void sendAt(String event, long at) {
+    eventTimes.put(event, at);
+    unawaited.put(new StepId(event, 1), at);
+  }
+
+  /** Returns a time of a stored step or wait, or -1. */
+  long timeOf(StepId id, String field) {
+    return new StepEntry(steps.getOrDefault(id, Map.of())).millis(field, -1);
   }
 
   /** Returns when the next wait ends. */
@@ -69,9 +87,11 @@ final class SimulatedStepServer {
   Map<String, Object> apply(Map<String, Object> report) {
     requests.add(report);
     ((List<?>) report.getOrDefault("marks", List.of())).forEach(mark -> marks.add((String) mark));
+    endWaits();
     List<StepId> listed =
         ((List<?>) report.getOrDefault("waits", List.of()))
             .stream().map(wait -> begin((Map<?, ?>) wait)).toList();
+    assertEquals(listed.size(), Set.copyOf(listed).size(), "a wait is listed twice");
     endWaits();
     Map<String, Object> response = new HashMap<>();
     if (report.get("action").equals("step")) {
@@ -81,7 +101,8 @@ final class SimulatedStepServer {
     response.put(
         "steps",
         steps.values().stream()
-            .filter(each -> each.containsKey("until") && StepEntry.number(each, "order", 0) > after)
+            .filter(each -> each.containsKey("until") || each.get("kind").equals("event"))
+            .filter(each -> StepEntry.number(each, "order", 0) > after)
             .toList());
     response.put("budget_reset", failures == 0);
     response.put("check_after_ms", 1000);
@@ -103,9 +124,13 @@ final class SimulatedStepServer {
   }
 
   private StepId begin(Map<?, ?> wait) {
-    StepId id = new StepEntry(wait).id();
+    StepId id =
+        wait.get("event") instanceof String event
+            ? new StepId(event, (int) StepEntry.number(wait, "use", 1))
+            : new StepEntry(wait).id();
     if (!steps.containsKey(id)) {
-      long until = time.now + (Long) wait.get("millis");
+      long until = deadline(wait);
+      unawaited.remove(id);
       long sentAt =
           eventTimes.computeIfAbsent(
               id.name(),
@@ -113,18 +138,34 @@ final class SimulatedStepServer {
                   eventDelays.containsKey(name)
                       ? time.now + eventDelays.get(name)
                       : Long.MAX_VALUE);
-      entry(id, (String) wait.get("kind"))
-          .putAll(Map.of("until", until, "timed_out", until < sentAt));
+      String kind = wait.containsKey("event") ? "event" : "sleep";
+      entry(id, wait.get("kind") instanceof String given ? given : kind)
+          .put("until", Instant.ofEpochMilli(until).toString());
+      if (until < sentAt) {
+        timingOut.add(id);
+      }
       ends.put(id, Math.max(time.now, Math.min(until, sentAt)));
     }
     return id;
   }
 
+  private long deadline(Map<?, ?> wait) {
+    if (wait.get(wait.containsKey("event") ? "timeout" : "delay") instanceof String duration) {
+      return time.now + Duration.parse(duration).toMillis();
+    }
+    return new StepEntry(wait).millis("until", time.now + StepEntry.number(wait, "millis", 0));
+  }
+
   private void endWaits() {
-    while (nextEnd() <= time.now) {
-      StepId id = Collections.min(ends.keySet(), Comparator.comparing(ends::get));
-      finish(steps.get(id), ends.remove(id));
-      failures = 0;
+    Map<StepId, Long> due = new LinkedHashMap<>(ends);
+    due.putAll(unawaited);
+    due.values().removeIf(at -> at > time.now);
+    for (StepId id : due.keySet().stream().sorted(Comparator.comparing(due::get)).toList()) {
+      failures = ends.remove(id) == null ? failures : 0;
+      Map<String, Object> entry = unawaited.remove(id) == null ? steps.get(id) : entry(id, "event");
+      entry.putAll(
+          timingOut.contains(id) ? Map.of("timed_out", true) : Map.of("result", id.name()));
+      finish(entry, due.get(id));
     }
   }
 

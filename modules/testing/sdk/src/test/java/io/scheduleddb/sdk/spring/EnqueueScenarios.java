@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /// Checks the features that must be the same with and without the outbox.
-abstract class EnqueueScenarios extends StepScenarios {
+abstract class EnqueueScenarios extends TryStepScenarios {
   private static final Task<String, Void> PLAIN = Task.of("plain", String.class);
 
   EnqueueScenarios(ScheduledDbExtension node, TestDatabase database) {
