@@ -9,7 +9,10 @@ import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Terminal;
 import jakarta.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// The `apply` command, which updates the server to match a set of files.
@@ -17,12 +20,15 @@ public final class ApplyCommand {
   private final Invocation invocation;
   private final Terminal terminal;
   private final boolean dryRun;
+  private final boolean createsPaused;
+  private final List<String> pausedJobs = new ArrayList<>();
   private boolean failed;
 
   private ApplyCommand(Invocation invocation) {
     this.invocation = invocation;
     this.terminal = invocation.terminal();
     this.dryRun = invocation.has("--dry-run");
+    this.createsPaused = invocation.has("--paused");
   }
 
   public static CommandSpec command() {
@@ -34,9 +40,11 @@ public final class ApplyCommand {
         .flag("--dry-run", "show the changes without applying them")
         .option("--set", "NAME", "assign the jobs to this set, using the label apply-set")
         .flag("--prune", "delete the set's jobs that are not in the files; requires --set")
+        .flag("--paused", "create new jobs paused; existing jobs keep their status")
         .examples(
             "scheduled-db apply -f jobs/ --dry-run",
-            "scheduled-db apply -f jobs/ --set billing --prune")
+            "scheduled-db apply -f jobs/ --set billing --prune",
+            "scheduled-db apply -f imported.yaml --set legacy --paused")
         .runsAgainstServer(invocation -> new ApplyCommand(invocation).run());
   }
 
@@ -50,7 +58,7 @@ public final class ApplyCommand {
       throw CliException.usage("--prune requires --set, which names the set of jobs to prune");
     }
     List<Resource> resources = DependencyOrder.sorted(ResourceFiles.read(paths, invocation));
-    ChangePlanner planner = new ChangePlanner(invocation, set);
+    ChangePlanner planner = new ChangePlanner(invocation, set, createsPaused);
     List<Change> changes = planner.plan(resources);
     if (!planner.refusals().isEmpty()) {
       planner.refusals().forEach(terminal::say);
@@ -66,6 +74,7 @@ public final class ApplyCommand {
       terminal.progress("Applying", i, changes.size());
       apply(changes.get(i));
     }
+    warnOfOutdatedRetries(changes);
     if (dryRun && !obsolete.isEmpty()) {
       pruning.previewDeletion(obsolete);
     }
@@ -74,13 +83,21 @@ public final class ApplyCommand {
       pruning.warnOfOpenWork(obsolete.get(i));
       delete(obsolete.get(i));
     }
+    if (!dryRun && !pausedJobs.isEmpty()) {
+      terminal.say(ResumeHint.of(pausedJobs, invocation));
+    }
     return failed ? CliException.REFUSED : 0;
   }
 
   private void apply(Change change) {
     try {
       // Only the server knows whether a change revives a job. Its dry run warns if it doesn't.
-      String halt = !change.isNeeded() ? change.halt() : dryRun ? "" : Change.haltOf(put(change));
+      String previewed = pauses(change) ? "paused" : "";
+      String halt =
+          !change.isNeeded() ? change.halt() : dryRun ? previewed : Change.haltOf(put(change));
+      if (pauses(change) && halt.equals("paused")) {
+        pausedJobs.add(change.resource().name());
+      }
       report(change.resource().title(), change.verb() + (halt.isEmpty() ? "" : " (" + halt + ")"));
       warnIfPauseDiffers(change);
       if (change.halt().equals("cancelled") && halt.isEmpty()) {
@@ -96,6 +113,33 @@ public final class ApplyCommand {
     }
   }
 
+  /// A job's default retries depend on its queue, but the plan has compared the jobs under the
+  /// queue's old settings.
+  private void warnOfOutdatedRetries(List<Change> changes) {
+    Set<String> queues =
+        changes.stream()
+            .filter(Change::altersDefaultRetries)
+            .map(each -> each.resource().name())
+            .collect(Collectors.toSet());
+    changes.stream()
+        .filter(each -> !each.isNeeded())
+        .map(each -> each.resource().body())
+        .filter(job -> job.containsKey("concurrency_key") && !job.containsKey("retry"))
+        .map(job -> JsonFields.text(job, "queue"))
+        .filter(queues::contains)
+        .distinct()
+        .forEach(queue ->
+            terminal.say(
+                "Warning: apply the files once more to give their unchanged jobs the new default retries of queue/"
+                    + queue));
+  }
+
+  private boolean pauses(Change change) {
+    return createsPaused
+        && change.resource().kind() == Resource.Kind.JOB
+        && change.before() == null;
+  }
+
   /// A pause alone is no change, so that a deployment doesn't undo an operator's pause.
   private void warnIfPauseDiffers(Change change) {
     Resource resource = change.resource();
@@ -108,7 +152,7 @@ public final class ApplyCommand {
           "Warning: paused: %s was not applied to %s; run queues %s %s"
               .formatted(wanted, resource.title(), wanted ? "pause" : "resume", resource.name()));
     }
-    if (resource.kind() == Resource.Kind.JOB && change.halt().isEmpty()) {
+    if (resource.kind() == Resource.Kind.JOB && change.halt().isEmpty() && !pauses(change)) {
       JobDocuments.warnIfPaused(resource.source().object("a job"), terminal);
     }
   }
@@ -119,6 +163,7 @@ public final class ApplyCommand {
     RequestUrl url = RequestUrl.of(resource.kind().list, resource.name());
     String[] condition = {};
     if (resource.kind() == Resource.Kind.JOB) {
+      url = url.with("paused", createsPaused ? true : null);
       condition =
           change.before() == null
               ? new String[] {"If-None-Match", "*"}

@@ -30,15 +30,18 @@ final class ChangePlanner {
   private final ServerConnection server;
   private final Terminal terminal;
   private final @Nullable String set;
+  private final boolean createsPaused;
   private final Set<String> newCalendars = new HashSet<>();
   private final PlannedGraph graph = new PlannedGraph();
   private final List<String> refusals = new ArrayList<>();
 
   /// @param set the set that the jobs belong to, or null for none
-  ChangePlanner(Invocation invocation, @Nullable String set) {
+  /// @param createsPaused whether new jobs will be paused
+  ChangePlanner(Invocation invocation, @Nullable String set, boolean createsPaused) {
     this.server = invocation.server();
     this.terminal = invocation.terminal();
     this.set = set;
+    this.createsPaused = createsPaused;
   }
 
   /// Returns a message for each resource that was rejected.
@@ -76,8 +79,14 @@ final class ChangePlanner {
   }
 
   private JsonObject preview(Resource resource, JsonObject body, String... headers) {
-    RequestUrl url = RequestUrl.of(resource.kind().list, resource.name()).with("dry_run", true);
-    return server.send("PUT", url, body, headers).body();
+    RequestUrl url = RequestUrl.of(resource.kind().list, resource.name());
+    return server.send("PUT", dryRun(url, resource.kind()), body, headers).body();
+  }
+
+  /// A server that can't create paused jobs rejects the dry run, before anything is changed.
+  private RequestUrl dryRun(RequestUrl url, Resource.Kind kind) {
+    return url.with("dry_run", true)
+        .with("paused", createsPaused && kind == Resource.Kind.JOB ? true : null);
   }
 
   private Change calendar(Resource calendar) {
@@ -162,7 +171,10 @@ final class ChangePlanner {
     }
     JsonObject preview =
         server
-            .send("POST", RequestUrl.of("jobs").with("dry_run", true), JobDocuments.standIn(body))
+            .send(
+                "POST",
+                dryRun(RequestUrl.of("jobs"), Resource.Kind.JOB),
+                JobDocuments.standIn(body))
             .body();
     return PlannedGraph.withDependencies(
         JobDocuments.editable(preview.getJsonObject("job")), body, before);
