@@ -50,7 +50,8 @@ final class BacklogCommands {
   private BacklogCommands() {}
 
   static CommandSpec explain() {
-    return CommandBuilder.named("explain", "Explain why the executions of a queue wait.")
+    return CommandBuilder.named(
+            "explain", "Explain why a queue's executions wait, and list its key overrides.")
         .arguments("NAME", "queue name", 1, 1)
         .printing()
         .runsAgainstServer(BacklogCommands::printObstacles);
@@ -101,6 +102,10 @@ final class BacklogCommands {
     if (invocation.format().isTable() && !JsonFields.objects(queue, "keys").isEmpty()) {
       printKeys(queue, invocation);
     }
+    if (invocation.format().isTable() && queue.containsKey(KeyOverrides.FIELD)) {
+      invocation.terminal().out().println();
+      print(KeyOverrides.rows(queue), KeyOverrides.LISTING, "", invocation);
+    }
     if (queue.containsKey("sleeping")) {
       invocation
           .terminal()
@@ -130,7 +135,8 @@ final class BacklogCommands {
             "keys",
             "key",
             List.of(
-                TableColumn.of("KEY", key -> quotedIfPadded(JsonFields.text(key, "key"))),
+                TableColumn.of(
+                    "KEY", key -> KeyOverrides.quotedIfPadded(JsonFields.text(key, "key"))),
                 TableColumn.field("WAITING", "waiting"),
                 TableColumn.of(
                     "OLDEST",
@@ -144,10 +150,6 @@ final class BacklogCommands {
     if (!JsonFields.isTrue(queue, "keys_complete")) {
       terminal.say("The queue is too long to examine all of its keys.");
     }
-  }
-
-  private static String quotedIfPadded(String key) {
-    return key.equals(key.strip()) ? key : "\"" + key + "\"";
   }
 
   private static int printStatistics(Invocation invocation) {

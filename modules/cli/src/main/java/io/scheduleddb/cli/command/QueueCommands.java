@@ -13,10 +13,9 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Predicate;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `queues list`, `workers`, `set`, `pause`, `resume` and `delete`.
+/// `queues list`, `workers`, `pause`, `resume` and `delete`.
 final class QueueCommands {
   private static final Listing QUEUES =
       new Listing(
@@ -34,6 +33,7 @@ final class QueueCommands {
               TableColumn.of("WORKERS", QueueCommands::workerCount),
               TableColumn.of("ORDER", QueueCommands::order),
               TableColumn.of("KEY-RATE", queue -> Limits.rate(queue, "key_rate")),
+              TableColumn.of("KEY-OVERRIDES", KeyOverrides::count),
               TableColumn.field("REASON", "reason")));
 
   private QueueCommands() {}
@@ -50,31 +50,7 @@ final class QueueCommands {
             .runsAgainstServer(QueueCommands::workers),
         BacklogCommands.explain(),
         BacklogCommands.stats(),
-        CommandBuilder.named("set", "Set a queue's limits. Omitted limits are kept.")
-            .arguments("NAME", "queue name", 1, 1)
-            .option(
-                "--concurrency", "N", "maximum number of concurrent calls, or none for no limit")
-            .option("--rate", "N/DURATION", "maximum call rate, such as 600/1m, or none")
-            .option(
-                "--key-concurrency",
-                "N",
-                "maximum concurrent calls per concurrency_key (default: 1, or no limit if fair)")
-            .option(
-                "--burst", "N", "calls that an idle queue can start at once under --rate, or none")
-            .option("--key-rate", "N/DURATION", "maximum call rate per concurrency_key, or none")
-            .option("--key-burst", "N", "like --burst, for --key-rate")
-            .option(
-                "--order", "ORDER", "oldest (default), or fair to serve concurrency keys in turn")
-            .option(
-                "--strict-priority", "true|false", "whether a higher priority always starts first")
-            .option(
-                "--keep-completed",
-                "DURATION",
-                "how long successful jobs are kept, or none for the cluster's retention")
-            .examples(
-                "scheduled-db queues set mail --concurrency 10 --rate 600/1m",
-                "scheduled-db queues set sync --order fair --key-rate 10/s --key-burst 50")
-            .runsAgainstServer(QueueCommands::set),
+        QueueSetCommand.command(),
         CommandBuilder.named("pause", "Pause a queue. No calls start until it is resumed.")
             .arguments("NAME", "queue name", 1, 1)
             .option("--reason", "TEXT", "reason for the pause, shown with the queue")
@@ -126,28 +102,6 @@ final class QueueCommands {
     if (workers.isEmpty()) {
       invocation.terminal().say("No workers found.");
     }
-    return 0;
-  }
-
-  private static int set(Invocation invocation) {
-    RequestUrl url = RequestUrl.of("queues", invocation.arguments().getFirst());
-    JsonObjectBuilder queue = JsonDocuments.JSON.createObjectBuilder();
-    Limits.setText("--order", "order", queue, invocation);
-    Limits.setBoolean("--strict-priority", "strict_priority", queue, invocation);
-    Limits.setText("--keep-completed", "keep_completed", queue, invocation);
-    Limits.setNumber("--concurrency", "concurrency", queue, invocation);
-    Limits.setNumber("--key-concurrency", "key_concurrency", queue, invocation);
-    Predicate<String> isSet = field -> invocation.server().get(url).body().containsKey(field);
-    Limits.patchRate("--rate", "--burst", "rate", isSet, queue, invocation);
-    Limits.patchRate("--key-rate", "--key-burst", "key_rate", isSet, queue, invocation);
-    JsonObject patch = queue.build();
-    invocation.server().send("PATCH", url, patch);
-    if (patch.isEmpty()) {
-      invocation
-          .terminal()
-          .say("Warning: no limit was changed; name one, such as --concurrency 10");
-    }
-    invocation.terminal().out().println("queue/" + invocation.arguments().getFirst() + " set");
     return 0;
   }
 

@@ -56,6 +56,10 @@ final class OptionNames {
   }
 
   String rewrite(String message) {
+    String key = parsed.matchedOptionValue("--key", null);
+    if (key != null) {
+      return withKeyOptions(message, key);
+    }
     return FIELD
         .matcher(message)
         .replaceAll(match -> {
@@ -67,6 +71,17 @@ final class OptionNames {
           return Matcher.quoteReplacement(
               path == null ? match.group() : option(path).orElse(match.group()));
         });
+  }
+
+  /// Rewrites only the pointers into a key's override. Other field names are those of the queue.
+  private static String withKeyOptions(String message, String key) {
+    String override = "/key_overrides/" + key.replace("~", "~0").replace("/", "~1");
+    return message
+        .replace(override + "/concurrency", "--key-concurrency")
+        .replace(override + "/rate/burst", "--key-burst")
+        .replace(override + "/rate/", "--key-rate ")
+        .replace(override + "/rate", "--key-rate")
+        .replace(override, "--key");
   }
 
   private Optional<String> option(String path) {

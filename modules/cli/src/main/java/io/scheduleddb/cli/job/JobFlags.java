@@ -103,7 +103,9 @@ final class JobFlags {
         .option("--on-success", "URL", "URL to notify after each successful execution")
         .options("--label", "KEY=VALUE", "job label; repeatable")
         .options(
-            "--set", "FIELD=VALUE", "set any job field, such as retry.max_attempts=3; repeatable");
+            "--set",
+            "FIELD=VALUE",
+            "set any job field, such as retry.give_up_after=1h; repeatable");
   }
 
   /// Rejects a job that is defined only by options and has no schedule.

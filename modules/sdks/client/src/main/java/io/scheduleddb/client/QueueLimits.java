@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>This class is mutable: each setter returns the same instance.
  */
 public final class QueueLimits {
+  private static final String KEY_OVERRIDES = "key_overrides";
+
   private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
   /** Creates settings without limits. */
@@ -41,7 +43,8 @@ public final class QueueLimits {
   }
 
   /**
-   * Serves concurrency keys in turn. A key then has no limit unless {@link #keyConcurrency} is set.
+   * Serves concurrency keys in turn. A key then has no limit unless {@link #keyConcurrency(int)} is
+   * set.
    */
   public QueueLimits fair() {
     return set("order", "fair");
@@ -68,6 +71,57 @@ public final class QueueLimits {
    */
   public QueueLimits keyConcurrency(int jobs) {
     return set("key_concurrency", jobs);
+  }
+
+  /**
+   * Lets a key's other jobs run while one of them waits to retry. Keys then promise no order, and
+   * jobs that are stored afterward get the default retries. It needs a {@link #fair} queue.
+   */
+  public QueueLimits releaseKeyInBackoff() {
+    return set("key_backoff", "release");
+  }
+
+  /**
+   * Overrides {@link #keyConcurrency(int)} for one key. Up to 100 keys can have overrides.
+   *
+   * <pre>{@code
+   * client.queues().update("crm", new QueueLimits().keyConcurrency("acme", 20));
+   * }</pre>
+   */
+  public QueueLimits keyConcurrency(String key, int jobs) {
+    return override(key, "concurrency", jobs);
+  }
+
+  /** Overrides {@link #keyRate(int, Duration)}, which the queue must have, for one key. */
+  public QueueLimits keyRate(String key, int starts, Duration per) {
+    return override(key, "rate", Map.of("starts", starts, "per", per.toString()));
+  }
+
+  /** Like {@link #keyRate(String, int, Duration)}, with a {@code burst}. */
+  public QueueLimits keyRate(String key, int starts, Duration per, int burst) {
+    return override(key, "rate", Map.of("starts", starts, "per", per.toString(), "burst", burst));
+  }
+
+  /** Removes a key's overrides in an {@link Queues#update update}, so the queue's limits apply. */
+  public QueueLimits removeKeyOverride(String key) {
+    return set(KEY_OVERRIDES, with(fields.get(KEY_OVERRIDES), key, null));
+  }
+
+  private QueueLimits override(String key, String limit, Object value) {
+    Object all = fields.get(KEY_OVERRIDES);
+    Object own = all instanceof Map<?, ?> byKey ? byKey.get(key) : null;
+    return set(KEY_OVERRIDES, with(all, key, with(own, limit, value)));
+  }
+
+  /** Returns a copy of a JSON object, which may be null, with one member changed. */
+  private static Map<Object, @Nullable Object> with(
+      @Nullable Object object, String name, @Nullable Object value) {
+    Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
+    if (object instanceof Map<?, ?> members) {
+      members.forEach(copy::put);
+    }
+    copy.put(name, value);
+    return copy;
   }
 
   /**
