@@ -94,4 +94,5 @@ function PairsEditor({ field, input, attributes, onChange }) {
 const EDITORS = { boolean: BooleanEditor, time: TimeEditor, options: OptionsEditor, pairs: PairsEditor };
 
 /** @type {(field: import('./field-values.js').Field) => (props: EditorProps) => View} */
-export const editorOf = field => EDITORS[codecName(field)] ?? (field.choices ? ChoiceEditor : TextEditor);
+export const editorOf = field =>
+  field.custom?.editor ?? EDITORS[codecName(field)] ?? (field.choices ? ChoiceEditor : TextEditor);

@@ -50,7 +50,7 @@ function FieldRow({ field, json, input, path, errors, onChange }) {
   const id = `field${path.replaceAll('/', '-')}`;
   const codec = codecName(field);
   const label = field.label ?? humanize(field.name);
-  const isGroup = ['object', 'pairs', 'options'].includes(codec);
+  const isGroup = Boolean(field.custom) || ['object', 'pairs', 'options'].includes(codec);
   const messages = errors
     .filter(error => isAbout(error, path) && !field.fields?.some(member => isAbout(error, `${path}/${member.name}`)))
     .map(({ pointer, detail }) => pointer === path ? detail : `${pointer.slice(path.length + 1)}: ${detail}`);

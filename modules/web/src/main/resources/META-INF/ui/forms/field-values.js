@@ -19,6 +19,8 @@ import { BROWSER_ZONE } from '../lib/time.js';
  * @property {boolean} [wide] takes a whole row of the form
  * @property {boolean} [multiline]
  * @property {boolean} [mono]
+ * @property {{codec: Codec, editor: (props: import('./editors.js').EditorProps) => View}} [custom] a group of inputs
+ *   for a type that only one form has
  *
  * @typedef {Record<string, any>} Inputs the state of the inputs that the user has edited, by field name
  * @typedef {{key: string, value: string}} Pair
@@ -137,10 +139,13 @@ const CODEC_NAMES = {
 };
 
 /** @type {(field: Field) => string} */
-export const codecName = ({ type }) => type in CODECS ? type : CODEC_NAMES[type] ?? 'json';
+export const codecName = ({ type, custom }) => custom || type in CODECS ? type : CODEC_NAMES[type] ?? 'json';
+
+/** @type {(field: Field) => Codec} */
+const codecOf = field => field.custom?.codec ?? CODECS[codecName(field)];
 
 /** @type {(field: Field, stored: string|undefined) => any} the initial state of a field's input */
-export const inputOf = (field, stored) => CODECS[codecName(field)].toInput(stored, field);
+export const inputOf = (field, stored) => codecOf(field).toInput(stored, field);
 
 /**
  * Returns the stored values with the user's edits.
@@ -152,7 +157,7 @@ export function applyInputs(fields, inputs, stored, path = '') {
   for (const field of fields) {
     const [input, json] = [inputs[field.name], stored.get(field.name)];
     if (input !== undefined && JSON.stringify(input) !== JSON.stringify(inputOf(field, json))) {
-      setMember(values, field.name, CODECS[codecName(field)].toJson(input, `${path}/${field.name}`, field, json));
+      setMember(values, field.name, codecOf(field).toJson(input, `${path}/${field.name}`, field, json));
     }
   }
   return values;

@@ -10,6 +10,7 @@ import { mergePatch } from '../lib/json-merge.js';
 import { objectText } from '../lib/json-text.js';
 import { queuePath } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
+import { KEY_OVERRIDES } from './key-overrides.js';
 
 /** @import { Field } from '../forms/field-values.js' */
 
@@ -30,8 +31,7 @@ const LIMITS = [
     type: 'integer',
     label: 'Jobs per concurrency key',
     placeholder: '1, or no limit in a fair queue',
-    description: 'How many jobs with the same `concurrency_key` can run at the same time. With a limit, they get '
-      + 'only 5 attempts within 15 seconds unless they set `retry`',
+    description: 'How many jobs with the same `concurrency_key` can run at the same time',
   },
   {
     name: 'order',
@@ -40,9 +40,19 @@ const LIMITS = [
     default: 'oldest',
     description: 'In a fair queue, concurrency keys take turns',
   },
+  {
+    name: 'key_backoff',
+    type: 'choice',
+    label: 'Key during a backoff',
+    choices: ['hold', 'release'],
+    default: 'hold',
+    description: 'With `hold`, a job that waits to retry blocks its key, and so gives up after 15 seconds by default. '
+      + 'In a fair queue, `release` lets the key\'s other jobs run, and gives new jobs the default retries',
+  },
   { name: 'strict_priority', type: 'boolean', description: 'A higher priority overtakes a backlog of any age' },
   rateWithBurst('rate', 'Rate limit'),
   rateWithBurst('key_rate', 'Rate limit per concurrency key'),
+  KEY_OVERRIDES,
   { name: 'keep_completed', type: 'duration', label: 'Keep successful jobs for', placeholder: 'such as 1h or 7d' },
 ];
 

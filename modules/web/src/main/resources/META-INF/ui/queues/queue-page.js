@@ -14,6 +14,7 @@ import { get } from '../lib/api.js';
 import { count, describeRate, duration, inLocalTime, plural, relative } from '../lib/format.js';
 import { query, queuePath } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
+import { KeyOverrides } from './key-overrides.js';
 import { LargestKeys } from './queue-keys.js';
 import { QueueHold, QueuePauseButton } from './queue-parts.js';
 import { deleteQueue, emptyQueue } from './queue-repairs.js';
@@ -61,7 +62,8 @@ export function QueuePage({ route: { rest: [name] }, can }) {
               <//>`)}
           ${leases.pager}
         <//>
-        <${Settings} queue=${queue} />`)}
+        <${Settings} queue=${queue} />
+        <${KeyOverrides} queue=${queue} />`)}
     <//>`;
 }
 
@@ -105,6 +107,8 @@ const Settings = ({ queue }) => html`
     ['Rate', queue.rate ? describeRate(queue.rate, 'start') : 'No limit'],
     ['Jobs per concurrency key', queue.key_concurrency ? count(queue.key_concurrency) : 'No limit'],
     ['Rate per concurrency key', queue.key_rate && describeRate(queue.key_rate, 'start')],
+    ['Key during a backoff', queue.key_backoff === 'release' ? 'Released: the key\'s other jobs run'
+      : queue.key_concurrency > 0 && 'Held: the job keeps its share'],
     ['Order', queue.order === 'fair' ? 'Fair: concurrency keys take turns' : 'Oldest first'],
     ['Priority', queue.strict_priority && 'Strict: a higher priority always starts first'],
     ['Successful jobs are kept for', queue.keep_completed && duration(queue.keep_completed)],

@@ -20,6 +20,7 @@ export const describeQueueLimits = ({ rate, concurrency, key_concurrency: perKey
   concurrency && `${count(concurrency)} at a time`,
   perKey > (queue.order === 'fair' ? 0 : 1) && `${perKey} per concurrency key`,
   queue.key_rate && `${describeRate(queue.key_rate, 'start')} for each key`,
+  queue.key_overrides && plural(Object.keys(queue.key_overrides).length, 'key override'),
 ].filter(Boolean).join(', ');
 
 /** @type {(queue: Api.Queue, status: string, value?: number, isExact?: boolean) => View} links to the executions */

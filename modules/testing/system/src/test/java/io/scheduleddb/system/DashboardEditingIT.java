@@ -205,6 +205,30 @@ class DashboardEditingIT {
   }
 
   @Test
+  void theQueueFormAddsChangesAndRemovesKeyOverrides() throws Exception {
+    String padded = "\" <b>a/b \":{\"rate\":{\"starts\":9,\"per\":\"PT1.5S\",\"burst\":3}}";
+    send(
+        "PUT",
+        "/queues/crm",
+        "{\"order\":\"fair\",\"key_concurrency\":2,\"key_rate\":{\"starts\":5,\"per\":\"1s\"},"
+            + ("\"key_overrides\":{" + padded + ",\"old\":{\"concurrency\":3}}}"));
+    browser.open("queues/crm?edit=1").select("Key during a backoff", "release");
+    browser.click("Remove override 2").click("Add override").type("Key of override 2", "acme");
+    browser.click("Save").sees("\"acme\" needs a concurrency or a rate.");
+    browser.type("Concurrency of override 2", "2000").click("Save").sees("acme/concurrency: must");
+    browser.type("Concurrency of override 2", "20").type("Starts of override 2", "50");
+    browser.type("Per of override 2", "1s");
+    assertEquals(List.of(), browser.accessibilityViolations());
+    send("PATCH", "/queues/crm", "{\"concurrency\":30}");
+    browser.click("Save").sees("was saved.").sees("Released:").sees("50 starts per second");
+    browser.sees("<b>a/b");
+    String queue = api.get("/queues/crm").body();
+    String acme = "\"acme\":{\"concurrency\":20,\"rate\":{\"starts\":50,\"per\":\"PT1S\"}}";
+    assertTrue(queue.contains("\"key_overrides\":{" + padded + "," + acme + "}"), queue);
+    assertTrue(queue.contains("\"concurrency\":30"), queue);
+  }
+
+  @Test
   void importingACalendarAsksBeforeReplacingOne() throws Exception {
     send("PUT", "/calendars/closed", "{\"yearly\":[\"12-25\"]}");
     Path file =
