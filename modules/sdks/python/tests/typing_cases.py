@@ -35,7 +35,9 @@ async def results_are_inferred(order: UUID, job: Job) -> None:
     assert_type(await job.atry_step("sync", partial(sync, 7)), int)
     assert_type(job.wait_for_any("answer", ["paid", "voided"], timeout="1d"), AnyEvent[Any])
     assert_type(await job.await_for_any("answer", {"paid": UUID, "voided": UUID}, timeout="1d"), AnyEvent[UUID])
-    job.wait_for_any("answer", {"paid": UUID, "voided": str, "seen": Any}, timeout="1d")
+    mixed = job.wait_for_any("answer", {"paid": UUID, "voided": str}, timeout="1d")
+    assert_type(mixed, AnyEvent[Any])
+    assert_type(job.wait_for_any("answer", {"paid": UUID | None, "seen": None}, timeout="1d"), AnyEvent[Any])
     app.queues.set("crm", order="fair", key_rate={"starts": 5, "per": 1}, key_backoff="release")
     await app.queues.aupdate("crm", rate=None, key_overrides={"acme": {"concurrency": 20}, "initech": None})
 

@@ -5,7 +5,7 @@ import threading
 from collections.abc import Awaitable, Callable, Collection, Mapping
 from contextvars import ContextVar
 from datetime import datetime
-from typing import Any, ParamSpec, TypeVar, cast, overload
+from typing import TYPE_CHECKING, Any, ParamSpec, TypeVar, cast, overload
 
 from ._errors import StopReason
 from ._lease import Lease
@@ -24,6 +24,13 @@ from ._wire import Duration, dumps, present, printable
 
 P = ParamSpec("P")
 T = TypeVar("T")
+if TYPE_CHECKING:
+    import typing_extensions
+
+    # Without a default, mypy demands an annotation if the values of events have different types.
+    V = typing_extensions.TypeVar("V", default=Any)
+else:
+    V = TypeVar("V")
 _MAX_CHECKPOINT_BYTES = 4096
 
 running_job: "ContextVar[Job | None]" = ContextVar("scheduled_db.job", default=None)
@@ -220,8 +227,8 @@ class Job:
 
     @overload
     def wait_for_any(
-        self, name: str, events: Mapping[str, type[T]], *, timeout: Duration | datetime
-    ) -> AnyEvent[T]: ...
+        self, name: str, events: Mapping[str, type[V]], *, timeout: Duration | datetime
+    ) -> AnyEvent[V]: ...
     @overload
     def wait_for_any(self, name: str, events: Collection[str], *, timeout: Duration | datetime) -> AnyEvent[Any]: ...
     def wait_for_any(self, name: str, events: Collection[str], *, timeout: Duration | datetime) -> Any:
@@ -237,8 +244,8 @@ class Job:
 
     @overload
     async def await_for_any(
-        self, name: str, events: Mapping[str, type[T]], *, timeout: Duration | datetime
-    ) -> AnyEvent[T]: ...
+        self, name: str, events: Mapping[str, type[V]], *, timeout: Duration | datetime
+    ) -> AnyEvent[V]: ...
     @overload
     async def await_for_any(
         self, name: str, events: Collection[str], *, timeout: Duration | datetime
