@@ -56,3 +56,24 @@ def test_a_rate_applies_to_the_jobs(app, scheduled_db, effect):
 def test_invalid_limits_are_named(app, limits, error, message):
     with pytest.raises(error, match=message):
         app.queues.set("crm", **limits)
+
+
+def test_keys_have_their_own_limits_which_an_update_merges(app):
+    rate = {"starts": 50, "per": "PT1S"}
+    app.queues.set(
+        "crm",
+        order="fair",
+        key_concurrency=2,
+        key_rate={"starts": 5, "per": "1s"},
+        key_backoff="release",
+        key_overrides={"acme": {"concurrency": 20, "rate": {"starts": 50, "per": 1}}, "initech": {"concurrency": 1}},
+    )
+    changes = {"acme": {"concurrency": None}, "initech": None, "rate": {"concurrency": 3}}
+    queue = app.queues.update("crm", key_overrides=changes)
+    assert (queue["key_backoff"], queue["key_overrides"]) == (
+        "release",
+        {"acme": {"rate": rate}, "rate": changes["rate"]},
+    )
+    assert (
+        not {"key_backoff", "key_overrides"} & app.queues.update("crm", key_backoff="hold", key_overrides=None).keys()
+    )

@@ -1,9 +1,10 @@
 from contextlib import ExitStack
+from datetime import UTC, datetime
 
 import pytest
 from support import until
 
-from scheduled_db import App, ScheduledDbError
+from scheduled_db import App, ScheduledDbError, current_job
 from scheduled_db._worker import dispatcher
 
 
@@ -107,3 +108,14 @@ def test_a_cancelled_schedule_stays_cancelled_after_the_retention(app, scheduled
 
 def test_a_schedule_that_has_ended_is_no_problem(scheduled_db):
     assert deploy(scheduled_db, version(None, rrule="FREQ=DAILY;UNTIL=20200101"))["status"] == "completed"
+
+
+def test_an_excluded_day_can_move_to_the_previous_one(app, scheduled_db):
+    @app.schedule("0 9 31 1 *", exclude={"weekdays": ["saturday", "sunday"]}, exclude_policy="previous_day")
+    def payroll() -> None:
+        days.append(current_job().scheduled_at.date().isoformat())
+
+    days = []
+    scheduled_db.reset(datetime(2027, 1, 20, tzinfo=UTC))
+    scheduled_db.advance("20d")
+    assert days == ["2027-01-29"]

@@ -206,3 +206,18 @@ def test_an_exit_in_a_branch_fails_only_its_own_job(app):
         with pytest.raises(JobFailedError, match=r"sys\.exit\(2\)"):
             branch.enqueue(1).result(PATIENCE)
         assert branch.enqueue(0).result(PATIENCE) == 0
+
+
+def test_give_up_after_counts_from_the_first_failure(app, scheduled_db):
+    @app.task(retry={"give_up_after": timedelta(hours=1)})
+    def flaky() -> None:
+        times.append(scheduled_db.now)
+        raise ConnectionError
+
+    times, scheduled_db.apps = [], []
+    handle = flaky.enqueue()
+    scheduled_db.advance("2h")
+    scheduled_db.apps = [app]
+    scheduled_db.advance("1d", raise_errors=False)
+    assert app.jobs.get(handle.id)["status"] == "failed"
+    assert timedelta(minutes=30) < times[-1] - times[0] <= timedelta(hours=1)
