@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.KeyOverrides;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Queue;
@@ -45,6 +46,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -221,6 +223,30 @@ class SimulateTest {
     // The calls are slightly more than a week apart, so the receiver never sees two in one week.
     Duration late = Duration.between(FROM.plus(Duration.ofDays(1 + 7 * 51)), calls.getLast());
     assertTrue(late.isPositive() && late.compareTo(Duration.ofSeconds(5)) < 0, "late by " + late);
+  }
+
+  @Test
+  void appliesTheLimitsOfTheJobsOwnKey() {
+    KeyOverrides.Limits weekly = new KeyOverrides.Limits(0, new Queue.Rate(1, Duration.ofDays(7)));
+    Queue queue =
+        Queue.unlimited("mail")
+            .copy(it -> {
+              it.keyRate = new Queue.Rate(1, Duration.ofSeconds(1));
+              it.keyOverrides = new KeyOverrides(Map.of("acme", weekly));
+            });
+    JobSimulation played =
+        services(
+                directory.resolve("scratch"),
+                FROZEN_CLOCK,
+                new MemoryJobStore(new MemoryJobStore.Files()))
+            .insight()
+            .simulate(
+                draft(Duration.ofDays(1))
+                    .with(JobSchema.QUEUE, "mail")
+                    .with(JobSchema.CONCURRENCY_KEY, "acme"),
+                new Script(
+                    FROM.plusSeconds(1), FROM.plus(Duration.ofDays(20)), List.of(), WELL, queue));
+    assertEquals(3, played.executions().stream().mapToInt(each -> each.calls().size()).sum());
   }
 
   private static Script script(Duration span, Receiver receiver, Outage... outages) {

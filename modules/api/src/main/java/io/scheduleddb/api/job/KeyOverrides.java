@@ -1,6 +1,7 @@
 package io.scheduleddb.api.job;
 
 import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.job.Queue.Rate;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,7 +18,7 @@ public record KeyOverrides(Map<String, Limits> byKey) {
   ///
   /// @param concurrency replaces [Queue#keyConcurrency]; 0 if it doesn't
   /// @param rate replaces [Queue#keyRate]; null if it doesn't
-  public record Limits(int concurrency, Queue.@Nullable Rate rate) {
+  public record Limits(int concurrency, @Nullable Rate rate) {
     public Limits {
       Invariant.check(
           concurrency >= (rate == null ? 1 : 0) && concurrency <= Queue.MAX_CONCURRENCY,
