@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -50,7 +51,7 @@ public final class Tries {
       Supplier<String> key,
       BiConsumer<String, Duration> sleep) {}
 
-  private record Try<R extends @Nullable Object>(R value, @Nullable Map<?, ?> failure) {}
+  private record Try<R extends @Nullable Object>(R value, @Nullable StepEntry failed) {}
 
   Tries(HandlerPass steps, PassState pass, StepNames names) {
     this.names = names;
@@ -90,16 +91,21 @@ public final class Tries {
       forgetKey(name);
       for (int number = 1; ; number++) {
         Try<R> result = runTry(request, number, work, read);
-        Map<?, ?> failure = result.failure;
-        if (failure == null) {
+        StepEntry failed = result.failed;
+        if (failed == null) {
           return result.value;
         }
+        Map<?, ?> failure = (Map<?, ?>) Objects.requireNonNull(failed.details().get(FAILED));
         keys.put(name, String.valueOf(failure.get("key")));
         if (Boolean.TRUE.equals(failure.get("last"))) {
           RuntimeException error =
               pass.host.newStepFailure(name, String.valueOf(failure.get("reason")));
           steps.outcome().markPermanent(error);
           throw error;
+        }
+        synchronized (pass) {
+          // A backoff has the use of its try, also if a loop repeats the call.
+          names.finish(new StepId(name + BACKOFF, failed.id().use() - 1));
         }
         request.sleep.accept(
             name + BACKOFF, Duration.ofMillis(StepEntry.number(failure, "delay_ms", 0)));
@@ -141,8 +147,8 @@ public final class Tries {
           }
         },
         entry ->
-            new StepEntry(entry).details().get(FAILED) instanceof Map<?, ?> failure
-                ? new Try<R>(null, failure)
+            new StepEntry(entry).details().get(FAILED) instanceof Map<?, ?>
+                ? new Try<R>(null, new StepEntry(entry))
                 : new Try<R>(read.apply(entry), null));
   }
 

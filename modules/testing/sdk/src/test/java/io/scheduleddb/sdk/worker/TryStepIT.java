@@ -145,6 +145,9 @@ class TryStepIT extends ExplicitCallsFixture {
     NODE.advance(HOUR);
     assertCompletedWith("skip x", "y", "z");
     assertEquals(List.of(0, 0, 0, 3, 3, 5), keys.stream().map(keys::indexOf).toList());
+    assertEquals(
+        List.of("sync (backoff) 1", "sync (backoff) 2", "sync (backoff) 4"),
+        stepNames("a").stream().filter(each -> each.contains("backoff")).toList());
   }
 
   @Test
