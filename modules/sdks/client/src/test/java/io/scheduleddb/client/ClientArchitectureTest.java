@@ -12,9 +12,12 @@ import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleDescriptor.Exports;
 import java.lang.module.ModuleDescriptor.Requires;
 import java.lang.module.ModuleReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the client can be added to any Java 17 program. */
@@ -72,6 +75,18 @@ class ClientArchitectureTest {
           });
     }
     assertEquals(List.of(), upwards);
+  }
+
+  @Test
+  void theFrozenInferenceDoesNotGrow() throws IOException {
+    long lines = 0;
+    try (Stream<Path> files = Files.list(Path.of("src/main/java", ROOT, "replay"))) {
+      for (Path file : files.toList()) {
+        String text = Files.readString(file);
+        lines += text.startsWith("// Frozen inference") ? text.lines().count() : 0;
+      }
+    }
+    assertEquals(1758, lines, "see replay/package-info.java");
   }
 
   private static String packageOf(String type) {

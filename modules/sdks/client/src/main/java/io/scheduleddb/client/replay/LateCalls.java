@@ -1,3 +1,4 @@
+// Frozen inference: see package-info.java.
 package io.scheduleddb.client.replay;
 
 import io.scheduleddb.client.replay.BranchProbe.Activity;

@@ -5,7 +5,15 @@
  * its {@link PassState}, which is never held during a request or the work of a step. Nothing
  * outlives a pass except what the server stores.
  *
- * <p>A sequential handler gets each result at once. These rules keep a concurrent one on one path:
+ * <p><b>The inference of branches is frozen.</b> Its files say so in their first line. It can't be
+ * exact, because threads don't show what decides a race, and each further rule has broken handlers
+ * that were correct. Released programs depend on every part, so delete nothing. Add nothing either:
+ * answer a wrong race with {@code waitForAny} ({@link Choices}), and a wrongly handled error with
+ * {@code tryStep} ({@link Tries}), which store their decisions. The inference and the pass use each
+ * other's state under one lock, so they share this package.
+ *
+ * <p>A sequential handler gets each result at once. The inference keeps a concurrent one on one
+ * path:
  *
  * <ol>
  *   <li>Results are delivered one at a time, in their stored order. Each is withheld, for at most

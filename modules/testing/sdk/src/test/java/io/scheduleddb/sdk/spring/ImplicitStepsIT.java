@@ -10,6 +10,7 @@ import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JobOutcomeException;
 import io.scheduleddb.client.StepAction;
+import io.scheduleddb.client.StepFailedException;
 import io.scheduleddb.client.Task;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.junit.ScheduledDbExtension;
@@ -207,6 +208,33 @@ class ImplicitStepsIT {
     } finally {
       TENANT.remove();
     }
+  }
+
+  @Test
+  void aFailedTryRollsBackAndAnIsolationErrorIsNoFailedTry() {
+    start("jdbc");
+    assertFails(
+        "needs the isolation level SERIALIZABLE",
+        () ->
+            run(job -> {
+              for (String name : List.of("declined", "strict")) {
+                try {
+                  job.tryStep(
+                      name,
+                      1,
+                      () -> {
+                        insert(name).run();
+                        if (name.equals("strict")) {
+                          accounts.serializable(() -> {});
+                        }
+                        throw new IllegalStateException(name);
+                      });
+                } catch (StepFailedException e) {
+                  job.step("undo", insert("undo " + name)::run);
+                }
+              }
+            }));
+    assertEquals(List.of("undo declined"), entries(main));
   }
 
   @Test
