@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * <p>Two cases are exempt from the warnings and stalls, but not from the effects: a read that fails
  * in a branch, and a step that is removed from a handler with a join. The frozen inference can't
- * tell either from a race whose winner has changed, whether or not the handler uses these calls.
- * An added step in a branch rarely stalls it too, as with seed 286.
+ * tell either from a race whose winner has changed, whether or not the handler uses these calls. An
+ * added step in a branch rarely stalls it too, as with seed 286.
  */
 @Tag("extended")
 class ExplicitCallsPropertyTest {
