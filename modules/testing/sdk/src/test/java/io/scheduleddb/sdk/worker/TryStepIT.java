@@ -173,9 +173,9 @@ class TryStepIT extends ExplicitCallsFixture {
     assertEquals(List.of("book 1", "book (backoff) 1", "book 2"), stepNames("a"));
     assertEquals(1, Set.copyOf(keys).size());
     String first =
-        "{\"(failed)\":{\"key\":\"%s\",\"reason\":\"busy\",\"last\":false,\"delay_ms\":1000}}";
-    assertEquals(
-        JsonObject.parse(first.formatted(keys.getFirst())).asMap(), steps("a").getFirst().result());
+        "{\"(failed)\":{\"key\":\"%s\",\"reason\":\"busy\",\"last\":false,\"delay_ms\":1000}}"
+            .formatted(keys.getFirst());
+    assertEquals(JsonObject.parse(first).asMap(), steps("a").getFirst().result());
     assertEquals(
         Map.of(
             "(failed)",
