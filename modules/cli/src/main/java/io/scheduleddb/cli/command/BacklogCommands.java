@@ -102,9 +102,9 @@ final class BacklogCommands {
     if (invocation.format().isTable() && !JsonFields.objects(queue, "keys").isEmpty()) {
       printKeys(queue, invocation);
     }
-    if (invocation.format().isTable() && queue.containsKey(KeyOverrides.FIELD)) {
+    if (invocation.format().isTable() && queue.containsKey(KeyOverrideText.FIELD)) {
       invocation.terminal().out().println();
-      print(KeyOverrides.rows(queue), KeyOverrides.LISTING, "", invocation);
+      print(KeyOverrideText.rows(queue), KeyOverrideText.LISTING, "", invocation);
     }
     if (queue.containsKey("sleeping")) {
       invocation
@@ -136,7 +136,7 @@ final class BacklogCommands {
             "key",
             List.of(
                 TableColumn.of(
-                    "KEY", key -> KeyOverrides.quotedIfPadded(JsonFields.text(key, "key"))),
+                    "KEY", key -> KeyOverrideText.quotedIfPadded(JsonFields.text(key, "key"))),
                 TableColumn.field("WAITING", "waiting"),
                 TableColumn.of(
                     "OLDEST",

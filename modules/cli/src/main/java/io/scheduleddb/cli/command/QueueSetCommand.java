@@ -110,14 +110,14 @@ final class QueueSetCommand {
     JsonObjectBuilder limits = JsonDocuments.JSON.createObjectBuilder();
     Limits.setNumber("--key-concurrency", "concurrency", limits, invocation);
     Predicate<String> isSet =
-        field -> KeyOverrides.of(invocation.server().get(url).body(), key).containsKey(field);
+        field -> KeyOverrideText.of(invocation.server().get(url).body(), key).containsKey(field);
     Limits.patchRate("--key-rate", "--key-burst", "rate", isSet, limits, invocation);
     JsonObject patch =
         JsonDocuments.JSON
             .createObjectBuilder()
-            .add(KeyOverrides.FIELD, JsonDocuments.JSON.createObjectBuilder().add(key, limits))
+            .add(KeyOverrideText.FIELD, JsonDocuments.JSON.createObjectBuilder().add(key, limits))
             .build();
     JsonObject queue = invocation.server().send("PATCH", url, patch).body();
-    return "set; " + KeyOverrides.describe(queue, key);
+    return "set; " + KeyOverrideText.describe(queue, key);
   }
 }

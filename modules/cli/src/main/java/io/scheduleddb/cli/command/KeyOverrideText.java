@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Shows the keys of a queue that have their own limits.
-final class KeyOverrides {
+final class KeyOverrideText {
   static final String FIELD = "key_overrides";
 
   static final Listing LISTING =
@@ -22,7 +22,7 @@ final class KeyOverrides {
               TableColumn.field("CONCURRENCY", "concurrency"),
               TableColumn.of("RATE", row -> Limits.rate(row, "rate"))));
 
-  private KeyOverrides() {}
+  private KeyOverrideText() {}
 
   /// Returns the key's own limits, or an empty object.
   static JsonObject of(JsonObject queue, String key) {
