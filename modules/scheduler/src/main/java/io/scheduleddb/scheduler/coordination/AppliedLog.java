@@ -55,6 +55,11 @@ public final class AppliedLog {
 
   /// Returns whether the last entry lacked `feature`. It is false until an entry has been applied.
   public boolean isKnownToLack(LogFeature feature) {
-    return format != LogFormat.FIRST && !has(feature);
+    return knowsFormat() && !has(feature);
+  }
+
+  /// Returns whether a command has been applied since this node started.
+  public boolean knowsFormat() {
+    return format != LogFormat.FIRST;
   }
 }
