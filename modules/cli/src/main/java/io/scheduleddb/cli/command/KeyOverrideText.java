@@ -29,12 +29,6 @@ final class KeyOverrideText {
     return JsonFields.object(JsonFields.object(queue, FIELD), key);
   }
 
-  /// Returns the number of overrides, or an empty string if there is none.
-  static String count(JsonObject queue) {
-    int count = JsonFields.object(queue, FIELD).size();
-    return count == 0 ? "" : Integer.toString(count);
-  }
-
   /// Returns the overrides as the rows of [#LISTING].
   static JsonObject rows(JsonObject queue) {
     JsonArrayBuilder rows = JsonDocuments.JSON.createArrayBuilder();

@@ -33,7 +33,6 @@ final class QueueCommands {
               TableColumn.of("WORKERS", QueueCommands::workerCount),
               TableColumn.of("ORDER", QueueCommands::order),
               TableColumn.of("KEY-RATE", queue -> Limits.rate(queue, "key_rate")),
-              TableColumn.of("KEY-OVERRIDES", KeyOverrideText::count),
               TableColumn.field("REASON", "reason")));
 
   private QueueCommands() {}
