@@ -75,7 +75,9 @@ final class EverydayScenario {
     String otherSdk = options.text("sdk", SDK);
     if (options.has("with")) {
       String image = options.text("with", "");
-      add(EverydaySystem.of(image, start(options.with("image", image)), otherSdk, EverydayWorkload.values()));
+      add(
+          EverydaySystem.of(
+              image, start(options.with("image", image)), otherSdk, EverydayWorkload.values()));
     }
     if (options.has("sdk")) {
       add(
