@@ -328,7 +328,8 @@ export interface JobRequest {
   priority?: number;
   /**
    * Jobs with the same queue and key run in order of scheduled time, one at a time or up to the queue's
-   * `key_concurrency`. A failing job blocks the others until its last attempt
+   * `key_concurrency`. A failing job blocks the others until its last attempt, unless the queue has `key_backoff:
+   * release`
    */
   concurrency_key?: string;
   /**
@@ -1389,9 +1390,9 @@ export interface OAuth2Credentials {
 /**
  * If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9 s and
  * so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its next
- * scheduled time, and a job with a `concurrency_key` or a `fixed_delay` gets five attempts within seconds. With
- * `max_age` alone, any job keeps trying for that long. If you choose the attempts or the backoffs, the other fields
- * take the defaults listed here
+ * scheduled time. A job whose retries hold its `concurrency_key`, or that has a `fixed_delay`, gets five attempts
+ * within seconds. With `give_up_after`, any job keeps trying for that long. Without it, if you choose the attempts or
+ * the backoffs, the other fields take the defaults listed here
  */
 export interface RetryRequest {
   /**

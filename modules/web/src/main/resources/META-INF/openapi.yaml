@@ -3771,7 +3771,8 @@ components:
           maxLength: 256
           description: |
             Jobs with the same queue and key run in order of scheduled time, one at a time or up to
-            the queue's `key_concurrency`. A failing job blocks the others until its last attempt
+            the queue's `key_concurrency`. A failing job blocks the others until its last attempt,
+            unless the queue has `key_backoff: release`
         hold_key: {type: boolean, description: 'If `true`, an execution keeps its `concurrency_key` while it sleeps or waits, and lends it only to its own descendants. Otherwise, waits release the key. Requires `handler`'}
         unique_key: {type: string, minLength: 1, maxLength: 256, description: 'A namespace has at most one unfinished job with this key. Creating another returns the stored job with `duplicate: true`. Requires `timestamp` or `delay`, without `after`'}
         unique_for: {type: string, description: 'The job holds its `unique_key` for at least this long after its creation, even if it finishes earlier. At most the retention of the history. Range: 1 s to 10 years'}
@@ -3977,9 +3978,9 @@ components:
       description: |
         If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9
         s and so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its
-        next scheduled time, and a job with a `concurrency_key` or a `fixed_delay` gets five attempts within seconds.
-        With `max_age` alone, any job keeps trying for that long. If you choose the attempts or the backoffs, the other
-        fields take the defaults listed here
+        next scheduled time. A job whose retries hold its `concurrency_key`, or that has a `fixed_delay`, gets five
+        attempts within seconds. With `give_up_after`, any job keeps trying for that long. Without it, if you choose the
+        attempts or the backoffs, the other fields take the defaults listed here
       type: object
       additionalProperties: false
       properties:

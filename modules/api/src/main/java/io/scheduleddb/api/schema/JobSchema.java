@@ -420,7 +420,8 @@ public final class JobSchema {
               .optional(LINE, 3, 6),
           """
           Jobs with the same queue and key run in order of scheduled time, one at a time or up to
-          the queue's `key_concurrency`. A failing job blocks the others until its last attempt\
+          the queue's `key_concurrency`. A failing job blocks the others until its last attempt,
+          unless the queue has `key_backoff: release`\
           """);
 
   public static final JobField<Boolean> HOLD_KEY =
