@@ -36,6 +36,7 @@ import io.scheduleddb.server.data.DiskCapacity;
 import io.scheduleddb.server.data.DiskWatch;
 import io.scheduleddb.server.data.ObsoleteData;
 import io.scheduleddb.server.data.RaftPort;
+import io.scheduleddb.server.data.RunningMark;
 import io.scheduleddb.server.data.TemporarySqliteStores;
 import io.scheduleddb.server.data.TrackedBackups;
 import io.scheduleddb.server.integrity.DamageRecorder;
@@ -53,6 +54,7 @@ import io.scheduleddb.web.RestServer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -82,6 +84,7 @@ final class Node implements AutoCloseable {
   private final RestServer web;
   private final ReplicaStartup.Replica replica;
   private final SqliteJobStore store;
+  private final RunningMark running;
   private final StoreVerifier verifier;
   private final PeerLink link;
   private final Peer self;
@@ -133,6 +136,8 @@ final class Node implements AutoCloseable {
             .open(found);
     directory = replica.directory();
     store = replica.store();
+    running = new RunningMark(directory.database());
+    web.telemetry().store().started(running.followsCrash());
     verifier = new StoreVerifier(store, failStop);
     self = options.self(directory.peer(), RaftPort.of(configuration, directory), web.port());
     Discovery strategy = options.discovery(self);
@@ -304,8 +309,9 @@ final class Node implements AutoCloseable {
   /// @param hint the address of a node that knows the cluster, or null if this node was already a
   ///   member
   private void begin(MembershipState state, @Nullable String hint) {
-    SchedulerOptions schedulerOptions =
-        options.scheduler(self).inCluster(Objects.requireNonNull(state.cluster()));
+    UUID cluster = Objects.requireNonNull(state.cluster());
+    web.telemetry().store().belongsTo(cluster, directory.standing().foundedSeconds());
+    SchedulerOptions schedulerOptions = options.scheduler(self).inCluster(cluster);
     Scheduler whole =
         new Scheduler(
             schedulerOptions,
@@ -438,6 +444,7 @@ final class Node implements AutoCloseable {
     link.close();
     diskWatch.close();
     store.close();
+    running.clear();
     if (left) {
       directory.empty();
     }

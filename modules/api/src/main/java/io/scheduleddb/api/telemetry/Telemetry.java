@@ -6,6 +6,7 @@ import io.scheduleddb.api.job.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,14 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
 
     /// The store's write-ahead log was synced or checkpointed into the database.
     default void checkpointed(Duration took) {}
+
+    /// Reports whether the node's previous process ended without a shutdown.
+    default void started(boolean afterCrash) {}
+
+    /// Reports the node's cluster, once that is known.
+    ///
+    /// @param foundedSeconds the Unix time at which this node founded it with an empty store, or 0
+    default void belongsTo(UUID cluster, long foundedSeconds) {}
 
     /// Registers a gauge for the size of the quarantined data. `bytes` is called at each scrape.
     default void watchQuarantine(LongSupplier bytes) {}

@@ -5,21 +5,25 @@ import io.scheduleddb.cluster.node.MembershipStateStore;
 import io.scheduleddb.server.config.InvalidSettingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /// The file `standing.properties` in the data directory. It records this node's membership status,
-/// whether this node has started its log, and which node it endorsed as the founder while the
-/// cluster was forming.
+/// whether this node has started its log, which node it endorsed as the founder while the cluster
+/// was forming, and when it founded the cluster.
 public final class MembershipStateFile implements MembershipStateStore {
   private static final String LOG_STARTED = "log_started";
+  private static final String FOUNDED = "founded";
 
   private final DurableProperties file;
   private volatile MembershipState state;
   private volatile boolean logStarted;
+  private volatile long foundedSeconds;
 
   /// @param otherwise the state to use if none is stored
   /// @throws InvalidSettingException if the file is damaged
@@ -33,6 +37,7 @@ public final class MembershipStateFile implements MembershipStateStore {
     try {
       state = read(file, stored);
       logStarted = stored.containsKey(LOG_STARTED) && readBoolean(file, stored, LOG_STARTED);
+      foundedSeconds = Long.parseLong(stored.getProperty(FOUNDED, "0"));
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new InvalidSettingException(file.file() + " is damaged: " + e.getMessage());
     }
@@ -60,6 +65,20 @@ public final class MembershipStateFile implements MembershipStateStore {
   @Override
   public MembershipState standing() {
     return state;
+  }
+
+  /// Returns the Unix time at which this node founded its cluster with an empty store. It is 0 if
+  /// the node joined the cluster, or if a restore or a recovery created it.
+  public long foundedSeconds() {
+    return foundedSeconds;
+  }
+
+  private long foundedSeconds(MembershipState next) {
+    if (Objects.equals(next.cluster(), state.cluster())) {
+      return foundedSeconds;
+    }
+    // The node of a restore or a recovery is a member from the start.
+    return next.founder() && !next.member() ? Instant.now().getEpochSecond() : 0;
   }
 
   /// Returns whether this node's log may contain entries that the node has acknowledged. That can
@@ -97,11 +116,14 @@ public final class MembershipStateFile implements MembershipStateStore {
     values.put("member", Boolean.toString(next.member()));
     values.put("removed", Boolean.toString(next.removed()));
     values.put(LOG_STARTED, Boolean.toString(logStarted || next.member()));
+    long founded = foundedSeconds(next);
+    values.put(FOUNDED, Long.toString(founded));
     try {
       file.write(values);
     } catch (IOException e) {
       throw new UncheckedIOException(file.file() + " can't be written", e);
     }
+    foundedSeconds = founded;
     state = next;
   }
 }

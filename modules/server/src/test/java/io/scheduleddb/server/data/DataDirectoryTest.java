@@ -1,6 +1,7 @@
 package io.scheduleddb.server.data;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -117,6 +119,36 @@ class DataDirectoryTest {
       assertEquals(state, first.standing().standing());
     }
     first.close();
+  }
+
+  @Test
+  void onlyTheFounderOfAnEmptyClusterHasAFoundingTime() {
+    long start = Instant.now().getEpochSecond();
+    long founded;
+    try (DataDirectory opened = DataDirectory.open(with())) {
+      opened.standing().update(state -> state.founding(UUID.randomUUID(), 3));
+      founded = opened.standing().foundedSeconds();
+      assertTrue(founded >= start, "founded at " + founded);
+    }
+    try (DataDirectory opened = DataDirectory.open(with())) {
+      MembershipStateFile file = opened.standing();
+      file.update(MembershipState::asMember);
+      assertEquals(founded, file.foundedSeconds());
+      file.store(MembershipState.alone(UUID.randomUUID()));
+      assertEquals(0, file.foundedSeconds());
+      file.store(MembershipState.NEW.joining(UUID.randomUUID()));
+      assertEquals(0, file.foundedSeconds());
+    }
+  }
+
+  @Test
+  void aStartFollowsACrashUnlessTheShutdownClearedTheMark() {
+    Path database = directory.resolve("scheduled.db");
+    assertFalse(new RunningMark(database).followsCrash());
+    RunningMark second = new RunningMark(database);
+    assertTrue(second.followsCrash());
+    second.clear();
+    assertFalse(new RunningMark(database).followsCrash());
   }
 
   /// A node that is scaled down detects its removal on two threads at nearly the same time.
