@@ -15,8 +15,8 @@ spec:
 
         - alert: ScheduledDbDown
           expr: |
-            sum by (namespace, job, environment) (instance:scheduled_db:up) == 0
-            or absent(instance:scheduled_db:up)
+            sum by (namespace, job, environment) (instance:scheduled_db:up unless time() - timestamp(up) > 90) == 0
+            or absent(instance:scheduled_db:up unless time() - timestamp(up) > 90)
           for: 2m
           labels:
             severity: critical
@@ -25,11 +25,33 @@ spec:
             description: No node could be scraped for two minutes. The cluster may not be accepting or delivering jobs.
             runbook: docs/alerts.md#scheduleddbdown
 
+        # Only the founder of an empty cluster reports a time; all other nodes report 0. The alert fires if the current
+        # cluster has a later time than another one of the last week. A first installation has no other, and the cluster
+        # of a restore or a recovery has no time.
+        - alert: ScheduledDbClusterEmpty
+          expr: |
+            max by (namespace, job, environment, cluster_id) (
+              max_over_time(scheduled_db_cluster_founded_timestamp_seconds[7d]))
+            > on (namespace, job, environment) group_left ()
+            min by (namespace, job, environment) (max by (namespace, job, environment, cluster_id) (
+              max_over_time(scheduled_db_cluster_founded_timestamp_seconds[7d])))
+            and on (namespace, job, environment, cluster_id) (
+              scheduled_db_cluster_founded_timestamp_seconds unless ignoring (cluster_id) time() - timestamp(up) > 90)
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.job }} has started again without its data"
+            description: >-
+              Its nodes formed a new, empty cluster at {{ $value | humanizeTimestamp }}. The earlier jobs don't run until
+              you restore a backup.
+            runbook: docs/alerts.md#scheduleddbclusterempty
+
         # A dead node raises one alert: its lesser symptoms are suppressed while a more important alert is pending or
         # firing. The rules do this themselves, so that Alertmanager needs no inhibition rules.
         - alert: ScheduledDbTargetDown
           expr: |
-            instance:scheduled_db:up == 0
+            instance:scheduled_db:up == 0 unless time() - timestamp(up) > 90
             unless on (namespace, job, environment)
             ALERTS{alertname=~"ScheduledDb(Down|NoLeader|QuorumAtRisk)"}
           for: 5m
@@ -43,7 +65,7 @@ spec:
         - alert: ScheduledDbMemberMissing
           expr: |
             max by (namespace, job, environment) (scheduled_db_members)
-            > count by (namespace, job, environment) (instance:scheduled_db:up)
+            > count by (namespace, job, environment) (instance:scheduled_db:up unless time() - timestamp(up) > 90)
             unless on (namespace, job, environment)
             ALERTS{alertname=~"ScheduledDb(NoLeader|QuorumAtRisk)"}
           for: 10m
@@ -58,7 +80,8 @@ spec:
         - alert: ScheduledDbQuorumAtRisk
           expr: |
             max by (namespace, job, environment) (scheduled_db_voters)
-            - sum by (namespace, job, environment) (scheduled_db_ready unless scheduled_db_raft_is_listener == 1)
+            - sum by (namespace, job, environment) (
+              scheduled_db_ready unless scheduled_db_raft_is_listener == 1 unless time() - timestamp(up) > 90)
             >= floor((max by (namespace, job, environment) (scheduled_db_voters) - 1) / 2)
             and on (namespace, job, environment) max by (namespace, job, environment) (scheduled_db_voters) > 2
           for: 10m
@@ -74,9 +97,9 @@ spec:
 
         - alert: ScheduledDbNodeUnhealthy
           expr: |
-            scheduled_db_healthy == 0
+            scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
             unless on (namespace, job, environment) sum by (namespace, job, environment) (
-              scheduled_db_raft_is_leader) == 0
+              scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) == 0
           for: 5m
           labels:
             severity: warning
@@ -86,7 +109,7 @@ spec:
             runbook: docs/alerts.md#scheduleddbnodeunhealthy
 
         - alert: ScheduledDbNodeNotReady
-          expr: scheduled_db_ready == 0 and scheduled_db_healthy == 1
+          expr: scheduled_db_ready == 0 and scheduled_db_healthy == 1 unless time() - timestamp(up) > 90
           for: 5m
           labels:
             severity: warning
@@ -97,18 +120,22 @@ spec:
             runbook: docs/alerts.md#scheduleddbnodenotready
 
         # Aggregated by node, because a recreated pod has a new address and therefore new series. A node's name is the
-        # first of the labels pod, node and instance that it has.
+        # first of the labels pod, node and instance that it has. A planned start counts as time 0, so the start time
+        # rises, and its negation resets, only after a crash. Every start counts for a node that doesn't report crashes.
         - alert: ScheduledDbRestarts
           expr: |
-            changes(max by (namespace, job, environment, node) (label_replace(
-              label_join(process_start_time_seconds and instance:scheduled_db:up, "node", ";", "pod", "node", "instance"),
+            resets((-max by (namespace, job, environment, node) (label_replace(
+              label_join(
+                (process_start_time_seconds * scheduled_db_started_after_crash or process_start_time_seconds)
+                and instance:scheduled_db:up,
+                "node", ";", "pod", "node", "instance"),
               "node", "$1", "node", ";*([^;]+).*"
-            ))[1h:30s]) >= 3
+            )))[1h:30s]) >= 3
           labels:
             severity: warning
           annotations:
             summary: Node {{ or $labels.pod $labels.node $labels.instance }} is restarting repeatedly
-            description: It started {{ $value }} times in the last hour.
+            description: It crashed {{ $value }} times in the last hour.
             runbook: docs/alerts.md#scheduleddbrestarts
 
         - alert: ScheduledDbGarbageCollection
@@ -177,36 +204,45 @@ spec:
             runbook: docs/alerts.md#scheduleddbcertificateexpiring
 
     # The fraction of executions that failed. Every node counts all executions as it applies the log, so the rules use
-    # the median, which ignores a node that is catching up.
+    # the median, which ignores a node that is catching up. A range outlives its pod, so "and" limits the median to the
+    # pods that still exist.
     - name: scheduled-db-failures
       rules:
         - record: namespace_job:scheduled_db_failures:ratio_rate5m
           expr: |
             sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-              rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[5m])))
+              rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[5m])
+              and scheduled_db_occurrences_total))
             / sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-              rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[5m])))
+              rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[5m])
+              and scheduled_db_occurrences_total))
 
         - record: namespace_job:scheduled_db_failures:ratio_rate30m
           expr: |
             sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-              rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[30m])))
+              rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[30m])
+              and scheduled_db_occurrences_total))
             / sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-              rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[30m])))
+              rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[30m])
+              and scheduled_db_occurrences_total))
 
         - record: namespace_job:scheduled_db_failures:ratio_rate1h
           expr: |
             sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-              rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[1h])))
+              rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[1h])
+              and scheduled_db_occurrences_total))
             / sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-              rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[1h])))
+              rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[1h])
+              and scheduled_db_occurrences_total))
 
         - record: namespace_job:scheduled_db_failures:ratio_rate6h
           expr: |
             sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-              rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[6h])))
+              rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[6h])
+              and scheduled_db_occurrences_total))
             / sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-              rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[6h])))
+              rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[6h])
+              and scheduled_db_occurrences_total))
 
     - name: scheduled-db-deliveries
       rules:
@@ -219,7 +255,8 @@ spec:
             and namespace_job:scheduled_db_failures:ratio_rate5m > 14.4 * 0.01
             and on (namespace, job, environment)
             sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-              increase(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[1h]))) > 10
+              increase(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[1h])
+              and scheduled_db_occurrences_total)) > 10
           for: 2m
           labels:
             severity: critical
@@ -236,7 +273,8 @@ spec:
             and namespace_job:scheduled_db_failures:ratio_rate30m > 6 * 0.01
             and on (namespace, job, environment)
             sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-              increase(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[6h]))) > 10
+              increase(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[6h])
+              and scheduled_db_occurrences_total)) > 10
           for: 15m
           labels:
             severity: warning
@@ -278,7 +316,9 @@ spec:
             runbook: docs/alerts.md#scheduleddblate
 
         - alert: ScheduledDbDeliveriesStuck
-          expr: max by (namespace, job, environment) (scheduled_db_oldest_due_age_seconds) > 60
+          expr: |
+            max by (namespace, job, environment) (
+              scheduled_db_oldest_due_age_seconds unless time() - timestamp(up) > 90) > 60
           for: 5m
           labels:
             severity: critical
@@ -288,7 +328,7 @@ spec:
             runbook: docs/alerts.md#scheduleddbdeliveriesstuck
 
         - alert: ScheduledDbDispatcherStalled
-          expr: scheduled_db_dispatcher_stall_seconds > 10
+          expr: scheduled_db_dispatcher_stall_seconds > 10 unless time() - timestamp(up) > 90
           for: 30s
           labels:
             severity: critical
@@ -311,7 +351,7 @@ spec:
         - alert: ScheduledDbBacklogGrows
           expr: |
             max by (namespace, job, environment) (scheduled_db_slot_entries{slot="overdue"})
-            - sum by (namespace, job, environment) (scheduled_db_calls_in_flight)
+            - sum by (namespace, job, environment) (scheduled_db_calls_in_flight unless time() - timestamp(up) > 90)
             > 100
             and on (namespace, job, environment)
             max by (namespace, job, environment) (deriv(scheduled_db_slot_entries{slot="overdue"}[10m])) > 0
@@ -347,9 +387,12 @@ spec:
         # A busy worker doesn't poll, but it holds a lease.
         - alert: ScheduledDbNoWorkers
           expr: |
-            max by (namespace, job, environment, queue) (scheduled_db_queue_worker_wait_seconds) > 300
+            max by (namespace, job, environment, queue) (
+              scheduled_db_queue_worker_wait_seconds unless ignoring (queue) time() - timestamp(up) > 90) > 300
             unless
-            max by (namespace, job, environment, queue) (scheduled_db_queue_workers + scheduled_db_queue_leased) > 0
+            max by (namespace, job, environment, queue) (
+              scheduled_db_queue_workers + scheduled_db_queue_leased
+              unless ignoring (queue) time() - timestamp(up) > 90) > 0
             unless on (namespace, job, environment)
             max by (namespace, job, environment) (scheduled_db_deliveries_paused) > 0
             unless on (namespace, job, environment)
@@ -366,7 +409,8 @@ spec:
         - alert: ScheduledDbLeasesExpire
           expr: |
             quantile by (namespace, job, environment) (
-              0.5, increase(scheduled_db_leases_total{result="expired"}[10m])) > 0
+              0.5, increase(scheduled_db_leases_total{result="expired"}[10m])
+              and scheduled_db_leases_total) > 0
           for: 15m
           labels:
             severity: warning
@@ -456,7 +500,8 @@ spec:
         - alert: ScheduledDbMissed
           expr: |
             quantile by (namespace, job, environment) (
-              0.5, increase(scheduled_db_occurrences_total{outcome="missed"}[1h])) > 0
+              0.5, increase(scheduled_db_occurrences_total{outcome="missed"}[1h])
+              and scheduled_db_occurrences_total) > 0
           labels:
             severity: warning
           annotations:
@@ -468,7 +513,8 @@ spec:
         - alert: ScheduledDbNotificationsFailed
           expr: |
             quantile by (namespace, job, environment) (
-              0.5, increase(scheduled_db_notifications_total{result="failed"}[1h])) > 0
+              0.5, increase(scheduled_db_notifications_total{result="failed"}[1h])
+              and scheduled_db_notifications_total) > 0
           labels:
             severity: warning
           annotations:
@@ -527,7 +573,7 @@ spec:
     - name: scheduled-db-raft
       rules:
         - alert: ScheduledDbNoLeader
-          expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader) == 0
+          expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) == 0
           for: 1m
           labels:
             severity: critical
@@ -536,22 +582,23 @@ spec:
             description: The cluster has had no leader for a minute. It accepts no writes and delivers no calls.
             runbook: docs/alerts.md#scheduleddbnoleader
 
-        # Terms aren't compared. An isolated leader steps down within seconds, so two leaders for a minute mean either
-        # two separate clusters or a Raft safety violation.
+        # Terms aren't compared. An isolated leader steps down within seconds, and a deleted one counts for at most 90
+        # seconds. Two leaders for longer mean either two separate clusters or a Raft safety violation.
         - alert: ScheduledDbSeveralLeaders
-          expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader) > 1
-          for: 1m
+          expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) > 1
+          for: 2m
           labels:
             severity: critical
           annotations:
             summary: "{{ $labels.job }} has {{ $value }} leaders"
-            description: More than one node has been leader for a minute.
+            description: More than one node has been leader for two minutes.
             runbook: docs/alerts.md#scheduleddbseveralleaders
 
         - alert: ScheduledDbNodeWithoutLeader
           expr: |
-            scheduled_db_raft_has_leader == 0
-            and on (namespace, job, environment) sum by (namespace, job, environment) (scheduled_db_raft_is_leader) > 0
+            scheduled_db_raft_has_leader == 0 unless time() - timestamp(up) > 90
+            and on (namespace, job, environment)
+            sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) > 0
           for: 3m
           labels:
             severity: warning
@@ -560,9 +607,12 @@ spec:
             description: The cluster has a leader, but this node hasn't heard from it for three minutes.
             runbook: docs/alerts.md#scheduleddbnodewithoutleader
 
-        # A rolling restart of a cluster changes the leader up to once for each node.
+        # A rolling restart of a cluster changes the leader up to once for each node. It also resets the counters, so
+        # the second condition keeps several of them from adding up.
         - alert: ScheduledDbLeaderChanges
-          expr: max by (namespace, job, environment) (increase(scheduled_db_raft_leader_changes_total[30m])) > 8
+          expr: |
+            max by (namespace, job, environment) (
+              increase(scheduled_db_raft_leader_changes_total[30m]) and scheduled_db_raft_leader_changes_total > 8) > 8
           labels:
             severity: warning
           annotations:
@@ -587,7 +637,7 @@ spec:
             runbook: docs/alerts.md#scheduleddbfollowerlag
 
         - alert: ScheduledDbApplyLag
-          expr: scheduled_db_raft_apply_lag_entries > 1000
+          expr: scheduled_db_raft_apply_lag_entries > 1000 unless time() - timestamp(up) > 90
           for: 5m
           labels:
             severity: warning
@@ -598,7 +648,8 @@ spec:
 
         - alert: ScheduledDbMemberSilent
           expr: |
-            max by (namespace, job, environment, member) (scheduled_db_raft_member_silence_seconds) > 180
+            max by (namespace, job, environment, member) (
+              scheduled_db_raft_member_silence_seconds unless ignoring (member) time() - timestamp(up) > 90) > 180
             unless on (namespace, job, environment)
             ALERTS{alertname=~"ScheduledDb(QuorumAtRisk|TargetDown|MemberMissing)"}
           for: 1m
@@ -609,12 +660,14 @@ spec:
             description: The last contact was {{ $value | humanizeDuration }} ago.
             runbook: docs/alerts.md#scheduleddbmembersilent
 
+        # The short window requires the failures to continue. Those of a restart stay in the long one for ten minutes.
         - alert: ScheduledDbLinkFailing
           expr: |
             sum without (result) (rate(scheduled_db_link_requests_total{result="failed"}[10m]))
             / sum without (result) (rate(scheduled_db_link_requests_total[10m]))
             > 0.2
             and sum without (result) (increase(scheduled_db_link_requests_total{result="failed"}[10m])) > 10
+            and sum without (result) (increase(scheduled_db_link_requests_total{result="failed"}[2m])) > 0
             unless on (namespace, job, environment)
             ALERTS{alertname=~"ScheduledDb(NoLeader|QuorumAtRisk|TargetDown|MemberMissing|MemberSilent)"}
           for: 10m
@@ -643,7 +696,7 @@ spec:
     - name: scheduled-db-storage
       rules:
         - alert: ScheduledDbStorageFull
-          expr: scheduled_db_storage_full == 1 unless scheduled_db_healthy == 0
+          expr: scheduled_db_storage_full == 1 unless scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
           for: 1m
           labels:
             severity: critical
@@ -666,7 +719,7 @@ spec:
             runbook: docs/alerts.md#scheduleddbstoragehold
 
         - alert: ScheduledDbNodeOutOfSpace
-          expr: scheduled_db_storage_full == 1 and scheduled_db_healthy == 0
+          expr: scheduled_db_storage_full == 1 and scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
           for: 1m
           labels:
             severity: critical
@@ -730,7 +783,7 @@ spec:
             runbook: docs/alerts.md#scheduleddbcapacityrefusals
 
         - alert: ScheduledDbDataQuarantined
-          expr: scheduled_db_quarantine_bytes > 0
+          expr: scheduled_db_quarantine_bytes > 0 unless time() - timestamp(up) > 90
           for: 1m
           labels:
             severity: warning

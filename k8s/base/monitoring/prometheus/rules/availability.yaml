@@ -1,4 +1,8 @@
 # Alerts on node availability and health. Runbooks: docs/alerts.md.
+#
+# Prometheus doesn't end the series of a pod that was deleted while Prometheus itself was down, so they keep their last
+# values for five minutes. In all rule files, "unless time() - timestamp(up) > 90" drops them from sums and counts, and
+# from alerts that wait no longer than that.
 groups:
   - name: scheduled-db-availability
     rules:
@@ -10,8 +14,8 @@ groups:
 
       - alert: ScheduledDbDown
         expr: |
-          sum by (namespace, job, environment) (instance:scheduled_db:up) == 0
-          or absent(instance:scheduled_db:up)
+          sum by (namespace, job, environment) (instance:scheduled_db:up unless time() - timestamp(up) > 90) == 0
+          or absent(instance:scheduled_db:up unless time() - timestamp(up) > 90)
         for: 2m
         labels:
           severity: critical
@@ -20,11 +24,33 @@ groups:
           description: No node could be scraped for two minutes. The cluster may not be accepting or delivering jobs.
           runbook: docs/alerts.md#scheduleddbdown
 
+      # Only the founder of an empty cluster reports a time; all other nodes report 0. The alert fires if the current
+      # cluster has a later time than another one of the last week. A first installation has no other, and the cluster
+      # of a restore or a recovery has no time.
+      - alert: ScheduledDbClusterEmpty
+        expr: |
+          max by (namespace, job, environment, cluster_id) (
+            max_over_time(scheduled_db_cluster_founded_timestamp_seconds[7d]))
+          > on (namespace, job, environment) group_left ()
+          min by (namespace, job, environment) (max by (namespace, job, environment, cluster_id) (
+            max_over_time(scheduled_db_cluster_founded_timestamp_seconds[7d])))
+          and on (namespace, job, environment, cluster_id) (
+            scheduled_db_cluster_founded_timestamp_seconds unless ignoring (cluster_id) time() - timestamp(up) > 90)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }} has started again without its data"
+          description: >-
+            Its nodes formed a new, empty cluster at {{ $value | humanizeTimestamp }}. The earlier jobs don't run until
+            you restore a backup.
+          runbook: docs/alerts.md#scheduleddbclusterempty
+
       # A dead node raises one alert: its lesser symptoms are suppressed while a more important alert is pending or
       # firing. The rules do this themselves, so that Alertmanager needs no inhibition rules.
       - alert: ScheduledDbTargetDown
         expr: |
-          instance:scheduled_db:up == 0
+          instance:scheduled_db:up == 0 unless time() - timestamp(up) > 90
           unless on (namespace, job, environment)
           ALERTS{alertname=~"ScheduledDb(Down|NoLeader|QuorumAtRisk)"}
         for: 5m
@@ -38,7 +64,7 @@ groups:
       - alert: ScheduledDbMemberMissing
         expr: |
           max by (namespace, job, environment) (scheduled_db_members)
-          > count by (namespace, job, environment) (instance:scheduled_db:up)
+          > count by (namespace, job, environment) (instance:scheduled_db:up unless time() - timestamp(up) > 90)
           unless on (namespace, job, environment)
           ALERTS{alertname=~"ScheduledDb(NoLeader|QuorumAtRisk)"}
         for: 10m
@@ -53,7 +79,8 @@ groups:
       - alert: ScheduledDbQuorumAtRisk
         expr: |
           max by (namespace, job, environment) (scheduled_db_voters)
-          - sum by (namespace, job, environment) (scheduled_db_ready unless scheduled_db_raft_is_listener == 1)
+          - sum by (namespace, job, environment) (
+            scheduled_db_ready unless scheduled_db_raft_is_listener == 1 unless time() - timestamp(up) > 90)
           >= floor((max by (namespace, job, environment) (scheduled_db_voters) - 1) / 2)
           and on (namespace, job, environment) max by (namespace, job, environment) (scheduled_db_voters) > 2
         for: 10m
@@ -69,9 +96,9 @@ groups:
 
       - alert: ScheduledDbNodeUnhealthy
         expr: |
-          scheduled_db_healthy == 0
+          scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
           unless on (namespace, job, environment) sum by (namespace, job, environment) (
-            scheduled_db_raft_is_leader) == 0
+            scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) == 0
         for: 5m
         labels:
           severity: warning
@@ -81,7 +108,7 @@ groups:
           runbook: docs/alerts.md#scheduleddbnodeunhealthy
 
       - alert: ScheduledDbNodeNotReady
-        expr: scheduled_db_ready == 0 and scheduled_db_healthy == 1
+        expr: scheduled_db_ready == 0 and scheduled_db_healthy == 1 unless time() - timestamp(up) > 90
         for: 5m
         labels:
           severity: warning
@@ -92,18 +119,22 @@ groups:
           runbook: docs/alerts.md#scheduleddbnodenotready
 
       # Aggregated by node, because a recreated pod has a new address and therefore new series. A node's name is the
-      # first of the labels pod, node and instance that it has.
+      # first of the labels pod, node and instance that it has. A planned start counts as time 0, so the start time
+      # rises, and its negation resets, only after a crash. Every start counts for a node that doesn't report crashes.
       - alert: ScheduledDbRestarts
         expr: |
-          changes(max by (namespace, job, environment, node) (label_replace(
-            label_join(process_start_time_seconds and instance:scheduled_db:up, "node", ";", "pod", "node", "instance"),
+          resets((-max by (namespace, job, environment, node) (label_replace(
+            label_join(
+              (process_start_time_seconds * scheduled_db_started_after_crash or process_start_time_seconds)
+              and instance:scheduled_db:up,
+              "node", ";", "pod", "node", "instance"),
             "node", "$1", "node", ";*([^;]+).*"
-          ))[1h:30s]) >= 3
+          )))[1h:30s]) >= 3
         labels:
           severity: warning
         annotations:
           summary: Node {{ or $labels.pod $labels.node $labels.instance }} is restarting repeatedly
-          description: It started {{ $value }} times in the last hour.
+          description: It crashed {{ $value }} times in the last hour.
           runbook: docs/alerts.md#scheduleddbrestarts
 
       - alert: ScheduledDbGarbageCollection

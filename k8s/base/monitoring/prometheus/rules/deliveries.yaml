@@ -1,36 +1,45 @@
 # Alerts on failed, late and stuck deliveries. Runbooks: docs/alerts.md.
 groups:
   # The fraction of executions that failed. Every node counts all executions as it applies the log, so the rules use
-  # the median, which ignores a node that is catching up.
+  # the median, which ignores a node that is catching up. A range outlives its pod, so "and" limits the median to the
+  # pods that still exist.
   - name: scheduled-db-failures
     rules:
       - record: namespace_job:scheduled_db_failures:ratio_rate5m
         expr: |
           sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-            rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[5m])))
+            rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[5m])
+            and scheduled_db_occurrences_total))
           / sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-            rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[5m])))
+            rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[5m])
+            and scheduled_db_occurrences_total))
 
       - record: namespace_job:scheduled_db_failures:ratio_rate30m
         expr: |
           sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-            rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[30m])))
+            rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[30m])
+            and scheduled_db_occurrences_total))
           / sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-            rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[30m])))
+            rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[30m])
+            and scheduled_db_occurrences_total))
 
       - record: namespace_job:scheduled_db_failures:ratio_rate1h
         expr: |
           sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-            rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[1h])))
+            rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[1h])
+            and scheduled_db_occurrences_total))
           / sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-            rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[1h])))
+            rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[1h])
+            and scheduled_db_occurrences_total))
 
       - record: namespace_job:scheduled_db_failures:ratio_rate6h
         expr: |
           sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-            rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[6h])))
+            rate(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[6h])
+            and scheduled_db_occurrences_total))
           / sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-            rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[6h])))
+            rate(scheduled_db_occurrences_total{outcome=~"completed|failed|timeout|unknown"}[6h])
+            and scheduled_db_occurrences_total))
 
   - name: scheduled-db-deliveries
     rules:
@@ -43,7 +52,8 @@ groups:
           and namespace_job:scheduled_db_failures:ratio_rate5m > 14.4 * 0.01
           and on (namespace, job, environment)
           sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-            increase(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[1h]))) > 10
+            increase(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[1h])
+            and scheduled_db_occurrences_total)) > 10
         for: 2m
         labels:
           severity: critical
@@ -60,7 +70,8 @@ groups:
           and namespace_job:scheduled_db_failures:ratio_rate30m > 6 * 0.01
           and on (namespace, job, environment)
           sum by (namespace, job, environment) (quantile by (namespace, job, environment, outcome) (0.5,
-            increase(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[6h]))) > 10
+            increase(scheduled_db_occurrences_total{outcome=~"failed|timeout|unknown"}[6h])
+            and scheduled_db_occurrences_total)) > 10
         for: 15m
         labels:
           severity: warning
@@ -102,7 +113,9 @@ groups:
           runbook: docs/alerts.md#scheduleddblate
 
       - alert: ScheduledDbDeliveriesStuck
-        expr: max by (namespace, job, environment) (scheduled_db_oldest_due_age_seconds) > 60
+        expr: |
+          max by (namespace, job, environment) (
+            scheduled_db_oldest_due_age_seconds unless time() - timestamp(up) > 90) > 60
         for: 5m
         labels:
           severity: critical
@@ -112,7 +125,7 @@ groups:
           runbook: docs/alerts.md#scheduleddbdeliveriesstuck
 
       - alert: ScheduledDbDispatcherStalled
-        expr: scheduled_db_dispatcher_stall_seconds > 10
+        expr: scheduled_db_dispatcher_stall_seconds > 10 unless time() - timestamp(up) > 90
         for: 30s
         labels:
           severity: critical
@@ -135,7 +148,7 @@ groups:
       - alert: ScheduledDbBacklogGrows
         expr: |
           max by (namespace, job, environment) (scheduled_db_slot_entries{slot="overdue"})
-          - sum by (namespace, job, environment) (scheduled_db_calls_in_flight)
+          - sum by (namespace, job, environment) (scheduled_db_calls_in_flight unless time() - timestamp(up) > 90)
           > 100
           and on (namespace, job, environment)
           max by (namespace, job, environment) (deriv(scheduled_db_slot_entries{slot="overdue"}[10m])) > 0
@@ -171,9 +184,12 @@ groups:
       # A busy worker doesn't poll, but it holds a lease.
       - alert: ScheduledDbNoWorkers
         expr: |
-          max by (namespace, job, environment, queue) (scheduled_db_queue_worker_wait_seconds) > 300
+          max by (namespace, job, environment, queue) (
+            scheduled_db_queue_worker_wait_seconds unless ignoring (queue) time() - timestamp(up) > 90) > 300
           unless
-          max by (namespace, job, environment, queue) (scheduled_db_queue_workers + scheduled_db_queue_leased) > 0
+          max by (namespace, job, environment, queue) (
+            scheduled_db_queue_workers + scheduled_db_queue_leased
+            unless ignoring (queue) time() - timestamp(up) > 90) > 0
           unless on (namespace, job, environment)
           max by (namespace, job, environment) (scheduled_db_deliveries_paused) > 0
           unless on (namespace, job, environment)
@@ -190,7 +206,8 @@ groups:
       - alert: ScheduledDbLeasesExpire
         expr: |
           quantile by (namespace, job, environment) (
-            0.5, increase(scheduled_db_leases_total{result="expired"}[10m])) > 0
+            0.5, increase(scheduled_db_leases_total{result="expired"}[10m])
+            and scheduled_db_leases_total) > 0
         for: 15m
         labels:
           severity: warning
@@ -280,7 +297,8 @@ groups:
       - alert: ScheduledDbMissed
         expr: |
           quantile by (namespace, job, environment) (
-            0.5, increase(scheduled_db_occurrences_total{outcome="missed"}[1h])) > 0
+            0.5, increase(scheduled_db_occurrences_total{outcome="missed"}[1h])
+            and scheduled_db_occurrences_total) > 0
         labels:
           severity: warning
         annotations:
@@ -292,7 +310,8 @@ groups:
       - alert: ScheduledDbNotificationsFailed
         expr: |
           quantile by (namespace, job, environment) (
-            0.5, increase(scheduled_db_notifications_total{result="failed"}[1h])) > 0
+            0.5, increase(scheduled_db_notifications_total{result="failed"}[1h])
+            and scheduled_db_notifications_total) > 0
         labels:
           severity: warning
         annotations:

@@ -3,7 +3,7 @@ groups:
   - name: scheduled-db-raft
     rules:
       - alert: ScheduledDbNoLeader
-        expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader) == 0
+        expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) == 0
         for: 1m
         labels:
           severity: critical
@@ -12,22 +12,23 @@ groups:
           description: The cluster has had no leader for a minute. It accepts no writes and delivers no calls.
           runbook: docs/alerts.md#scheduleddbnoleader
 
-      # Terms aren't compared. An isolated leader steps down within seconds, so two leaders for a minute mean either
-      # two separate clusters or a Raft safety violation.
+      # Terms aren't compared. An isolated leader steps down within seconds, and a deleted one counts for at most 90
+      # seconds. Two leaders for longer mean either two separate clusters or a Raft safety violation.
       - alert: ScheduledDbSeveralLeaders
-        expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader) > 1
-        for: 1m
+        expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) > 1
+        for: 2m
         labels:
           severity: critical
         annotations:
           summary: "{{ $labels.job }} has {{ $value }} leaders"
-          description: More than one node has been leader for a minute.
+          description: More than one node has been leader for two minutes.
           runbook: docs/alerts.md#scheduleddbseveralleaders
 
       - alert: ScheduledDbNodeWithoutLeader
         expr: |
-          scheduled_db_raft_has_leader == 0
-          and on (namespace, job, environment) sum by (namespace, job, environment) (scheduled_db_raft_is_leader) > 0
+          scheduled_db_raft_has_leader == 0 unless time() - timestamp(up) > 90
+          and on (namespace, job, environment)
+          sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) > 0
         for: 3m
         labels:
           severity: warning
@@ -36,9 +37,12 @@ groups:
           description: The cluster has a leader, but this node hasn't heard from it for three minutes.
           runbook: docs/alerts.md#scheduleddbnodewithoutleader
 
-      # A rolling restart of a cluster changes the leader up to once for each node.
+      # A rolling restart of a cluster changes the leader up to once for each node. It also resets the counters, so
+      # the second condition keeps several of them from adding up.
       - alert: ScheduledDbLeaderChanges
-        expr: max by (namespace, job, environment) (increase(scheduled_db_raft_leader_changes_total[30m])) > 8
+        expr: |
+          max by (namespace, job, environment) (
+            increase(scheduled_db_raft_leader_changes_total[30m]) and scheduled_db_raft_leader_changes_total > 8) > 8
         labels:
           severity: warning
         annotations:
@@ -63,7 +67,7 @@ groups:
           runbook: docs/alerts.md#scheduleddbfollowerlag
 
       - alert: ScheduledDbApplyLag
-        expr: scheduled_db_raft_apply_lag_entries > 1000
+        expr: scheduled_db_raft_apply_lag_entries > 1000 unless time() - timestamp(up) > 90
         for: 5m
         labels:
           severity: warning
@@ -74,7 +78,8 @@ groups:
 
       - alert: ScheduledDbMemberSilent
         expr: |
-          max by (namespace, job, environment, member) (scheduled_db_raft_member_silence_seconds) > 180
+          max by (namespace, job, environment, member) (
+            scheduled_db_raft_member_silence_seconds unless ignoring (member) time() - timestamp(up) > 90) > 180
           unless on (namespace, job, environment)
           ALERTS{alertname=~"ScheduledDb(QuorumAtRisk|TargetDown|MemberMissing)"}
         for: 1m
@@ -85,12 +90,14 @@ groups:
           description: The last contact was {{ $value | humanizeDuration }} ago.
           runbook: docs/alerts.md#scheduleddbmembersilent
 
+      # The short window requires the failures to continue. Those of a restart stay in the long one for ten minutes.
       - alert: ScheduledDbLinkFailing
         expr: |
           sum without (result) (rate(scheduled_db_link_requests_total{result="failed"}[10m]))
           / sum without (result) (rate(scheduled_db_link_requests_total[10m]))
           > 0.2
           and sum without (result) (increase(scheduled_db_link_requests_total{result="failed"}[10m])) > 10
+          and sum without (result) (increase(scheduled_db_link_requests_total{result="failed"}[2m])) > 0
           unless on (namespace, job, environment)
           ALERTS{alertname=~"ScheduledDb(NoLeader|QuorumAtRisk|TargetDown|MemberMissing|MemberSilent)"}
         for: 10m

@@ -3,7 +3,7 @@ groups:
   - name: scheduled-db-storage
     rules:
       - alert: ScheduledDbStorageFull
-        expr: scheduled_db_storage_full == 1 unless scheduled_db_healthy == 0
+        expr: scheduled_db_storage_full == 1 unless scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
         for: 1m
         labels:
           severity: critical
@@ -26,7 +26,7 @@ groups:
           runbook: docs/alerts.md#scheduleddbstoragehold
 
       - alert: ScheduledDbNodeOutOfSpace
-        expr: scheduled_db_storage_full == 1 and scheduled_db_healthy == 0
+        expr: scheduled_db_storage_full == 1 and scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
         for: 1m
         labels:
           severity: critical
@@ -90,7 +90,7 @@ groups:
           runbook: docs/alerts.md#scheduleddbcapacityrefusals
 
       - alert: ScheduledDbDataQuarantined
-        expr: scheduled_db_quarantine_bytes > 0
+        expr: scheduled_db_quarantine_bytes > 0 unless time() - timestamp(up) > 90
         for: 1m
         labels:
           severity: warning

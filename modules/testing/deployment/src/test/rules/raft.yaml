@@ -35,10 +35,10 @@ tests:
       - {series: 'scheduled_db_raft_is_leader{namespace="p",job="scheduled-db",node="n2"}', values: '0 0 1x20'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 1m15s
+        eval_time: 2m15s
         exp_samples: []
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
-        eval_time: 2m
+        eval_time: 3m
         exp_samples:
           - {labels: '{alertname="ScheduledDbSeveralLeaders"}', value: 1}
   - name: a node knows no leader though there is one
