@@ -7,58 +7,32 @@ import io.scheduleddb.cli.terminal.TextFile;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.PGProperty;
 
-/// Translates the URL that `psql` and most drivers accept into the settings of the JDBC driver.
-/// That driver ignores what it doesn't know, so a misspelled `sslmode` is rejected here. No message
+/// The URL that `psql` and most drivers accept, as the settings of the JDBC driver. No message
 /// quotes the URL, because it may contain a password.
 ///
 /// @param address the hosts and the encoded name of the database
 record DatabaseUrl(String address, Map<String, String> properties) {
-  private static final String HOST = "(?:[\\w.-]+|\\[[\\p{XDigit}:.]+])(?::\\d{1,5})?";
+  private static final int MAX_HOSTS = 16;
+  private static final int MAX_PORT = 65_535;
+  private static final Pattern HOST =
+      Pattern.compile("(?<name>[\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(?<port>\\d{1,5}))?");
   private static final Pattern URL =
       Pattern.compile(
-          "(?<jdbc>jdbc:)?postgres(?:ql)?(?:\\+\\w+)?://"
+          "(?<jdbc>jdbc:)?(?:postgres(?:ql)?|postgis|pg?sql|timescale(?:db|gis)?)(?:\\+\\w+)?://"
               + "(?:(?<user>[^:/?]*)(?::(?<password>[^/?]*))?@)?"
-              + ("(?<hosts>" + HOST + "(?:," + HOST + "){0,15})")
-              + "/(?<database>[^/?@]+)(?:\\?(?<query>.*))?");
+              + "(?<hosts>[^/?@]*)/(?<database>[^/?@]+)(?:\\?(?<query>.*))?");
 
   private static final Pattern COMMENT = Pattern.compile("\\s#");
-
-  /// The parameters that the JDBC driver names differently.
-  private static final Map<String, String> RENAMED =
-      Map.of(
-          "application_name", "ApplicationName",
-          "channel_binding", "channelBinding",
-          "connect_timeout", "connectTimeout",
-          "sslnegotiation", "sslNegotiation",
-          "schema", "currentSchema");
-
-  private static final Map<String, String> VARIABLES =
-      Map.of(
-          "PGUSER", "user",
-          "PGPASSWORD", "password",
-          "PGOPTIONS", "options",
-          "PGCHANNELBINDING", "channelBinding",
-          "PGSSLMODE", "sslmode",
-          "PGSSLCERT", "sslcert",
-          "PGSSLKEY", "sslkey",
-          "PGSSLROOTCERT", "sslrootcert");
-
-  /// Named statements are off, because they don't survive PgBouncer's transaction pooling.
-  private static final Map<String, String> DEFAULTS =
-      Map.of(
-          "ApplicationName", "scheduled-db relay",
-          "gssEncMode", "disable",
-          "prepareThreshold", "0",
-          "socketTimeout", "60",
-          "targetServerType", "primary");
 
   /// Reads the URL from its variable or file.
   static DatabaseUrl of(Terminal terminal) {
@@ -81,56 +55,70 @@ record DatabaseUrl(String address, Map<String, String> properties) {
       throw invalid("it ends with a comment; put that on its own line, or write # as %23");
     }
     if (!url.matches()) {
-      throw invalid(
-          "expected postgresql://[USER[:PASSWORD]@]HOST[:PORT]/DATABASE[?NAME=VALUE&...], with"
-              + " special characters percent-encoded. The relay supports only PostgreSQL over TCP");
+      throw malformed();
     }
-    Map<String, String> properties = new HashMap<>(DEFAULTS);
-    VARIABLES.forEach((variable, name) -> put(properties, name, environment.get(variable)));
-    put(properties, "user", decode(url.group("user")));
-    put(properties, "password", decode(url.group("password")));
-    String query = url.group("query");
-    if (query != null) {
-      // Only in a JDBC URL does a plus sign stand for a space.
-      addParameters(properties, url.group("jdbc") == null ? query : query.replace('+', ' '));
-    }
-    if (properties.remove("sslrootcert", "system")) {
-      properties.put("sslfactory", "org.postgresql.ssl.DefaultJavaSSLFactory");
-      properties.putIfAbsent("sslmode", "verify-full");
-    } else if (properties.containsKey("sslrootcert")) {
-      // With a CA, psql also verifies the certificate in this mode.
-      properties.replace("sslmode", "require", "verify-ca");
-    }
+    Map<String, String> parameters = new LinkedHashMap<>();
+    parameters.put("user", decode(url.group("user")));
+    parameters.put("password", decode(url.group("password")));
+    String query = Objects.toString(url.group("query"), "");
+    // Only in a JDBC URL does a plus sign stand for a space.
+    addParameters(parameters, url.group("jdbc") == null ? query : query.replace('+', ' '));
+    String hosts = Objects.toString(parameters.remove("host"), url.group("hosts"));
     String database = URLEncoder.encode(decode(url.group("database")), StandardCharsets.UTF_8);
-    return new DatabaseUrl(url.group("hosts") + "/" + database, Map.copyOf(properties));
+    String address = withPorts(hosts, parameters.remove("port")) + "/" + database;
+    return new DatabaseUrl(address, DriverProperties.of(parameters, environment));
   }
 
-  private static void addParameters(Map<String, String> properties, String query) {
+  /// Returns a URL that accepts only a server that can write, whatever this one asks for.
+  DatabaseUrl toPrimary() {
+    Map<String, String> changed = new HashMap<>(properties);
+    changed.put("targetServerType", "primary");
+    return new DatabaseUrl(address, Map.copyOf(changed));
+  }
+
+  boolean requiresPrimary() {
+    return "primary".equals(properties.get("targetServerType"));
+  }
+
+  private static void addParameters(Map<String, String> parameters, String query) {
     for (String parameter : query.split("&", -1)) {
-      // The relay connects only to a primary anyway.
-      if (parameter.matches("|target_session_attrs=(read-write|primary|any)")) {
+      if (parameter.isEmpty()) {
         continue;
       }
       String[] parts = parameter.split("=", 2);
       if (parts.length < 2) {
         throw invalid("a parameter has no value; expected NAME=VALUE");
       }
-      String name = RENAMED.getOrDefault(parts[0], parts[0]);
-      if (PGProperty.forName(name) == null) {
-        throw invalid(
-            "unknown parameter \"%s\"; expected sslmode, sslrootcert, %s, or another one of the PostgreSQL JDBC driver"
-                .formatted(name, String.join(", ", new TreeSet<>(RENAMED.keySet()))));
-      }
-      String value = decode(parts[1]);
-      boolean isOneName = parts[0].equals("schema");
-      put(properties, name, isOneName ? '"' + value.replace("\"", "\"\"") + '"' : value);
+      // SQLAlchemy repeats this parameter for each host.
+      boolean isList = parts[0].equals("host");
+      parameters.merge(
+          parts[0],
+          decode(parts[1]),
+          (old, value) -> isList ? old + "," + value : value.isEmpty() ? old : value);
     }
   }
 
-  private static void put(Map<String, String> properties, String name, @Nullable String value) {
-    if (value != null && !value.isEmpty()) {
-      properties.put(name, value);
+  /// Checks the hosts, and adds the parameter `port`, which has one port for all or one for each.
+  private static String withPorts(String hosts, @Nullable String portParameter) {
+    String[] each = hosts.split(",", -1);
+    String[] ports = portParameter == null ? new String[0] : portParameter.split(",", -1);
+    if (each.length > MAX_HOSTS || (ports.length > 1 && ports.length != each.length)) {
+      throw malformed();
     }
+    List<String> addresses = new ArrayList<>();
+    for (int i = 0; i < each.length; i++) {
+      Matcher host = HOST.matcher(each[i]);
+      if (!host.matches()) {
+        throw malformed();
+      }
+      String port = ports.length == 0 ? host.group("port") : ports[i % ports.length];
+      if (port != null
+          && !(port.matches("0*[1-9]\\d{0,4}") && Integer.parseInt(port) <= MAX_PORT)) {
+        throw invalid("a port is out of range; expected 1 to " + MAX_PORT);
+      }
+      addresses.add(host.group("name") + (port == null ? "" : ":" + port));
+    }
+    return String.join(",", addresses);
   }
 
   private static String decode(@Nullable String text) {
@@ -143,7 +131,13 @@ record DatabaseUrl(String address, Map<String, String> properties) {
     }
   }
 
-  private static CliException invalid(String reason) {
+  private static CliException malformed() {
+    return invalid(
+        "expected postgresql://[USER[:PASSWORD]@]HOST[:PORT]/DATABASE[?NAME=VALUE&...], with"
+            + " special characters percent-encoded. The relay supports only PostgreSQL over TCP");
+  }
+
+  static CliException invalid(String reason) {
     return CliException.usage("invalid " + ClientVariables.OUTBOX_URL + ": " + reason);
   }
 

@@ -50,7 +50,7 @@ public final class RelayCommands {
                 "export SCHEDULED_DB_OUTBOX_URL=postgresql://user:password@host/database",
                 "scheduled-db relay schema | psql \"$SCHEDULED_DB_OUTBOX_URL\"",
                 "scheduled-db relay --listen :9464")
-            .runsAgainstServer(RelaySession.action(RelayRun::run)),
+            .runsAgainstServer(RelaySession.actionOnPrimary(RelayRun::run)),
         List.of(
             CommandBuilder.named("schema", "Print the SQL that creates the table and functions.")
                 .runs(RelayCommands::schema),

@@ -7,6 +7,7 @@ import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.outbox.Outbox;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 
 /// The outbox that one of the relay's commands works with.
 record RelaySession(DatabaseUrl database, ScheduledDbClient client, Outbox outbox) {
@@ -20,11 +21,20 @@ record RelaySession(DatabaseUrl database, ScheduledDbClient client, Outbox outbo
 
   /// Returns an action that opens a session, and explains the database's errors.
   static Action action(Work work) {
+    return action(work, UnaryOperator.identity());
+  }
+
+  /// Like [#action(Work)], but connects only to the primary.
+  static Action actionOnPrimary(Work work) {
+    return action(work, DatabaseUrl::toPrimary);
+  }
+
+  private static Action action(Work work, UnaryOperator<DatabaseUrl> choice) {
     return invocation -> {
       System.getProperties()
           .putIfAbsent(
               "java.util.logging.SimpleFormatter.format", "%1$tFT%1$tT%1$tz %4$s %5$s%6$s%n");
-      DatabaseUrl database = DatabaseUrl.of(invocation.terminal());
+      DatabaseUrl database = choice.apply(DatabaseUrl.of(invocation.terminal()));
       ScheduledDbClient client = invocation.settings().client(invocation.options("--failover"));
       try (Outbox outbox =
           Outbox.builder(client, new SingleConnectionPool(database))
