@@ -24,4 +24,5 @@ configMapGenerator:
       - rules/raft.yaml
       - rules/deliveries.yaml
       - rules/storage.yaml
+      - rules/relay.yaml
       - rules/monitoring.yaml

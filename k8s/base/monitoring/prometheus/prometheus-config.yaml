@@ -96,6 +96,28 @@ scrape_configs:
       - source_labels: [__meta_kubernetes_namespace]
         target_label: namespace
 
+  # The pods of examples/kubernetes-relay.
+  - job_name: scheduled-db-relay
+    kubernetes_sd_configs:
+      - role: pod
+        namespaces:
+          own_namespace: true
+        selectors:
+          - role: pod
+            label: app=scheduled-db-relay
+    relabel_configs:
+      - source_labels: [__meta_kubernetes_pod_container_port_name]
+        regex: metrics
+        action: keep
+      - source_labels: [__meta_kubernetes_namespace]
+        target_label: namespace
+      - source_labels: [__meta_kubernetes_pod_label_app]
+        target_label: app
+      # The relays of one table.
+      - source_labels: [__meta_kubernetes_pod_label_app_kubernetes_io_instance]
+        regex: (.+)
+        target_label: job
+
   - job_name: otel-collector
     kubernetes_sd_configs:
       - role: pod

@@ -25,6 +25,8 @@ kind: PodMonitor
 spec:
   selector:
     matchLabels: {"*": text}
+  jobLabel: text
+  podTargetLabels: [text]
   podMetricsEndpoints:
     - {port: text, path: text}
 ---

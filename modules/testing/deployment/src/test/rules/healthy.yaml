@@ -9,6 +9,10 @@ tests:
       # The backup pod
       - {series: 'scheduled_db_backup_last_success_timestamp_seconds{namespace="prod",statefulset="prod-scheduled-db"}', values: '0x3 60x236'}
       - {series: 'scheduled_db_backup_interval_seconds{namespace="prod",statefulset="prod-scheduled-db"}', values: '86400x240'}
+      # A relay
+      - {series: 'scheduled_db_relay_working{namespace="prod",job="shop-relay"}', values: '1x240'}
+      - {series: 'scheduled_db_relay_oldest_pending_seconds{namespace="prod",job="shop-relay"}', values: '0x240'}
+      - {series: 'scheduled_db_relay_rejected_rows{namespace="prod",job="shop-relay"}', values: '0x240'}
       # n1
       - {series: 'scheduled_db_backup_age_seconds{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0+15x39 stale _x3 660+15x196'}
       - {series: 'scheduled_db_backup_max_age_seconds{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '90000x39 stale _x3 90000x196'}

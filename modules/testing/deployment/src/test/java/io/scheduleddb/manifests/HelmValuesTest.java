@@ -24,6 +24,7 @@ class HelmValuesTest {
     Stream.of(
             Helm.chart("backups.enabled=true"),
             Renderings.of("examples/kubernetes-workers"),
+            Renderings.of("examples/kubernetes-relay"),
             Renderings.of("examples/kubernetes-job"))
         .flatMap(each -> each.workloads().stream())
         .map(each -> each.pod().text("containers.*.image"))

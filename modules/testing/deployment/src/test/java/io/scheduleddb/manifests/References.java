@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /// Finds dangling references in a rendering.
 final class References {
+  /// The Secret that the README of `examples/kubernetes-relay` creates.
+  private static final String RELAY_EXAMPLE = "shop-relay";
+
   /// The Secrets that users create, as the manual describes.
   static final Set<String> BY_HAND =
       Set.of(
@@ -89,6 +92,7 @@ final class References {
             "volumes.*.projected.sources.*.secret.name",
             "volumes.*.secret.secretName")
         .flatMap(path -> pod.texts(path).stream())
+        .filter(name -> !name.equals(RELAY_EXAMPLE))
         .forEach(name -> require(BY_HAND.contains(name), workload, "Secret " + name));
     require(
         workload.isSelectedBy(workload.manifest().map("spec.selector.matchLabels")),

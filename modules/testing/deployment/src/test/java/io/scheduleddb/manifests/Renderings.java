@@ -39,6 +39,7 @@ final class Renderings {
             "production+backups",
             "production+files+http-route",
             "examples/kubernetes-keda",
+            "examples/kubernetes-relay",
             "examples/kubernetes-workers",
             "examples/kubernetes-job"));
   }

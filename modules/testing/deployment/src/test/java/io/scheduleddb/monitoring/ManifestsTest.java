@@ -121,7 +121,7 @@ class ManifestsTest {
   void scrapesPodsOfItsOwnNamespaceByTheirLabels() {
     Map<String, Object> config =
         YamlTree.read(MonitoringFiles.text(MonitoringFiles.fromModule().config()));
-    for (String job : List.of("scheduled-db", "otel-collector")) {
+    for (String job : List.of("scheduled-db", "scheduled-db-relay", "otel-collector")) {
       Map<String, Object> discovery =
           YamlTree.maps(config, "scrape_configs").stream()
               .filter(scrape -> job.equals(scrape.get("job_name")))
@@ -172,6 +172,6 @@ class ManifestsTest {
     assertEquals(Overlay.name(source), from.get("name"));
     assertTrue(YamlTree.map(source, "data").containsKey(YamlTree.text(from, "key")));
     Map<String, Object> rules = operated.one("PrometheusRule", "scheduled-db");
-    assertEquals(5, YamlTree.maps(YamlTree.map(rules, "spec"), "groups").size());
+    assertEquals(6, YamlTree.maps(YamlTree.map(rules, "spec"), "groups").size());
   }
 }

@@ -39,11 +39,6 @@ class PromtoolTest {
   }
 
   @Test
-  void theRelaysAlertsFireForEachBrokenTable() throws Exception {
-    accepts(Path.of("src/test/relay"), "test", "rules", "alerts.yaml");
-  }
-
-  @Test
   void acceptsTheConfigurationWithItsRules() throws Exception {
     Path config =
         new PrometheusTestConfig(SHIPPED, Duration.ofSeconds(1), Map.of())

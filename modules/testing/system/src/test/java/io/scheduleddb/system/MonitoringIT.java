@@ -114,10 +114,12 @@ class MonitoringIT {
     for (PrometheusRule rule : SHIPPED.rules()) {
       for (String selector : new PromqlExpression(rule.expression()).selectors()) {
         // The backup pod exports these series. ScheduledBackupsIT compares them with the alert.
+        // RelayIT does the same for the relay.
         // Only other scrape configurations add the label app, which PromtoolTest covers.
         // ALERTS has series only during the incidents that PromtoolTest covers.
         if (!selector.startsWith("ALERTS")
             && !selector.matches("scheduled_db_backup_(last_success|interval)_.*")
+            && !selector.startsWith("scheduled_db_relay_")
             && !selector.startsWith("up{app=")) {
           awaitSeries(prometheus, selector);
         }

@@ -232,7 +232,8 @@ class RelayIT extends RelayTestBase {
         () -> metrics(address).matches("(?s).*\n\\w+_working 0\n.*_pending_rows 1\n.*"));
     String metrics = metrics(address);
     Pattern.compile("scheduled_db_relay_\\w+")
-        .matcher(Files.readString(Path.of("../../../examples/kubernetes-relay/alerts.yaml")))
+        .matcher(
+            Files.readString(Path.of("../../../k8s/base/monitoring/prometheus/rules/relay.yaml")))
         .results()
         .forEach(name -> assertTrue(metrics.contains("\n" + name.group() + " "), name.group()));
   }
