@@ -7,14 +7,17 @@ import java.net.URL;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The server's limits for single fields. The rules must never reject what the server accepts, so
- * they pass unknown fields, and values that they can't judge.
+ * they pass values that they can't judge, and the fields and keywords that a later server may know.
  */
 final class FieldRules {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._~-]{1,128}");
@@ -30,8 +33,14 @@ final class FieldRules {
               + "|expect|idempotency-key|traceparent|tracestate)$|proxy-|webhook-|scheduled-)"
               + "[a-z0-9!#$%&'*+.^_`|~-]{1,128}");
   private static final Pattern HEADER_VALUE = Pattern.compile("[\\t -~\\x80-\\xff]{0,4096}");
-  private static final Pattern YEAR_OUT_OF_RANGE =
-      Pattern.compile("([+-]\\d+|0\\d{3}|1[0-8]\\d\\d|19[0-6]\\d)-\\d\\d-\\d\\dT.*Z");
+  private static final Pattern BASE64 = Pattern.compile("[\\w+/=\\r\\n-]*");
+  private static final Pattern BOOLEAN = Pattern.compile("(?i)true|false");
+  private static final Pattern CALENDAR_INTERVAL =
+      Pattern.compile("(?i)\\s*(P(?=.*[1-9])(\\d+[YMWD])+(T[0.HMS]+)?|\\d+ *(month|year)s?)\\s*");
+  private static final Pattern DAYS_AND_HOURS = Pattern.compile("(?i)\\s*P.*[1-9].*T.*[1-9].*");
+  private static final Pattern CAUSE =
+      Pattern.compile(
+          "(?i)\\s*([a-z][a-z_-]*|[345](\\d\\d|\\dx|xx)|[345]\\d\\d\\s*(-|–|\\.\\.)\\s*[345]\\d\\d)\\s*");
   private static final int MAX_SHOWN_CHARACTERS = 140;
 
   private final String field;
@@ -46,6 +55,18 @@ final class FieldRules {
   static void check(String field, @Nullable Object value) {
     if (value != null) {
       new FieldRules(field, value).apply();
+    } else {
+      // The server also rejects an unknown field whose value is null.
+      new FieldRules(field, "").checkStyle();
+    }
+  }
+
+  /** Returns the value as a number, which may be quoted, or null if it isn't one. */
+  static @Nullable BigDecimal numberOf(@Nullable Object value) {
+    try {
+      return new BigDecimal(String.valueOf(value));
+    } catch (NumberFormatException e) {
+      return null;
     }
   }
 
@@ -60,25 +81,70 @@ final class FieldRules {
   }
 
   private void apply() {
+    if (!applyKnownRule()) {
+      checkStyle();
+    }
+  }
+
+  /** No later server will have a field that differs from a known one only in its style. */
+  private void checkStyle() {
+    String usual = field.replaceAll("(?<=[a-z0-9])(?=[A-Z])|-", "_").toLowerCase(Locale.ROOT);
+    if (!usual.equals(field) && isKnown(usual)) {
+      throw new IllegalArgumentException("unknown field " + field + "; expected " + usual);
+    }
+  }
+
+  private boolean isKnown(String name) {
+    try {
+      return new FieldRules(name, value).applyKnownRule();
+    } catch (IllegalArgumentException invalidValue) {
+      return true;
+    }
+  }
+
+  /** Returns false if the field is unknown. */
+  private boolean applyKnownRule() {
     switch (field) {
       case "id" -> {
         name();
         require(!List.of(".", "..").contains(value), "an ID that can be part of a URL's path");
       }
       case "queue", "handler", "signing_secret" -> name();
-      case "after" -> names(1000);
-      case "exclude_calendars" -> names(16);
+      case "after" -> list(1000, FieldRules::name);
+      case "exclude_calendars" -> list(16, FieldRules::name);
       case "time_zone" -> word(64);
       case "name" -> text(200);
       case "cron_expression", "concurrency_key", "unique_key" -> word(256);
       case "rrule", "oidc_audience" -> word(1024);
       case "description" -> text(1024);
-      case "priority" -> number(0, 9);
-      case "max_occurrences" -> number(1, 1L << 53);
-      case "pause_after_failures" -> number(1, 1000);
-      case "retry.max_attempts", "retry.multiplier" -> number(1, 100);
+      case "type",
+          "cron_dialect",
+          "after_outcome",
+          "dst_gap",
+          "dst_overlap",
+          "exclude_policy",
+          "misfire_policy",
+          "overlap_policy",
+          "triggered_runs",
+          "unique_release",
+          "webhook_body",
+          "worker_absence",
+          "completion",
+          "delivery" ->
+          word(1024);
+      case "manual", "hold_key", "retry.until_next_execution", "retry.after_shutdown" ->
+          require(value instanceof Boolean || matches(BOOLEAN), "true or false");
+      case "retry.jitter" ->
+          require(
+              value instanceof Boolean || (value instanceof String text && !text.isBlank()),
+              "full or none");
+      case "priority" -> integer(0, 9);
+      case "max_occurrences" -> integer(1, 1L << 53);
+      case "pause_after_failures" -> integer(1, 1000);
+      case "retry.max_attempts" -> integer(1, 100);
+      case "retry.multiplier" -> number(1, 100);
       case "delay", "max_delay", "retry.max_age" -> duration("PT0S", "P3650D");
-      case "interval" -> duration("PT1S", "P3660D");
+      case "interval" -> interval();
       case "fixed_delay", "unique_for" -> duration("PT1S", "P3650D");
       case "misfire_max_age" -> duration("PT10S", "P3650D");
       case "jitter" -> duration("PT0.001S", "PT24H");
@@ -88,15 +154,23 @@ final class FieldRules {
       case "retry.give_up_after" -> duration("PT1S", "P365D");
       case "retry.initial_backoff" -> duration("PT0S", "PT24H");
       case "retry.max_backoff" -> duration("PT0S", "P30D");
-      case "timestamp", "anchor", "start_date", "last_date" ->
-          require(!matches(YEAR_OUT_OF_RANGE), "a year from 1970 to 9999");
+      case "retry.on" -> causes();
+      case "timestamp", "anchor", "start_date", "last_date" -> TimeCheck.check(field, value);
       case "webhook_method" -> require(matches(METHOD), "GET, POST, PUT, PATCH, DELETE or HEAD");
-      case "webhook_url", "on_failure", "on_success" -> url();
+      case "webhook_url" -> url();
+      case "on_failure", "on_success" -> notification();
       case "webhook_headers" -> entries(64, this::header);
       case "labels" -> entries(32, this::label);
-      case "retry" -> entries(Integer.MAX_VALUE, (key, each) -> check("retry." + key, each));
-      default -> {}
+      case "retry" -> retry();
+      case "exclude" -> require(value instanceof Map, "an object");
+      case "oauth2" -> oauth();
+      case "payload_base64" -> require(matches(BASE64), "base64");
+      case "payload" -> {}
+      default -> {
+        return false;
+      }
     }
+    return true;
   }
 
   private void require(boolean condition, String expected) {
@@ -117,10 +191,26 @@ final class FieldRules {
     }
   }
 
-  private void names(int max) {
-    if (value instanceof List<?> names) {
-      require(names.size() <= max, "at most " + max + " names");
-      names.forEach(name -> new FieldRules(field, String.valueOf(name)).name());
+  private void list(int max, Consumer<FieldRules> rule) {
+    if (!(value instanceof List<?> elements) || elements.size() > max) {
+      throw invalid(field, value, "a list of at most " + max + " elements");
+    }
+    for (Object element : elements) {
+      require(element != null, "a list without null");
+      rule.accept(new FieldRules(field, Objects.requireNonNull(element)));
+    }
+  }
+
+  private void causes() {
+    Consumer<FieldRules> rule =
+        each ->
+            each.require(
+                !(each.value instanceof Boolean) && CAUSE.matcher(each.value.toString()).matches(),
+                "a status from 300 to 599, a class or range of them, or an error such as timeout");
+    if (value instanceof List) {
+      list(50, rule);
+    } else {
+      rule.accept(this);
     }
   }
 
@@ -130,6 +220,7 @@ final class FieldRules {
   }
 
   private void text(int max) {
+    require(value instanceof String, "a string");
     String text = value.toString();
     require(text.length() <= max, "at most " + max + " characters");
     require(
@@ -137,22 +228,31 @@ final class FieldRules {
         "text without NUL characters and unpaired surrogates");
   }
 
-  private void number(long min, long max) {
-    if (value instanceof Number) {
-      BigDecimal number = new BigDecimal(value.toString());
-      require(
-          number.compareTo(BigDecimal.valueOf(min)) >= 0
-              && number.compareTo(BigDecimal.valueOf(max)) <= 0,
-          "a number from " + min + " to " + max);
+  private BigDecimal number(long min, long max) {
+    BigDecimal number = numberOf(value);
+    if (number == null
+        || number.compareTo(BigDecimal.valueOf(min)) < 0
+        || number.compareTo(BigDecimal.valueOf(max)) > 0) {
+      throw invalid(field, value, "a number from " + min + " to " + max);
+    }
+    return number;
+  }
+
+  private void integer(long min, long max) {
+    require(number(min, max).stripTrailingZeros().scale() <= 0, "a whole number");
+  }
+
+  private void interval() {
+    require(!matches(DAYS_AND_HOURS), "either days or hours, such as P1D or PT36H");
+    if (Durations.parse(value) != null || !matches(CALENDAR_INTERVAL)) {
+      duration("PT1S", "P3660D");
     }
   }
 
   private void duration(String min, String max) {
     Duration duration = Durations.parse(value);
     if (duration == null) {
-      // An interval can also be a number of months or years.
-      require(field.equals("interval"), "a duration such as PT1H30M or 1h30m");
-      return;
+      throw invalid(field, value, "a duration such as PT1H30M or 1h30m");
     }
     require(
         duration.compareTo(Duration.parse(min)) >= 0
@@ -162,8 +262,29 @@ final class FieldRules {
         duration.equals(duration.truncatedTo(ChronoUnit.MILLIS)), "a whole number of milliseconds");
   }
 
+  private void retry() {
+    if (!(value instanceof Map<?, ?> fields)) {
+      throw invalid(field, value, "an object");
+    }
+    fields.forEach((key, each) -> check("retry." + key, each));
+  }
+
+  private void oauth() {
+    Object url = value instanceof Map<?, ?> client ? client.get("token_url") : null;
+    new FieldRules("oauth2.token_url", String.valueOf(url)).url();
+  }
+
+  private void notification() {
+    require(!Map.of().equals(value), "a URL, or an object with url");
+    Object url = value instanceof Map<?, ?> rule ? rule.get("url") : value;
+    if (url != null && !url.toString().strip().equals("none")) {
+      new FieldRules(field, url).url();
+    }
+  }
+
   private void url() {
-    if (value instanceof String text && (text.length() > 2048 || !isUrl(text.strip()))) {
+    String text = value.toString();
+    if (text.length() > 2048 || !isUrl(text.strip())) {
       // The message may be logged, so it omits the parts that can hold credentials.
       throw invalid(
           field,
@@ -182,24 +303,26 @@ final class FieldRules {
   }
 
   private void entries(int max, BiConsumer<String, Object> rule) {
-    if (value instanceof Map<?, ?> entries) {
-      if (entries.size() > max) {
-        throw invalid(field, entries.keySet(), "at most " + max + " entries");
-      }
-      entries.forEach((key, each) -> {
-        if (each != null) {
-          rule.accept(String.valueOf(key), each);
-        }
-      });
+    if (!(value instanceof Map<?, ?> entries)) {
+      throw invalid(field, value.getClass().getSimpleName(), "an object");
     }
+    if (entries.values().stream().filter(Objects::nonNull).count() > max) {
+      throw invalid(field, entries.keySet(), "at most " + max + " entries");
+    }
+    entries.forEach((key, each) -> {
+      if (each != null) {
+        rule.accept(String.valueOf(key), each);
+      }
+    });
   }
 
   private void header(String name, Object content) {
     if (!HEADER_NAME.matcher(name).matches()) {
       throw invalid(field, name, "a valid header name that the server doesn't set itself");
     }
-    String text = content.toString();
-    if (!HEADER_VALUE.matcher(text).matches() || !text.equals(text.strip())) {
+    if (!(content instanceof String text)
+        || !HEADER_VALUE.matcher(text).matches()
+        || !text.equals(text.strip())) {
       throw invalid(field, name, "a trimmed value of at most 4096 printable Latin-1 characters");
     }
   }
