@@ -15,10 +15,10 @@ import {
 } from '../tasks/outbox-rows.js';
 import { checkTask, type Task, type UntypedTask } from '../tasks/task.js';
 import type { Fixed, OneTimeOptions, TaskArguments, TaskJobOptions } from '../tasks/task-options.js';
-import { delaySeconds } from './delay.js';
+import { delaySeconds } from './durations.js';
+import { checkJob } from './job-check.js';
 
 const MAX_JOB_BYTES = 1_048_576;
-const MAX_PAYLOAD_BYTES = 262_144;
 const JOB_ID = /^(?!\.\.?$)[\w.~:-]{1,128}$/;
 /** Every parameter is text, because drivers differ in how they bind other types. */
 const ARGUMENTS = "$1::text, statement_timestamp() + $2::text::float8 * interval '1 second', $3::text";
@@ -38,6 +38,7 @@ export const outbox = {
    * Returns a statement that creates a job, like `db.enqueue`. A delay counts from when the statement runs.
    *
    * @throws ValidationError if the payload is invalid. Asynchronous validation is left to the worker
+   * @throws TypeError if the server would reject an option
    */
   enqueue<Payload, Result, ParsedPayload, ParsedResult>(
     task: Task<Payload, Result, ParsedPayload, ParsedResult>,
@@ -56,6 +57,7 @@ export const outbox = {
    * job runs again.
    *
    * @throws ValidationError if the payload is invalid. Asynchronous validation is left to the worker
+   * @throws TypeError if the server would reject an option
    */
   replace<Payload, Result, ParsedPayload, ParsedResult>(
     task: Task<Payload, Result, ParsedPayload, ParsedResult>,
@@ -109,13 +111,13 @@ function checkedId(id: unknown): string {
   return id;
 }
 
-/** Returns the values for `ARGUMENTS`. It makes the checks of the SQL functions, whose errors abort the transaction. */
+/** Returns the values for `ARGUMENTS`. An error in SQL would abort the transaction, so this checks the job. */
 function valuesOf(job: JobRequest, isDebounced: boolean): (string | null)[] {
   const { delay, ...withoutDelay } = job;
   if (job.max_delay != null && !(isDebounced && delay != null)) {
     throw new TypeError(`max_delay is ${inspect(job.max_delay)}; it is allowed only in outbox.replace, with delay`);
   }
-  if (delay != null && !job.after && hasSchedule(withoutDelay)) {
+  if (delay != null && !job.after && hasSchedule({ ...withoutDelay, manual: /^true$/i.test(String(job.manual)) })) {
     throw new TypeError(
       `delay is ${inspect(delay)}, but the job also has a timestamp or a schedule; expected only one`,
     );
@@ -128,16 +130,6 @@ function valuesOf(job: JobRequest, isDebounced: boolean): (string | null)[] {
   if (bytes > MAX_JOB_BYTES) {
     throw new RangeError(`The job has ${bytes} bytes; expected at most ${MAX_JOB_BYTES}`);
   }
-  if (bytes > MAX_PAYLOAD_BYTES) {
-    requireSmallPayload(job);
-  }
+  checkJob(job);
   return [json, keepsDelay ? null : seconds, currentSpan()?.traceparent ?? null];
-}
-
-function requireSmallPayload({ handler, payload }: JobRequest): void {
-  const size = (value: unknown) => Buffer.byteLength(encodeJob({ handler, payload: value }));
-  const bytes = size(payload) - size(0) + 1;
-  if (bytes > MAX_PAYLOAD_BYTES) {
-    throw new RangeError(`The payload has ${bytes} bytes as JSON; expected at most ${MAX_PAYLOAD_BYTES}`);
-  }
 }

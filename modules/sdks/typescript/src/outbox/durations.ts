@@ -22,12 +22,20 @@ const NOTATIONS = [
 ];
 const MINUTES_OR_MONTHS = /^\d+ *M$/;
 
+/** Returns a duration's milliseconds, or undefined if it has none of the notations. */
+export function parseMillis(duration: unknown): number | undefined {
+  const text = typeof duration === 'string' && duration.length <= MAX_LENGTH ? duration.trim() : '';
+  const amounts = NOTATIONS.map((notation) => notation.exec(text)).find(Boolean);
+  if (!amounts || MINUTES_OR_MONTHS.test(text)) {
+    return undefined;
+  }
+  return UNIT_MS.reduce((sum, unit, index) => sum + unit * Number(amounts[index + 1] ?? 0), 0);
+}
+
 /** Converts a job's `delay` to seconds, because the outbox's SQL functions don't parse durations. */
 export function delaySeconds(delay: unknown): number {
-  const text = typeof delay === 'string' && delay.length <= MAX_LENGTH ? delay.trim() : '';
-  const amounts = NOTATIONS.map((notation) => notation.exec(text)).find(Boolean);
-  const millis = UNIT_MS.reduce((sum, unit, index) => sum + unit * Number(amounts?.[index + 1] ?? 0), 0);
-  if (!amounts || MINUTES_OR_MONTHS.test(text) || millis > MAX_DELAY_MS) {
+  const millis = parseMillis(delay);
+  if (millis === undefined || millis > MAX_DELAY_MS) {
     throw new RangeError(`delay is ${inspect(delay)}; expected a duration from 0 to 10 years, such as "10m" or "PT1H"`);
   }
   return Math.round(millis) / 1000;
