@@ -176,18 +176,22 @@ def test_a_wrong_setup_names_its_remedy(app, note, engine, url):
         note.using(session=session).enqueue("a")
 
 
-def test_an_old_pending_row_is_reported_once_a_minute(app, note, engine, url, caplog):
+def test_old_and_rejected_rows_are_reported_once_a_minute(app, note, engine, url, caplog):
     def errors_after(change):
         query(url, f"UPDATE scheduled_db_outbox SET {change}")
         table._next_relay_checks.clear()
+        caplog.clear()
         with Session(engine) as session, session.begin():
             for job_id in "ab":
                 app.jobs.put(job_id, note.using(session=session).job("a"))
-        return [each.levelname for each in caplog.records if "scheduled-db relay" in each.message]
+        return [each.message for each in caplog.records if each.levelname == "ERROR"]
 
     assert errors_after("written = 0") == []
-    assert errors_after("written = 0, problem = 'rejected'") == []
-    assert errors_after("written = written - 301000") == ["ERROR"]
+    [rejected] = errors_after("written = 0, problem = 'refused'")
+    assert 'the job "a": refused' in rejected
+    query(url, "DELETE FROM scheduled_db_outbox WHERE problem = 'refused'")
+    [old] = errors_after("written = written - 301000")
+    assert "unsent job for 5 minutes" in old
 
 
 def test_the_relay_sends_what_a_session_has_committed(app, note, engine, url, scheduled_db_url):

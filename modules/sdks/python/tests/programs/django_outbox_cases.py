@@ -1,20 +1,22 @@
 """Run in their own process by test_outbox.py, because Django's setup is global."""
 
 import os
+import re
 from contextlib import contextmanager
 
 import pytest
 from asgiref.sync import async_to_sync
 from django.apps import apps
+from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
-from django.db import DataError, connections
+from django.db import DataError, connections, transaction
 from django.db.transaction import atomic, set_rollback
 from django.tasks import task
 from django.tasks.exceptions import TaskResultDoesNotExist
 from outbox_support import committed, query, relay_once
-from support import PATIENCE, until
+from support import PATIENCE, SOURCES, until
 
-from scheduled_db import App, ScheduledDbError, WaitTimeoutError
+from scheduled_db import App, JobFailedError, ScheduledDbError, WaitTimeoutError, current_job
 from scheduled_db.django import app
 from scheduled_db.testing import TestNode
 
@@ -120,6 +122,53 @@ def test_a_django_task_has_a_result_before_and_after_the_relay(scheduled_db_url)
         assert handle.result(PATIENCE) == "sent"
         until(lambda: result.refresh() or result.is_finished)
     assert result.return_value == 3
+
+
+def test_an_invalid_option_raises_and_leaves_the_transaction_usable():
+    with atomic():
+        for options in ({"labels": {"customer": 42}}, {"concurrency_key": ""}):
+            with pytest.raises(ValueError, match=next(iter(options))):
+                note.using(**options).enqueue("lost")
+        note.enqueue("kept")
+    assert committed(DEFAULT) == ["kept"]
+
+
+def test_the_database_check_reports_rejected_rows():
+    def warnings():
+        return checks.run_checks(tags=[checks.Tags.database], databases=list(connections))
+
+    note.using(id="refund-4").enqueue("a")
+    assert warnings() == []
+    query(DEFAULT, "UPDATE scheduled_db_outbox SET problem = 'the ID is taken'")
+    [warning] = warnings()
+    assert 'the job "refund-4": the ID is taken' in warning.msg
+
+
+@pytest.mark.django_db(databases="__all__")
+def test_the_approval_recipe_ends_after_one_late_answer(scheduled_db):
+    guide = (SOURCES.parents[3] / "docs/sdks/python-django.md").read_text()
+    [recipe] = [each for each in re.findall(r"```python\n(.*?)```", guide, re.DOTALL) if "def send_approval" in each]
+    names = {"app": app, "transaction": transaction, "__name__": "recipe"}
+    exec(recipe, names)
+
+    @app.task
+    def review() -> str:
+        try:
+            current_job().wait_for_event("approved", timeout="1d")
+        except TimeoutError:
+            return "expired"
+        return "approved"
+
+    in_time, late = review.enqueue(), review.enqueue()
+    names["send_approval"].enqueue(in_time.id).result()
+    assert in_time.result() == "approved"
+    scheduled_db.advance("2d")
+    answer = names["send_approval"].enqueue(late.id)
+    scheduled_db.advance("4d", raise_errors=False)
+    with pytest.raises(JobFailedError, match="timed out"):
+        answer.result()
+    [execution] = app.executions.list(job=answer.id)
+    assert len(app.executions.get(execution["execution_id"])["attempts"]) == 1
 
 
 def test_another_database_is_refused_at_startup(settings):

@@ -1,5 +1,6 @@
-"""Reads a delay in every form that the server accepts, because a row has a time instead."""
+"""Reads a duration in every form that the server accepts: to check it, and because a row has a time for a delay."""
 
+import math
 import re
 
 from .._wire import Duration, seconds
@@ -29,12 +30,19 @@ def delay_seconds(name: str, value: Duration) -> float:
     return length
 
 
+def parse_seconds(value: object) -> float:
+    """Return NaN unless the value is text in one of the forms."""
+    for form in _FORMS if isinstance(value, str) else ():
+        if (match := re.fullmatch(form, str(value).strip(), re.IGNORECASE)) and any(match.groups()):
+            parts = zip(match.groups(), _UNIT_SECONDS.values(), strict=True)
+            return sum(float(count or 0) * unit for count, unit in parts)
+    return math.nan
+
+
 def _parse(name: str, value: Duration) -> float:
     try:
         return seconds(name, value)
     except ValueError:
-        for form in _FORMS:
-            if (match := re.fullmatch(form, str(value).strip(), re.IGNORECASE)) and any(match.groups()):
-                parts = zip(match.groups(), _UNIT_SECONDS.values(), strict=True)
-                return sum(float(count or 0) * unit for count, unit in parts)
-        raise
+        if math.isnan(length := parse_seconds(value)):
+            raise
+        return length

@@ -6,6 +6,7 @@ from typing import Literal
 from .._options import RECURRENCES, checked_name
 from .._wire import Json, dumps, route
 from .delays import delay_seconds
+from .job_check import check_job
 
 _MAX_JOB_BYTES = 1 << 20
 
@@ -35,6 +36,7 @@ def job_row(fields: Json, job_id: str, description: str, traceparent: str, *, re
     body = dumps(job)
     if len(body) > _MAX_JOB_BYTES:
         raise ValueError(f"the job has {len(body)} bytes as JSON; the limit is {_MAX_JOB_BYTES}")
+    check_job(job if delay is None else job | {"delay": "0s"})
     arguments = {"job": body.decode(), "delay": delay, "trace": traceparent, "generated_id": not fields.get("id")}
     return Row("replace" if replaces else "enqueue", job_id, description, arguments)
 
@@ -47,7 +49,7 @@ def _take_delay(job: Json, replaces: bool) -> float | None:
         return None
     delay = delay_seconds("delay", job["delay"])
     for name in ("timestamp", *RECURRENCES):
-        if job.get(name, False) is not False:
+        if str(job.get(name, False)).lower() != "false":
             raise ValueError(f"delay is {job['delay']!r} and {name} is {job[name]!r}; expected only one of them")
     if "max_delay" in job and delay_seconds("max_delay", job["max_delay"]) < delay:
         raise ValueError(f"max_delay is {job['max_delay']!r}; expected at least the delay, {job['delay']}")

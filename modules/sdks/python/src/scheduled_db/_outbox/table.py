@@ -31,6 +31,11 @@ _CAN_READ = "SELECT has_table_privilege(to_regclass('scheduled_db_outbox'), 'SEL
 _OLDEST_MINUTES = f"""
 SELECT (extract(epoch FROM now()) - written / 1000) / 60, current_database()
 FROM scheduled_db_outbox WHERE {_IS_PENDING} ORDER BY id LIMIT 1"""
+# Rejected rows gather at the start, so a backlog needn't be read.
+_REJECTED = f"""
+SELECT job_id, problem, current_database()
+FROM (SELECT id, job_id, problem FROM scheduled_db_outbox ORDER BY id LIMIT 1000) first_rows
+WHERE NOT {_IS_PENDING} ORDER BY id LIMIT 1"""
 _READ = f"""
 SELECT written, body, CASE WHEN NOT {_IS_PENDING} THEN problem END
 FROM scheduled_db_outbox WHERE job_id = :value ORDER BY id DESC LIMIT 100"""
@@ -99,6 +104,15 @@ class Table:
     def is_readable(self) -> bool:
         return bool(self._execute(_CAN_READ, "")[0][0])
 
+    def rejection(self) -> str | None:
+        """Describe the oldest rejected row, if there is one. The table must be readable."""
+        for job_id, problem, database in self._execute(_REJECTED, ""):
+            return (
+                f'The outbox of the database "{database}" has rejected rows, such as that of the job "{job_id}": '
+                f"{problem}; list them with `scheduled-db relay rejected`, and retry or discard each"
+            )
+        return None
+
     def _check_relay(self) -> None:
         if monotonic() < _next_relay_checks.get(self._database_key, -math.inf):
             return
@@ -106,7 +120,11 @@ class Table:
             _next_relay_checks.clear()
         _next_relay_checks[self._database_key] = monotonic() + _RELAY_CHECK_SECONDS
         # A failed statement would abort the caller's transaction.
-        for minutes, database in self._execute(_OLDEST_MINUTES, "") if self.is_readable() else ():
+        if not self.is_readable():
+            return
+        if rejection := self.rejection():
+            logger.error("%s", rejection)
+        for minutes, database in self._execute(_OLDEST_MINUTES, ""):
             if minutes >= _MAX_PENDING_MINUTES:
                 logger.error(
                     'The outbox of the database "%s" has had an unsent job for %d minutes; '

@@ -75,6 +75,11 @@ def stored_rows(job_id: str) -> list[StoredRow]:
     return [row for table in map(_table, outbox_aliases()) if table.is_readable() for row in table.read(job_id)]
 
 
+def rejection_in(alias: str) -> str | None:
+    table = _table(alias)
+    return table.rejection() if table.is_readable() else None
+
+
 def unsent_creation(job_id: str) -> StoredRow | None:
     return next((row for row in stored_rows(checked_name("id", job_id)) if row.body), None)
 

@@ -1,0 +1,67 @@
+"""Compares the outbox's checks with the server's dry run, on generated jobs."""
+
+import json
+import os
+import random
+import re
+
+from support import SOURCES
+
+from scheduled_db import ApiError, App
+from scheduled_db._outbox.rows import job_row
+from scheduled_db.testing import TestNode
+
+OPTIONS = json.loads((SOURCES.parents[2] / "testing/sdk/src/test/resources/job-options.json").read_text())
+FIELDS = [field for field in OPTIONS["values"] if field != "id"]
+
+
+def generate(generator):
+    job, retry = dict(generator.choice(OPTIONS["jobs"])), {}
+    for field in generator.choices(FIELDS, k=generator.randint(1, 3)):
+        own = OPTIONS["values"][field]
+        value = generator.choice(own if own and generator.randrange(5) else OPTIONS["any_field"])
+        if field.startswith("retry."):
+            job["retry"] = retry = retry | {field.removeprefix("retry."): value}
+        else:
+            job[field] = value
+    return job
+
+
+def as_sent(job):
+    """Return the request that the relay makes for a job, with a delay instead of its time."""
+    row = job_row(job, "generated", "", "", replaces=True).arguments
+    return json.loads(row["job"]) | ({} if row["delay"] is None else {"delay": "1h"})
+
+
+def test_the_outbox_refuses_exactly_the_jobs_that_the_server_rejects(scheduled_db_url):
+    TestNode(scheduled_db_url).reset()
+    app = App("mail", url=scheduled_db_url)
+    app.request("POST", "/jobs", {"id": "first", "delay": "1h"})
+    app.request("PUT", "/calendars/holidays", {"dates": ["2095-01-01"]})
+    generator = random.Random(int(os.getenv("SEED", "1")))
+    nested = [json.loads("[" * levels + "]" * levels) for levels in (31, 32)]
+    payloads = [*nested, '"[' * 99, "\\n" * 87_380, "\n" * 43_690, "\n" * 43_691]
+    jobs = [generate(generator) for _ in range(4000)] + [{"delay": "1h", "payload": each} for each in payloads]
+    disagreements, accepted = set(), 0
+    for job in jobs:
+        local = server = None
+        request = job
+        try:
+            request = as_sent(job)
+        except ValueError as error:
+            local = str(error)
+        try:
+            app.request("POST", "/jobs", request, query={"dry_run": "true"})
+            accepted += 1
+        except ApiError as error:
+            server = str(error)
+        details = f"{server}{json.dumps(job, separators=(',', ':'))}"
+        if bool(local) != bool(server) and not any(re.search(each, details) for each in OPTIONS["needs_server"]):
+            disagreements.add(f"server: {server}; outbox: {local}")
+    assert not disagreements, "\n".join(sorted(disagreements))
+    assert 500 < accepted < 3500
+
+
+def test_what_a_later_server_may_know_is_passed():
+    job = {"delay": "1h", "later": 1, "delivery": "later"}
+    assert as_sent(job) == job | {"id": "generated"}
