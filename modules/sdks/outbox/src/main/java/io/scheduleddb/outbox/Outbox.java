@@ -56,7 +56,9 @@ public final class Outbox implements AutoCloseable {
     transactions = new OutboxTransactions(builder.dataSource);
     confirmations = new Confirmations(client);
     clock = builder.clock;
-    parts = new OutboxParts(client, table, transactions, confirmations, new Deliveries(), clock);
+    parts =
+        new OutboxParts(
+            client, table, transactions, confirmations, new Deliveries(), new Backoff(), clock);
     thread =
         new OutboxThread(
             onProgress -> OutboxRelay.sendUnlocked(parts, OutboxRelay.Scope.BACKGROUND, onProgress),

@@ -5,6 +5,7 @@ import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.PayloadCodec;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -165,7 +166,7 @@ final class OutboxJobs {
   static @Nullable Instant due(JsonObject job) {
     try {
       return job.value("timestamp") instanceof String text ? roundedUp(Instant.parse(text)) : null;
-    } catch (DateTimeParseException otherFormat) {
+    } catch (DateTimeException otherFormatOrRange) {
       return null;
     }
   }
@@ -183,6 +184,20 @@ final class OutboxJobs {
         "invalid delay \""
             + value
             + "\": expected an ISO 8601 duration from zero to 1000 years, such as PT1H");
+  }
+
+  /**
+   * Returns what to send instead of a job that a later row replaces with {@code last}.
+   *
+   * <p>That is {@code last} itself, unless its delay puts it behind the rows of its concurrency key
+   * that lie in between. It could start before those arrive, so only its own row makes it due.
+   */
+  static NewJob substitute(JsonObject job, JsonObject last) {
+    NewJob substitute = NewJob.fromJson(last);
+    Instant due = last.asMap().containsKey("delay") ? due(last) : null;
+    return last.value("concurrency_key") == null || due == null || due.equals(due(job))
+        ? substitute
+        : substitute.set("timestamp", null).set("delay", PLACEHOLDER_DELAY.toString());
   }
 
   /**

@@ -10,4 +10,5 @@ record OutboxParts(
     OutboxTransactions transactions,
     Confirmations confirmations,
     Deliveries deliveries,
+    Backoff backoff,
     InstantSource clock) {}

@@ -1,29 +1,33 @@
 package io.scheduleddb.outbox;
 
 import io.scheduleddb.client.ApiException;
+import io.scheduleddb.client.NoAnswerException;
+import io.scheduleddb.outbox.RowOrder.Turn;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one pass over the table, and sends the committed rows to the cluster.
  *
- * <p>A row stays locked from before its request until it is deleted, and only the oldest pending
- * row of each job is sent. The operations on one job therefore stay in order, however many
- * instances run. If the process dies, the database releases the lock and the row is sent again,
- * which is harmless. Every pass starts at the lowest ID, because transactions don't commit in the
- * order of their IDs.
+ * <p>The pass reads pages of rows without locking them, and {@link RowOrder} divides them into
+ * rounds. Each round is a transaction that locks its rows, sends them and deletes them. If the
+ * process dies or freezes, the database releases the locks and the rows are sent again. That is
+ * harmless, because a job's next row is sent only after this deletion has been committed.
+ *
+ * <p>Transactions don't commit in the order of their IDs. Every pass therefore starts at the lowest
+ * ID, and ends at the highest one that was visible when it began. If it reads a row, it has then
+ * also read each pending row that was committed before that one was written.
  */
 final class OutboxRelay {
   static final System.Logger LOG = System.getLogger("io.scheduleddb.outbox");
@@ -31,22 +35,23 @@ final class OutboxRelay {
   /** Small, because every pass reads it during an outage. */
   private static final int FIRST_PAGE_ROWS = 100;
 
-  /** Large enough for several batches, so that the relay and the cluster work at the same time. */
-  private static final int PAGE_ROWS = 500;
+  /** How often a long pass lets the cancellations overtake its backlog. */
+  private static final Duration CANCELLATION_INTERVAL = Duration.ofSeconds(2);
 
-  private final RowSender sender;
+  private final OutboxParts parts;
   private final OutboxTable table;
-  private final OutboxTransactions transactions;
-  private final Confirmations confirmations;
-  private final Deliveries deliveries;
   private final Scope scope;
+  private final boolean isForCancellations;
+  private final RowOrder order = new RowOrder();
+
+  /** The ID of the last row that was read. */
   private long lastId = Long.MIN_VALUE;
 
-  /** The jobs of the previous page. Their other rows have to wait, so the next page skips them. */
-  private List<String> previousJobs = List.of();
+  /** The ID of the last row to read, which the first page determines. */
+  private long maxId = Long.MAX_VALUE;
 
-  /** The rows that the current transaction deletes. */
-  private final List<OutboxRow> deleted = new ArrayList<>();
+  /** The size of the smallest row for which the cluster had no room. */
+  private int refusedSize = Integer.MAX_VALUE;
 
   /** The number of rows that this pass has deleted or marked as rejected. */
   private int settled;
@@ -70,17 +75,15 @@ final class OutboxRelay {
     }
   }
 
-  private OutboxRelay(OutboxParts parts, Scope scope) {
+  private OutboxRelay(OutboxParts parts, Scope scope, boolean isForCancellations) {
+    this.parts = parts;
     this.scope = scope;
-    confirmations = parts.confirmations();
-    deliveries = parts.deliveries();
-    sender = new RowSender(parts.client(), deliveries);
+    this.isForCancellations = isForCancellations;
     table = parts.table();
-    transactions = parts.transactions();
   }
 
   /**
-   * Sends the rows that no other relay is sending, and returns whether there were any.
+   * Sends the rows that wait for no other relay, and returns whether there were any.
    *
    * @throws RuntimeException if a temporary failure has left a row in the table
    */
@@ -88,118 +91,167 @@ final class OutboxRelay {
     return sendUnlocked(parts, scope, () -> {});
   }
 
-  /** Also runs {@code onProgress} after each page, as long as rows are settled and none fails. */
+  /** Also runs {@code onProgress} after each round, as long as rows are settled and none fails. */
   static boolean sendUnlocked(OutboxParts parts, Scope scope, Runnable onProgress)
       throws SQLException {
-    boolean hasProgressed = false;
-    OutboxRelay pass;
-    do {
-      pass = new OutboxRelay(parts, scope);
-      boolean hasMore = true;
-      while (hasMore) {
-        hasMore = pass.sendPage() && pass.mayContinue();
-        if (pass.settled > 0 && pass.failure == null) {
-          onProgress.run();
-        }
-      }
-      hasProgressed |= pass.settled > 0;
-      // Settling a row can make the next row of its job sendable.
-    } while (pass.settled > 0 && pass.mayContinue());
-    if (pass.failure != null) {
-      throw pass.failure;
+    OutboxRelay last = repeat(parts, scope, false, onProgress);
+    if (last.failure != null) {
+      throw last.failure;
     }
-    return hasProgressed;
+    parts.backoff().onSuccess();
+    return last.settled > 0;
+  }
+
+  /** Makes passes until one settles no row. The result counts the rows of all passes. */
+  private static OutboxRelay repeat(
+      OutboxParts parts, Scope scope, boolean isForCancellations, Runnable onProgress)
+      throws SQLException {
+    int settled = 0;
+    while (true) {
+      OutboxRelay pass = new OutboxRelay(parts, scope, isForCancellations);
+      pass.run(onProgress);
+      // Another relay may have left rows to this one, because they waited for its rows.
+      boolean backsOff = pass.failure != null && !scope.isFlush();
+      if (pass.settled == 0 || backsOff || !pass.mayContinue()) {
+        pass.settled += settled;
+        return pass;
+      }
+      settled += pass.settled;
+    }
+  }
+
+  private void run(Runnable onProgress) throws SQLException {
+    long sinceNanos = System.nanoTime();
+    do {
+      if (!isForCancellations && System.nanoTime() - sinceNanos > CANCELLATION_INTERVAL.toNanos()) {
+        // The rows that fail here fail again when this pass or the next one reaches them.
+        settled += repeat(parts, scope, true, () -> {}).settled;
+        sinceNanos = System.nanoTime();
+      }
+      parts.confirmations().add(parts.transactions().run(this::sendRound));
+      if (settled > 0 && failure == null) {
+        onProgress.run();
+      }
+    } while ((lastId < maxId || !order.isEmpty()) && mayContinue());
   }
 
   private boolean mayContinue() {
-    return !Thread.currentThread().isInterrupted() && !scope.timeLeft().get().isNegative();
+    return !isUnreachable
+        && !Thread.currentThread().isInterrupted()
+        && !scope.timeLeft().get().isNegative();
   }
 
-  /** Sends the next page of rows in one transaction, and returns whether more may follow. */
-  private boolean sendPage() throws SQLException {
-    deleted.clear();
-    boolean hasMore = sendAndCommitPage();
-    confirmations.add(deleted);
-    return hasMore;
-  }
-
-  private boolean sendAndCommitPage() throws SQLException {
-    return transactions.run(connection -> {
-      int limit = settled == 0 ? FIRST_PAGE_ROWS : PAGE_ROWS;
-      List<OutboxTable.Position> candidates =
-          table.pending(connection, lastId, scope.maxId(), previousJobs, limit);
-      if (candidates.isEmpty()) {
-        return false;
-      }
-      OutboxTable.Locked locked = table.lock(connection, candidates);
-      List<OutboxTable.Position> page = candidates.subList(0, locked.positions());
-      lastId = page.get(page.size() - 1).id();
-      previousJobs = page.stream().map(OutboxTable.Position::jobId).distinct().toList();
-      List<OutboxRow> independent = new ArrayList<>();
-      List<OutboxRow> unique = new ArrayList<>();
-      List<OutboxRow> dependent = new ArrayList<>();
-      for (OutboxRow row : locked.rows()) {
-        try {
-          FieldRules.check("id", row.jobId());
-          (row.takesUniqueKey() ? unique : row.predecessors().isEmpty() ? independent : dependent)
-              .add(row);
-        } catch (IllegalArgumentException e) {
-          reject(connection, row, "the row is invalid: " + e.getMessage());
-        }
-      }
-      send(connection, independent);
-      sendUnique(connection, unique);
-      for (OutboxRow row : dependent) {
-        if (!isUnreachable && !table.waitsForPredecessor(connection, row)) {
-          send(connection, List.of(row));
-        }
-      }
-      return (candidates.size() == limit || page.size() < candidates.size()) && !isUnreachable;
-    });
-  }
-
-  /** Sends rows with a unique key, unless an earlier cancellation may yet free that key. */
-  private void sendUnique(Connection connection, List<OutboxRow> rows) throws SQLException {
-    if (!rows.isEmpty() && !isUnreachable) {
-      long limit = table.firstCancellation(connection, lastId);
-      send(connection, rows.stream().filter(row -> row.id() <= limit).toList());
+  /** Sends the next round, and returns the rows that it has deleted. */
+  private List<OutboxRow> sendRound(Connection connection) throws SQLException {
+    boolean isNewPage = order.isEmpty();
+    if (isNewPage) {
+      readPage(connection);
+    }
+    List<Turn> round =
+        order.nextRound(this::lacksRoom, this::mayOvertake, parts.backoff().roundRows());
+    if (round.isEmpty()) {
+      return List.of();
+    }
+    List<OutboxRow> rows = round.stream().map(Turn::row).toList();
+    try (RowLocks locks = new RowLocks(connection)) {
+      List<OutboxRow> locked =
+          table.lock(connection, isNewPage ? rows : table.refresh(connection, rows));
+      Set<Long> overtaking =
+          round.stream()
+              .filter(Turn::isOvertaking)
+              .map(turn -> turn.row().id())
+              .collect(Collectors.toSet());
+      long start = System.nanoTime();
+      Map<Long, RuntimeException> failures =
+          new RowRequests(parts, locks, scope.timeLeft()).send(locked, overtaking);
+      Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+      parts.backoff().onRound((int) locked.stream().filter(row -> !row.cancels()).count(), elapsed);
+      List<OutboxRow> deleted = settle(connection, round, locked, failures);
+      connection.commit();
+      return deleted;
     }
   }
 
-  /** Sends rows concurrently, which lets the client combine them into batches. */
-  private void send(Connection connection, List<OutboxRow> rows) throws SQLException {
-    List<CompletableFuture<?>> requests = new ArrayList<>();
-    rows.forEach(row -> requests.add(request(row)));
-    // All requests end before the next statement, whose failure would unlock the rows.
-    requests.forEach(this::failureOf);
-    List<OutboxRow> done = new ArrayList<>();
-    for (int i = 0; i < rows.size(); i++) {
-      OutboxRow row = rows.get(i);
-      RuntimeException thrown = failureOf(requests.get(i));
+  private void readPage(Connection connection) throws SQLException {
+    boolean isFirst = lastId == Long.MIN_VALUE;
+    if (isFirst) {
+      maxId = table.lastPending(connection, scope.maxId()).orElse(Long.MIN_VALUE);
+    }
+    if (lastId < maxId) {
+      int limit = isFirst ? FIRST_PAGE_ROWS : Backoff.MAX_ROUND_ROWS;
+      OutboxTable.Page page = table.page(connection, lastId, maxId, limit, isForCancellations);
+      page.rows().forEach(order::add);
+      lastId = page.lastId();
+    }
+  }
+
+  /** Much smaller rows are still tried, so that one oversized job doesn't stop all others. */
+  private boolean lacksRoom(OutboxRow row) {
+    return row.size() >= refusedSize / 2 && parts.backoff().needsRoom(row);
+  }
+
+  /**
+   * Returns whether a row may be postponing a job, which would run at its old time if the row
+   * waited for room. The cluster puts a future time in order by itself.
+   */
+  private boolean mayOvertake(OutboxRow row) {
+    return refusedSize < Integer.MAX_VALUE
+        && row.replaces()
+        && !row.cancels()
+        && !parts.backoff().needsRoom(row)
+        && row.isDueAfter(parts.clock().instant());
+  }
+
+  /** Deletes, rejects or leaves each row of a round, and returns the deleted ones. */
+  private List<OutboxRow> settle(
+      Connection connection,
+      List<Turn> round,
+      List<OutboxRow> sent,
+      Map<Long, RuntimeException> failures)
+      throws SQLException {
+    List<OutboxRow> deleted = new ArrayList<>();
+    int next = 0;
+    for (Turn turn : round) {
+      if (next == sent.size() || sent.get(next).id() != turn.row().id()) {
+        order.leave(turn);
+        continue;
+      }
+      OutboxRow row = sent.get(next++);
+      RuntimeException thrown = failures.get(row.id());
       if (thrown == null) {
-        if (scope.isFlush() || !deliveries.isAwaitedElsewhere(row)) {
-          done.add(row);
+        if (scope.isFlush() || !parts.deliveries().isAwaitedElsewhere(row)) {
+          deleted.add(row);
         }
-      } else if (thrown instanceof IllegalArgumentException) {
+      } else if (turn.isOvertaking() && thrown instanceof ApiException) {
+        order.leave(turn);
+        parts.backoff().onRefusal(row);
+      } else if (thrown instanceof IllegalArgumentException
+          || thrown instanceof DateTimeException
+          || thrown instanceof ArithmeticException) {
         reject(connection, row, "the row is invalid: " + thrown.getMessage());
-      } else if (thrown instanceof ApiException problem
-          && Refusal.of(problem) != Refusal.TEMPORARY) {
+      } else if (thrown instanceof ApiException problem && Refusal.of(problem).isPermanent()) {
         reject(connection, row, String.valueOf(problem.getMessage()));
       } else {
-        failure = thrown;
-        isUnreachable |= !(thrown instanceof ApiException);
+        order.leave(turn);
+        retryLater(row, thrown);
       }
     }
-    table.deleteApplied(connection, done);
-    deleted.addAll(done);
-    settled += done.size();
+    table.deleteApplied(connection, deleted);
+    settled += deleted.size();
+    return deleted;
   }
 
-  private CompletableFuture<?> request(OutboxRow row) {
-    try {
-      return sender.send(row);
-    } catch (IllegalArgumentException e) {
-      return CompletableFuture.failedFuture(e);
+  private void retryLater(OutboxRow row, RuntimeException thrown) {
+    failure = thrown;
+    if (thrown instanceof NoAnswerException || thrown instanceof RowRequests.AbortedException) {
+      isUnreachable = true;
+    } else if (!(thrown instanceof ApiException problem)) {
+      // The cause may be a proxy or the client's settings, so the row isn't rejected.
+      failure =
+          new IllegalStateException("can't send outbox row " + row.id() + ": " + thrown, thrown);
+    } else if (Refusal.of(problem) == Refusal.NO_ROOM) {
+      refusedSize = Math.min(refusedSize, row.size());
+      parts.backoff().onRefusal(row);
     }
   }
 
@@ -210,23 +262,5 @@ final class OutboxRelay {
         Level.ERROR,
         "Outbox row %d for the job \"%s\" was rejected: %s"
             .formatted(row.id(), row.jobId(), problem));
-  }
-
-  private @Nullable RuntimeException failureOf(CompletableFuture<?> request) {
-    try {
-      request.get(TimeUnit.NANOSECONDS.convert(scope.timeLeft().get()), TimeUnit.NANOSECONDS);
-      return null;
-    } catch (TimeoutException e) {
-      sender.abort();
-      return new IllegalStateException("the cluster did not answer in time", e);
-    } catch (ExecutionException e) {
-      return e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
-    } catch (CancellationException e) {
-      return e;
-    } catch (InterruptedException e) {
-      sender.abort();
-      Thread.currentThread().interrupt();
-      return new IllegalStateException("interrupted while sending the outbox", e);
-    }
   }
 }

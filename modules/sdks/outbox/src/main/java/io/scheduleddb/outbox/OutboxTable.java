@@ -1,5 +1,6 @@
 package io.scheduleddb.outbox;
 
+import io.scheduleddb.outbox.OutboxRow.Line;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,10 +14,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,7 +56,7 @@ final class OutboxTable {
   private final String name;
 
   /** A row's ID and its job. */
-  record Position(long id, String jobId) {}
+  private record Position(long id, String jobId) {}
 
   @FunctionalInterface
   private interface RowReader<T> {
@@ -117,7 +120,7 @@ final class OutboxTable {
   }
 
   boolean hasPending(Connection connection, String jobId) throws SQLException {
-    return !lines(connection, List.of(jobId)).isEmpty();
+    return lastPendingOf(connection, jobId) != 0;
   }
 
   boolean isPending(Connection connection, String jobId, String rowKey) throws SQLException {
@@ -150,81 +153,50 @@ final class OutboxTable {
         .findFirst();
   }
 
-  /** Returns a page of pending rows, without locking them. */
-  List<Position> pending(
-      Connection connection, long afterId, long maxId, List<String> skippedJobs, int limit)
+  /** Some rows in the order of their IDs, and the ID after which the next page begins. */
+  record Page(List<OutboxRow> rows, long lastId) {}
+
+  /**
+   * Reads pending rows without locking them. It stops early if they are large.
+   *
+   * @param isForCancellations whether to read only the first row of each job with a cancellation
+   */
+  Page page(Connection connection, long afterId, long maxId, int limit, boolean isForCancellations)
       throws SQLException {
     String sql =
-        "SELECT id, job_id FROM {table} WHERE id > ? AND id <= ? AND "
-            + IS_PENDING
-            + (skippedJobs.isEmpty() ? "" : " AND job_id NOT IN " + list(skippedJobs))
+        ("SELECT id, job_id FROM {table} WHERE id > ? AND id <= ? AND " + IS_PENDING)
+            + (isForCancellations ? " AND operation = 'cancel'" : "")
             + (" ORDER BY id LIMIT " + limit);
-    List<Object> values = new ArrayList<>(List.of(afterId, maxId));
-    values.addAll(skippedJobs);
-    return query(connection, OutboxTable::position, sql, values.toArray());
+    List<Position> positions = query(connection, OutboxTable::position, sql, afterId, maxId);
+    Map<String, Summary> summaries =
+        summaries(connection, positions.stream().map(Position::jobId).distinct().toList());
+    List<Long> ids = new ArrayList<>();
+    int count = 0;
+    for (long bytes = 0; count < positions.size() && bytes < MAX_PAGE_BYTES; count++) {
+      Summary summary = summaries.get(positions.get(count).jobId());
+      ids.add(isForCancellations && summary != null ? summary.first() : positions.get(count).id());
+      bytes += summary == null ? 0 : summary.maxBodyBytes();
+    }
+    boolean isLast = count == positions.size() && count < limit;
+    List<OutboxRow> rows = withLines(connection, read(connection, ids), summaries);
+    return new Page(
+        // Another relay may have sent a cancellation in the meantime.
+        isForCancellations ? rows.stream().filter(OutboxRow::cancels).toList() : rows,
+        isLast ? maxId : positions.get(count - 1).id());
   }
 
   private static Position position(ResultSet row) throws SQLException {
     return new Position(row.getLong(1), row.getString(2));
   }
 
-  /** The rows that were locked among the first {@code positions} of a page. */
-  record Locked(List<OutboxRow> rows, int positions) {}
-
-  /**
-   * Locks and reads the rows that are next in line for their job, unless they are locked. It stops
-   * early if they are large.
-   */
-  Locked lock(Connection connection, List<Position> page) throws SQLException {
-    Map<Long, Line> lines =
-        lines(connection, page.stream().map(Position::jobId).distinct().toList());
-    List<Long> ids = new ArrayList<>();
-    int positions = 0;
-    for (long bytes = 0; positions < page.size() && bytes < MAX_PAGE_BYTES; positions++) {
-      Line line = lines.get(page.get(positions).id());
-      if (line != null) {
-        ids.add(line.first());
-        bytes += line.maxBodyBytes();
-      }
-    }
-    return new Locked(read(connection, tryLock(connection, ids), lines), positions);
-  }
-
-  private List<OutboxRow> read(Connection connection, List<Long> locked, Map<Long, Line> lines)
-      throws SQLException {
-    if (locked.isEmpty()) {
-      return List.of();
-    }
-    return query(
-        connection,
-        row -> row(connection, row, Objects.requireNonNull(lines.get(row.getLong(1)))),
-        "SELECT id, job_id, operation, body, row_key, written FROM {table} WHERE id IN "
-            + (list(locked) + " AND " + IS_PENDING + " ORDER BY id"),
-        locked.toArray());
-  }
-
-  /** The IDs of some pending rows of one job, or 0 where it has no such row. */
-  private record Line(long first, long lastCancel, long lastReplace, long maxBodyBytes) {}
-
-  /** Returns the line of each job by the ID of its first row. */
-  private Map<Long, Line> lines(Connection connection, List<String> jobIds) throws SQLException {
+  private List<OutboxRow> read(Connection connection, List<Long> ids) throws SQLException {
     String sql =
-        "SELECT MIN(id), MAX(CASE WHEN operation = 'cancel' THEN id END),"
-            + " MAX(CASE WHEN operation = 'replace' THEN id END), MAX(OCTET_LENGTH(body))"
-            + " FROM {table} WHERE job_id IN "
-            + (list(jobIds) + " AND " + IS_PENDING + " GROUP BY job_id");
-    RowReader<Line> reader =
-        row -> new Line(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4));
-    return query(connection, reader, sql, jobIds.toArray()).stream()
-        .collect(Collectors.toMap(Line::first, line -> line));
+        "SELECT id, job_id, operation, body, row_key, written FROM {table} WHERE id IN "
+            + (list(ids) + " AND " + IS_PENDING + " ORDER BY id");
+    return ids.isEmpty() ? List.of() : query(connection, OutboxTable::row, sql, ids.toArray());
   }
 
-  private List<Long> tryLock(Connection connection, List<Long> ids) throws SQLException {
-    String sql = "SELECT id FROM {table} WHERE id IN " + list(ids) + " FOR UPDATE SKIP LOCKED";
-    return ids.isEmpty() ? ids : query(connection, row -> row.getLong(1), sql, ids.toArray());
-  }
-
-  private OutboxRow row(Connection connection, ResultSet row, Line line) throws SQLException {
+  private static OutboxRow row(ResultSet row) throws SQLException {
     return new OutboxRow(
         row.getLong(1),
         row.getString(2),
@@ -232,8 +204,49 @@ final class OutboxTable {
         row.getString(4),
         row.getString(5),
         Instant.ofEpochMilli(row.getLong(6)),
-        line.lastCancel() > line.first(),
-        line.lastReplace() > line.first() ? body(connection, line.lastReplace()) : null);
+        Line.EMPTY);
+  }
+
+  /** Returns the rows with the current lines of their jobs. */
+  List<OutboxRow> refresh(Connection connection, List<OutboxRow> rows) throws SQLException {
+    List<String> jobIds = rows.stream().map(OutboxRow::jobId).toList();
+    return withLines(connection, rows, summaries(connection, jobIds));
+  }
+
+  /** A job's {@link Line} without the replacement's body. */
+  private record Summary(long first, long lastCancel, long lastReplace, long maxBodyBytes) {}
+
+  private Map<String, Summary> summaries(Connection connection, List<String> jobIds)
+      throws SQLException {
+    if (jobIds.isEmpty()) {
+      return Map.of();
+    }
+    String sql =
+        "SELECT job_id, MIN(id), MAX(CASE WHEN operation = 'cancel' THEN id END),"
+            + " MAX(CASE WHEN operation = 'replace' THEN id END), MAX(OCTET_LENGTH(body))"
+            + " FROM {table} WHERE job_id IN "
+            + (list(jobIds) + " AND " + IS_PENDING + " GROUP BY job_id");
+    RowReader<Map.Entry<String, Summary>> reader =
+        row ->
+            Map.entry(
+                row.getString(1),
+                new Summary(row.getLong(2), row.getLong(3), row.getLong(4), row.getLong(5)));
+    return query(connection, reader, sql, jobIds.toArray()).stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  private List<OutboxRow> withLines(
+      Connection connection, List<OutboxRow> rows, Map<String, Summary> summaries)
+      throws SQLException {
+    Map<String, Line> lines = new HashMap<>();
+    for (OutboxRow row : rows) {
+      Summary job = summaries.get(row.jobId());
+      if (job != null && !lines.containsKey(row.jobId())) {
+        String body = job.lastReplace() > job.first() ? body(connection, job.lastReplace()) : null;
+        lines.put(row.jobId(), new Line(job.first(), job.lastCancel(), job.lastReplace(), body));
+      }
+    }
+    return rows.stream().map(row -> row.in(lines.getOrDefault(row.jobId(), Line.EMPTY))).toList();
   }
 
   private @Nullable String body(Connection connection, long id) throws SQLException {
@@ -241,29 +254,20 @@ final class OutboxTable {
     return query(connection, row -> row.getString(1), sql, id).stream().findFirst().orElse(null);
   }
 
-  /** Returns whether an earlier row creates one of the jobs that this row's job depends on. */
-  boolean waitsForPredecessor(Connection connection, OutboxRow row) throws SQLException {
-    List<Object> values = new ArrayList<>(row.predecessors());
-    values.add(row.id());
-    return !query(
-            connection,
-            found -> true,
-            "SELECT 1 FROM {table} WHERE job_id IN "
-                + list(row.predecessors())
-                + " AND id < ? AND operation <> 'cancel' AND "
-                + IS_PENDING
-                + " LIMIT 1",
-            values.toArray())
-        .isEmpty();
+  /** Locks and returns the rows that are first in their line, still pending and not locked. */
+  List<OutboxRow> lock(Connection connection, List<OutboxRow> rows) throws SQLException {
+    List<Long> first =
+        rows.stream().filter(row -> row.id() == row.line().first()).map(OutboxRow::id).toList();
+    Set<Long> locked = Set.copyOf(tryLock(connection, first, IS_PENDING));
+    return rows.stream().filter(row -> locked.contains(row.id())).toList();
   }
 
-  /** Returns the ID of the first pending cancellation, or {@code maxId} if none precedes that. */
-  long firstCancellation(Connection connection, long maxId) throws SQLException {
+  private List<Long> tryLock(Connection connection, List<Long> ids, String condition)
+      throws SQLException {
     String sql =
-        "SELECT id FROM {table} WHERE id < ? AND operation = 'cancel' AND "
-            + IS_PENDING
-            + " ORDER BY id LIMIT 1";
-    return query(connection, row -> row.getLong(1), sql, maxId).stream().findFirst().orElse(maxId);
+        "SELECT id FROM {table} WHERE id IN "
+            + (list(ids) + " AND " + condition + " FOR UPDATE SKIP LOCKED");
+    return ids.isEmpty() ? ids : query(connection, row -> row.getLong(1), sql, ids.toArray());
   }
 
   /** Deletes applied rows, and the rejected rows that a cancellation or replacement supersedes. */
@@ -283,7 +287,7 @@ final class OutboxTable {
               .filter(row -> row.id() < superseding.getOrDefault(row.jobId(), Long.MIN_VALUE))
               .map(Position::id)
               .toList();
-      delete(connection, tryLock(connection, superseded));
+      delete(connection, tryLock(connection, superseded, "NOT " + IS_PENDING));
     }
     delete(connection, rows.stream().map(OutboxRow::id).toList());
   }

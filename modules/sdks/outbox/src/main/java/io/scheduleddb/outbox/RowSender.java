@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,9 +38,11 @@ final class RowSender {
   private final AsyncJobs jobs;
   private final Deliveries deliveries;
   private final Set<Runnable> cancellations = ConcurrentHashMap.newKeySet();
+  private final RowLocks locks;
   private volatile boolean isAborted;
 
-  RowSender(ScheduledDbClient client, Deliveries deliveries) {
+  RowSender(ScheduledDbClient client, Deliveries deliveries, RowLocks locks) {
+    this.locks = locks;
     this.deliveries = deliveries;
     this.client = client;
     jobs = client.jobs().async();
@@ -47,41 +50,69 @@ final class RowSender {
 
   /** Starts the row's requests. The future succeeds if the row can be deleted. */
   CompletableFuture<?> send(OutboxRow row) {
+    FieldRules.check("id", row.jobId());
     if (row.operation() == Operation.CANCEL) {
       return cancel(deliveries.resolve(row.jobId()));
     }
+    JsonObject job = row.job();
     if (row.isCancelledLater()) {
-      if (row.job().value("unique_key") != null && OutboxJobs.isProvisional(row.jobId())) {
-        OutboxRelay.LOG.log(
-            Level.WARNING,
-            "The job \"%s\" was cancelled before it was sent. If another job holds its unique key, that one is not cancelled"
-                .formatted(row.jobId()));
-      }
-      NewJob placeholder = OutboxJobs.placeholder(row.job());
-      return ifRefused(
-          row.operation() == Operation.REPLACE
-              ? tracked(jobs.replace(row.jobId(), placeholder, key(row)))
-              : tracked(jobs.create(placeholder)),
-          problem -> done());
+      return sendPlaceholder(row, job);
     }
     Optional<JsonObject> replacement = row.replacement();
     if (replacement.isEmpty()) {
-      return store(row);
+      return store(row, job);
     }
     // With 422, the row was applied before. A replacement that is invalid supersedes nothing.
     return ifRefused(
-        tracked(
+        tracked(() ->
             jobs.replace(
                 row.jobId(),
-                NewJob.fromJson(replacement.get()),
+                OutboxJobs.substitute(job, replacement.get()),
                 key(row),
                 trace(row.laterReplacement()))),
-        problem -> problem.status() == 422 ? done() : store(row));
+        problem -> problem.status() == 422 ? done() : store(row, job));
+  }
+
+  /** Like {@link #send} for a replacement, but fails unless the job exists. */
+  CompletableFuture<?> replaceExisting(OutboxRow row) {
+    FieldRules.check("id", row.jobId());
+    JsonObject job = row.job();
+    NewJob sent =
+        row.replacement()
+            .map(last -> OutboxJobs.substitute(job, last))
+            .orElseGet(() -> NewJob.fromJson(job));
+    RequestOption ifExists = request -> request.header("If-Match", "*");
+    String body = row.laterReplacement() == null ? row.body() : row.laterReplacement();
+    // Only the ordinary request revives a cancelled job. It repeats this one, which has its key.
+    return tracked(() -> jobs.replace(row.jobId(), sent, key(row), trace(body), ifExists))
+        .thenCompose(stored ->
+            stored.status() == JobStatus.CANCELLED ? CompletableFuture.allOf(send(row)) : done());
+  }
+
+  /** Also succeeds if there is no room, because the cancellation must not wait for that. */
+  private CompletableFuture<?> sendPlaceholder(OutboxRow row, JsonObject job) {
+    if (job.value("unique_key") != null && OutboxJobs.isProvisional(row.jobId())) {
+      OutboxRelay.LOG.log(
+          Level.WARNING,
+          "The job \"%s\" was cancelled before it was sent. If another job holds its unique key, that one is not cancelled"
+              .formatted(row.jobId()));
+    }
+    NewJob placeholder = OutboxJobs.placeholder(job);
+    CompletableFuture<Job> request =
+        row.operation() == Operation.REPLACE
+            ? tracked(() -> jobs.replace(row.jobId(), placeholder, key(row)))
+            : tracked(() -> jobs.create(placeholder));
+    return CompletableFuture.allOf(request)
+        .exceptionallyCompose(thrown ->
+            cause(thrown) instanceof ApiException problem
+                    && Refusal.of(problem) != Refusal.TEMPORARY
+                ? done()
+                : CompletableFuture.failedFuture(thrown));
   }
 
   private CompletableFuture<?> cancel(String id) {
     return ifRefused(
-        tolerating(tracked(jobs.cancel(id)), Refusal.FINISHED),
+        tolerating(tracked(() -> jobs.cancel(id)), Refusal.FINISHED),
         problem ->
             Refusal.of(problem) == Refusal.NO_SUCH_JOB
                 ? warnIfJobMayRun(id)
@@ -97,7 +128,7 @@ final class RowSender {
               .formatted(id));
       return done();
     }
-    return tracked(client.sendAsync(ApiRequest.get("/session")))
+    return tracked(() -> client.sendAsync(ApiRequest.get("/session")))
         .thenAccept(session -> {
           if (Boolean.TRUE.equals(session.json().value("bound"))) {
             OutboxRelay.LOG.log(
@@ -115,7 +146,12 @@ final class RowSender {
     cancellations.forEach(Runnable::run);
   }
 
-  private <T> CompletableFuture<T> tracked(CompletableFuture<T> request) {
+  /** Starts a request, unless another sender may already have sent this row and later ones. */
+  private <T> CompletableFuture<T> tracked(Supplier<CompletableFuture<T>> starter) {
+    if (isAborted || locks.mayHaveExpired()) {
+      return CompletableFuture.failedFuture(new CancellationException());
+    }
+    CompletableFuture<T> request = starter.get();
     Runnable cancellation = () -> request.cancel(true);
     cancellations.add(cancellation);
     if (isAborted) {
@@ -124,13 +160,13 @@ final class RowSender {
     return request.whenComplete((result, thrown) -> cancellations.remove(cancellation));
   }
 
-  private CompletableFuture<?> store(OutboxRow row) {
-    NewJob job = NewJob.fromJson(row.job());
+  private CompletableFuture<?> store(OutboxRow row, JsonObject fields) {
+    NewJob job = NewJob.fromJson(fields);
     if (row.operation() == Operation.REPLACE) {
       return replace(row, job);
     }
     CompletableFuture<Job> created =
-        tracked(jobs.create(job, key(row), trace(row.body())))
+        tracked(() -> jobs.create(job, key(row), trace(row.body())))
             .thenApply(stored -> {
               deliveries.record(row, stored);
               return stored;
@@ -151,11 +187,11 @@ final class RowSender {
       return CompletableFuture.failedFuture(conflict);
     }
     CompletableFuture<?> compared =
-        tracked(jobs.get(row.jobId()))
+        tracked(() -> jobs.get(row.jobId()))
             .thenCompose(stored -> {
               CompletableFuture<?> match = CompletableFuture.failedFuture(conflict);
               for (NewJob earlier : OutboxJobs.earlierForms(row.job(), row.written(), stored)) {
-                match = ifRefused(match, different -> tracked(jobs.create(earlier)));
+                match = ifRefused(match, different -> tracked(() -> jobs.create(earlier)));
               }
               return match.thenRun(() -> warnIfFinished(row, stored));
             });
@@ -170,8 +206,7 @@ final class RowSender {
                 .formatted(row.id(), problem.detail()));
         return CompletableFuture.failedFuture(conflict);
       }
-      return CompletableFuture.failedFuture(
-          Refusal.of(problem) == Refusal.TEMPORARY ? problem : conflict);
+      return CompletableFuture.failedFuture(Refusal.of(problem).isPermanent() ? conflict : problem);
     });
   }
 
@@ -181,12 +216,12 @@ final class RowSender {
     Supplier<CompletableFuture<Void>> recreate =
         () ->
             tolerating(
-                tracked(jobs.replace(row.jobId(), job, secondKey, trace(row.body()))),
+                tracked(() -> jobs.replace(row.jobId(), job, secondKey, trace(row.body()))),
                 Refusal.APPLIED_AND_DELETED);
     Supplier<CompletableFuture<Void>> startOver =
-        () -> tracked(jobs.delete(row.jobId())).thenCompose(deleted -> recreate.get());
+        () -> tracked(() -> jobs.delete(row.jobId())).thenCompose(deleted -> recreate.get());
     return ifRefused(
-        tracked(jobs.replace(row.jobId(), job, key(row), trace(row.body())))
+        tracked(() -> jobs.replace(row.jobId(), job, key(row), trace(row.body())))
             .thenCompose(
                 stored -> stored.status() == JobStatus.CANCELLED ? startOver.get() : done()),
         // An earlier attempt may have ended between the deletion and the second request.
@@ -208,9 +243,9 @@ final class RowSender {
       return CompletableFuture.completedFuture(false);
     }
     ApiRequest execution = ApiRequest.get("/jobs", row.jobId(), "executions", due.toString());
-    return tracked(client.sendAsync(execution))
+    return tracked(() -> client.sendAsync(execution))
         .thenCombine(
-            tracked(jobs.get(row.jobId())),
+            tracked(() -> jobs.get(row.jobId())),
             (found, stored) ->
                 stored.status() == JobStatus.CANCELLED
                     && "cancelled".equals(found.json().value("outcome"))
@@ -257,8 +292,7 @@ final class RowSender {
       CompletableFuture<?> request, Function<ApiException, CompletableFuture<?>> next) {
     return CompletableFuture.allOf(request)
         .exceptionallyCompose(thrown ->
-            cause(thrown) instanceof ApiException problem
-                    && Refusal.of(problem) != Refusal.TEMPORARY
+            cause(thrown) instanceof ApiException problem && Refusal.of(problem).isPermanent()
                 ? CompletableFuture.allOf(next.apply(problem))
                 : CompletableFuture.failedFuture(thrown));
   }

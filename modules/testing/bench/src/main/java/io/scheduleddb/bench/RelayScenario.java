@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Random;
 
 /// Measures how fast the outbox relay catches up, and the time from a commit to the job's lease.
+/// With `--keys`, the backlog's rows take turns among that many concurrency keys.
 final class RelayScenario {
   private static final String LATER =
       "{\"timestamp\":\"2100-01-01T00:00:00Z\",\"queue\":\"later\",\"handler\":\"h\",\"payload\":\"%s\"}"
@@ -53,9 +54,15 @@ final class RelayScenario {
     long start = System.nanoTime();
     nodes.create(rows, _ -> LATER);
     double batchSeconds = (System.nanoTime() - start) / 1e9;
+    int keys = options.number("keys", 0);
+    String job =
+        keys == 0
+            ? "'%s'".formatted(LATER)
+            : "'%s'::jsonb || jsonb_build_object('concurrency_key', 'k' || mod(i, %d))"
+                .formatted(LATER, keys);
     sql.run(
-        "SELECT count(scheduled_db_enqueue('%s')) FROM generate_series(1, %d);"
-            .formatted(LATER, rows));
+        "SELECT count(scheduled_db_enqueue(%s)) FROM generate_series(1, %d) i;"
+            .formatted(job, rows));
     CpuTime cpu = CpuTime.of(List.of(relay.pid()));
     start = System.nanoTime();
     while (!sql.run("SELECT max(id) FROM scheduled_db_outbox;").isBlank()) {

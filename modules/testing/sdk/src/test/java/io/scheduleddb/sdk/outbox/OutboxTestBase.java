@@ -1,6 +1,7 @@
 package io.scheduleddb.sdk.outbox;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobFilter;
 import io.scheduleddb.client.NewJob;
@@ -15,6 +16,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -73,6 +75,16 @@ abstract class OutboxTestBase {
 
   static Instant nextDue(String id) {
     return NODE.client().jobs().get(id).nextDue().orElseThrow();
+  }
+
+  static void setQuota(String namespace, Map<String, Integer> quota) {
+    NODE.client().send(ApiRequest.put("/namespaces", namespace).body(quota));
+  }
+
+  /// Removes a quota, and advances the clock until the node has forgotten its last refusal.
+  static void removeQuota(String namespace) {
+    setQuota(namespace, Map.of());
+    NODE.advance(Duration.ofMillis(200));
   }
 
   List<String> rejectedJobs() throws SQLException {

@@ -209,14 +209,17 @@ class RelayIT extends RelayTestBase {
     assertEquals(session, jdbc.queryForObject("SELECT pid" + sessions, Integer.class));
     jdbc.execute("SELECT pg_terminate_backend(pid)" + sessions);
     sendDuplicates();
-    assertEquals(1, jobs().size());
+    assertEquals(1 + 3, jobs().size());
   }
 
-  /// Duplicates that waited for their writer would outlast the first row.
+  /// Duplicates that waited for their writer would outlast the last row of their concurrency key.
   private void sendDuplicates() {
-    jdbc.execute(
-        "SELECT scheduled_db_enqueue('{\"unique_key\":\"k\"}', '2100-01-01Z') FROM generate_series(1, 9)");
-    Await.LONG.until("a row is sent", () -> rows() < 9);
+    for (int i = 0; i < 9; i++) {
+      call(IN_AN_HOUR, job("/a", "'concurrency_key':'c','unique_key':'k'"));
+    }
+    String last = call(IN_AN_HOUR, job("/a", "'concurrency_key':'c'"));
+    String query = "SELECT id FROM scheduled_db_outbox WHERE job_id = ?";
+    Await.LONG.until("the last row is sent", () -> jdbc.queryForList(query, last).isEmpty());
     assertEquals(0, rows());
   }
 

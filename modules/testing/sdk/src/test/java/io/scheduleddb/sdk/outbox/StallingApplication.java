@@ -62,7 +62,10 @@ public final class StallingApplication {
             new Class<?>[] {Connection.class},
             (_, method, arguments) -> {
               String sql = method.getName().equals("prepareStatement") ? (String) arguments[0] : "";
-              if (sql.contains("row_key")) {
+              if (sql.contains("FOR UPDATE") && stallAt == Step.ROW_LOCKED) {
+                connection
+                    .createStatement()
+                    .execute("SELECT FROM " + stallAt.table() + " FOR UPDATE");
                 reached(Step.ROW_LOCKED);
               } else if (sql.startsWith("DELETE")) {
                 reached(Step.REQUEST_ANSWERED);
