@@ -1397,7 +1397,7 @@ export interface OAuth2Credentials {
 export interface RetryRequest {
   /**
    * How long to keep trying after the first failure. The attempts and backoffs that you omit are chosen to last that
-   * long. Range: 1 s to 1 years
+   * long. Range: 1 s to 365 days
    */
   give_up_after?: string;
   /** The maximum number of attempts, including the first. Default: `5` */

@@ -3984,7 +3984,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        give_up_after: {type: string, description: 'How long to keep trying after the first failure. The attempts and backoffs that you omit are chosen to last that long. Range: 1 s to 1 years'}
+        give_up_after: {type: string, description: 'How long to keep trying after the first failure. The attempts and backoffs that you omit are chosen to last that long. Range: 1 s to 365 days'}
         max_attempts: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The maximum number of attempts, including the first. Default: `5`'}
         initial_backoff: {type: string, description: 'The delay before the first retry. At most 24 h. Default: `1s`'}
         multiplier: {type: number, format: double, minimum: 1, maximum: 100, description: 'The factor by which the backoff grows after each retry. Default: `2`'}

@@ -123,6 +123,42 @@ final class GiveUpAfterTest {
   }
 
   @Test
+  void retryingByHandDoesNotEndItEarly() {
+    JsonObject lease = start(RETRY, 1);
+    for (int i = 0; i < 20; i++) {
+      http.report(200, lease, "fail", "{'retry_after':'1m'}");
+      worker.post("/jobs/a/retry", "");
+      http.advance(1);
+      lease = http.resume();
+    }
+    assertEquals(HOUR - 21, failUntilTheEnd(lease));
+  }
+
+  private String summaryAfter(String method, String body) {
+    http.send(200, method, "/jobs/a", body);
+    return http.get("/jobs/a/next").getString("retry_summary");
+  }
+
+  @Test
+  void itCanBeAddedToAJobThatWasRead() {
+    worker.create("a", ",'concurrency_key':'k'");
+    String job = http.get("/jobs/a").toString();
+    assertHas(
+        "within 1 day",
+        summaryAfter("PUT", job.replace("\"retry\":{", "\"retry\":{'give_up_after':'1d',")));
+    assertHas("within 1 day", summaryAfter("PUT", http.get("/jobs/a").toString()));
+  }
+
+  @Test
+  void aPatchLeavesNoHiddenLimit() {
+    worker.create("a", ",'retry':{'max_attempts':3}");
+    assertHas("3 attempts", summaryAfter("PATCH", "{'retry':{'give_up_after':'1d'}}"));
+    assertHas("1 day", summaryAfter("PATCH", "{'retry':{'max_attempts':null}}"));
+    assertHas("1 day", summaryAfter("PATCH", "{'retry':{'initial_backoff':'1m'}}"));
+    assertHas("5 attempts", summaryAfter("PATCH", "{'retry':{'give_up_after':null}}"));
+  }
+
+  @Test
   void aRequestedDelayThatDoesNotFitEndsTheExecution() {
     JsonObject lease = start(RETRY, 1);
     http.report(200, lease, "fail", "{'retry_after':'2h'}");

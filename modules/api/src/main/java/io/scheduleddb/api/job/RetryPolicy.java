@@ -173,17 +173,12 @@ public record RetryPolicy(
                 RetryOn.DEFAULT,
                 untilNext,
                 false);
-    return withAttempts.apply(withAttempts.apply(MOST_ATTEMPTS).attemptsToLast(age));
-  }
-
-  /// Returns how many attempts with these backoffs last for `length` under any jitter, but at least
-  /// those of [#DEFAULT] and at most [#MOST_ATTEMPTS].
-  public int attemptsToLast(Duration length) {
+    RetryPolicy unlimited = withAttempts.apply(MOST_ATTEMPTS);
     int attempts = 1;
-    for (Duration left = length; left.isPositive() && attempts < MOST_ATTEMPTS; attempts++) {
-      left = left.minus(shortestBackoff(attempts));
+    for (Duration left = age; left.isPositive() && attempts < MOST_ATTEMPTS; attempts++) {
+      left = left.minus(unlimited.shortestBackoff(attempts));
     }
-    return Math.max(attempts, DEFAULT.maxAttempts);
+    return withAttempts.apply(Math.max(attempts, DEFAULT.maxAttempts));
   }
 
   /// Returns the time for which the attempts should last, or null if only their number is limited.
@@ -191,17 +186,31 @@ public record RetryPolicy(
     return giveUpAfter != null ? giveUpAfter : maxAge;
   }
 
-  /// Returns whether this is a result of [#lasting], for the default or the short policy.
+  /// Returns whether this is a result of [#lasting], for the default or the short policy. With
+  /// `giveUpAfter`, such a policy has [#MOST_ATTEMPTS].
   public boolean isLasting() {
     Duration limit = timeLimit();
     return limit != null
-        && (hasTimingOf(lasting(limit, DEFAULT.maxBackoff, untilNext))
-            || hasTimingOf(lasting(limit, SHORT.maxBackoff, untilNext)));
+        && (isLike(lasting(limit, DEFAULT.maxBackoff, untilNext))
+            || isLike(lasting(limit, SHORT.maxBackoff, untilNext)));
+  }
+
+  private boolean isLike(RetryPolicy lasting) {
+    return hasBackoffsOf(lasting)
+        && maxAttempts == (giveUpAfter == null ? lasting.maxAttempts : MOST_ATTEMPTS);
+  }
+
+  /// Returns whether `other` has the same backoffs.
+  public boolean hasBackoffsOf(RetryPolicy other) {
+    return multiplier == other.multiplier
+        && jitter == other.jitter
+        && initialBackoff.equals(other.initialBackoff)
+        && maxBackoff.equals(other.maxBackoff);
   }
 
   /// Returns whether `other` has the same attempts and backoffs.
   public boolean hasTimingOf(RetryPolicy other) {
-    return hasTimingBelowLimitOf(other) && maxBackoff.equals(other.maxBackoff);
+    return maxAttempts == other.maxAttempts && hasBackoffsOf(other);
   }
 
   private boolean hasTimingBelowLimitOf(RetryPolicy other) {

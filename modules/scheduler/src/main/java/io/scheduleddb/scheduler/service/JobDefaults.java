@@ -126,12 +126,27 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
 
   private void completeRetry(JobValues all) {
     Duration giveUpAfter = all.get(JobSchema.GIVE_UP_AFTER);
+    if (giveUpAfter != null) {
+      if (spellsOutDefaults(all)) {
+        JobSchema.RETRY_ATTEMPTS.forEach(field -> all.set(field, null));
+      }
+      // Only the time limits the attempts, so that retrying by hand can't use them up.
+      all.complete(JobSchema.MAX_ATTEMPTS, () -> (long) RetryPolicy.MOST_ATTEMPTS);
+    }
     Duration limit = giveUpAfter != null ? giveUpAfter : ageAlone(all);
     if (limit == null) {
       completeAttempts(all);
     } else {
       completeLasting(all, limit);
     }
+  }
+
+  /// Returns whether the attempts and backoffs are exactly those of a job without `retry`, as they
+  /// are if a client has read such a job and added a field.
+  private static boolean spellsOutDefaults(JobValues all) {
+    return JobSchema.RETRY_ATTEMPTS.stream().allMatch(field -> all.get(field) != null)
+        && (all.retry().hasTimingOf(RetryPolicy.DEFAULT)
+            || all.retry().hasTimingOf(RetryPolicy.SHORT));
   }
 
   /// Completes a policy so that its attempts last for `limit`, as far as its fields allow.
@@ -142,12 +157,8 @@ record JobDefaults(SchedulerOptions.Defaults options, Function<String, @Nullable
     RetryPolicy lasting =
         RetryPolicy.lasting(
             limit, standard.maxBackoff(), all.get(JobSchema.UNTIL_NEXT_EXECUTION, true));
-    boolean hasAttempts = all.get(JobSchema.MAX_ATTEMPTS) != null;
     completeBackoffs(all, lasting);
     all.complete(lasting);
-    if (!hasAttempts) {
-      all.set(JobSchema.MAX_ATTEMPTS, (long) all.retry().attemptsToLast(limit));
-    }
   }
 
   /// Returns the policy that a draft would get without any retry fields.

@@ -20,6 +20,7 @@ public final class PolicyPatch {
   /// The fields that give a job the short retry policy by default.
   private static final List<String> SHORTEN_RETRIES = List.of("concurrency_key", "fixed_delay");
 
+  private static final String GIVE_UP_AFTER = JobSchema.GIVE_UP_AFTER.name();
   private static final String UNTIL_NEXT = JobSchema.UNTIL_NEXT_EXECUTION.name();
 
   private PolicyPatch() {}
@@ -34,6 +35,11 @@ public final class PolicyPatch {
     }
     if (shortensRetries(patch, spec) && job.get(JobSchema.RETRIES) instanceof Map<?, ?> retry) {
       JobSchema.RETRY_TIMING.forEach(field -> retry.remove(field.name()));
+    }
+    if (patch.get(JobSchema.RETRIES) instanceof Map<?, ?> changes
+        && changes.containsKey(GIVE_UP_AFTER)
+        && job.get(JobSchema.RETRIES) instanceof Map<?, ?> retry) {
+      impliedFields(isValue(changes.get(GIVE_UP_AFTER)), spec.retry()).forEach(retry::remove);
     }
     if (patch.get(JobSchema.RETRIES) instanceof Map<?, ?> changes
         && changesOnlyLimits(changes, spec.retry())
@@ -52,6 +58,20 @@ public final class PolicyPatch {
       }
       job.put(JobSchema.RETRIES, retry);
     }
+  }
+
+  /// Returns the fields whose stored values follow from having `give_up_after`, or from lacking it,
+  /// if a patch changes that.
+  private static Stream<String> impliedFields(boolean isSet, RetryPolicy before) {
+    String attempts = JobSchema.MAX_ATTEMPTS.name();
+    if (before.giveUpAfter() == null) {
+      return attemptFields()
+          .filter(
+              name -> isSet && !name.equals(attempts) && before.hasBackoffsOf(RetryPolicy.SHORT));
+    }
+    return !isSet && before.maxAttempts() == RetryPolicy.MOST_ATTEMPTS
+        ? Stream.of(attempts)
+        : Stream.empty();
   }
 
   /// Returns whether a patch changes how long a job keeps trying, but not its attempts or backoffs.

@@ -205,7 +205,7 @@ final class OpenApiFields {
 
   /// Formats a duration in its largest whole unit.
   static String plain(Duration span) {
-    if (span.toDays() % 365 == 0 && span.toDays() > 0) {
+    if (span.toDays() % 365 == 0 && span.toDays() > 365) {
       return span.toDays() / 365 + " years";
     }
     if (span.toDays() > 1) {
