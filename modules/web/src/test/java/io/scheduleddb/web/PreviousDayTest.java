@@ -159,6 +159,30 @@ final class PreviousDayTest {
     assertEquals("01-04T09 02-05T09", runs());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPausedJobMovesIntoThePastWhenItIsResumed(boolean isOwn) {
+    create("", ON_THE_5TH);
+    advanceTo("01-04T12");
+    server.post(200, "/jobs/a/pause", "{}");
+    exclude(",'01-05'", isOwn);
+    advanceTo("01-04T13");
+    assertEquals(0, server.scheduler.receiver.calls.size());
+    server.post(200, "/jobs/a/resume", "{}");
+    assertEquals("01-04T09 02-05T09", runs());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBackfillDoesNotRepeatARunOfAnotherDay(boolean wasExcluded) {
+    create(wasExcluded ? ",'01-05'" : "", ON_THE_5TH);
+    advanceTo("01-06T12");
+    exclude(wasExcluded ? "" : ",'01-05'", false);
+    String period = "{'from':'2026-01-01T00:00:00Z','to':'2026-01-06T00:00:00Z'}";
+    assertHas("\"taken\":0", server.admin.send("POST", "/jobs/a/backfill", period).body());
+    assertEquals((wasExcluded ? "01-04T09" : "01-05T09") + " 02-05T09", runs());
+  }
+
   @Test
   void eachTimeOfDayRunsOnce() {
     create(",'01-05'", "'cron_expression':'0 9,15 5 1 *'");

@@ -44,7 +44,7 @@ public final class JobDocuments {
     if (hasFlag || JsonFields.text(job, "status").equals("paused")) {
       String id = JsonFields.text(job, "id");
       terminal.say(
-          "Warning: %s was not applied to %s; run jobs pause to keep it from running"
+          "Warning: %s was not applied to %s; run jobs pause to keep it from running, or create jobs with apply --paused"
               .formatted(
                   hasFlag ? "paused: true" : "status: paused",
                   id.isEmpty() ? "the job" : "job/" + id));

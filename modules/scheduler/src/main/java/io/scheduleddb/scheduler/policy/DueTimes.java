@@ -166,7 +166,12 @@ public final class DueTimes {
     }
     String exclusion = exclusion(spec, at);
     if (exclusion != null) {
-      reasons.add(Reason.of(Code.EXCLUDED, exclusion + " excludes it").with("by", exclusion));
+      String move =
+          spec.exclude().movesTimes() && matchesSchedule(spec, at)
+              ? ", so exclude_policy " + spec.exclude().policy().text() + " applies"
+              : "";
+      reasons.add(
+          Reason.of(Code.EXCLUDED, exclusion + " excludes it" + move).with("by", exclusion));
     } else if (isMovedTime(spec, at)) {
       boolean isEarlier = spec.exclude().policy() == JobExclusions.Policy.NEXT_DAY;
       reasons.add(

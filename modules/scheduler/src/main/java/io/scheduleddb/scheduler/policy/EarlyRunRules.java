@@ -59,6 +59,19 @@ public record EarlyRunRules(DueTimes dueTimes, JobStore.Reader reader) {
     return origin != null && hasRunEarly(job, origin);
   }
 
+  /// Returns whether `due` has no run only because the job has run for its origin on another day.
+  public boolean hasRunOnAnotherDay(Job job, Instant due) {
+    Instant origin = movesBack(job.spec()) && !hasRun(job, due) ? origin(job.spec(), due) : null;
+    return origin != null && (hasRun(job, origin) || hasRunEarly(job, origin));
+  }
+
+  private boolean hasRun(Job job, Instant due) {
+    Outcome outcome = reader.outcome(job.number(), due);
+    return outcome != null
+        ? outcome != Outcome.SKIPPED && outcome != Outcome.MISSED
+        : !due.equals(job.nextDue()) && reader.openExecutions().entry(job.number(), due) != null;
+  }
+
   private boolean hasRunEarly(Job job, Instant origin) {
     Instant pending = job.nextDue();
     // A later origin has run only if another time of day from the same move is still pending.
@@ -70,11 +83,7 @@ public record EarlyRunRules(DueTimes dueTimes, JobStore.Reader reader) {
       if (earlier.isBefore(earliest) || isScheduled(job.spec(), earlier)) {
         return false;
       }
-      Outcome outcome = reader.outcome(job.number(), earlier);
-      if (outcome != null
-          ? outcome != Outcome.SKIPPED && outcome != Outcome.MISSED
-          : !earlier.equals(pending)
-              && reader.openExecutions().entry(job.number(), earlier) != null) {
+      if (hasRun(job, earlier)) {
         return true;
       }
     }

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.store.JobStore;
@@ -19,7 +20,8 @@ public record MovedRunRules(DueTimes dueTimes, JobStore.Reader reader) {
   public @Nullable Instant next(Job job, Instant now) {
     Instant past = new EarlyRunRules(dueTimes, reader).pastTime(job, job.spec(), now);
     if (past != null) {
-      return past;
+      // A pause would drop the run, so the job moves when it is resumed.
+      return job.status() == JobStatus.PAUSED ? job.nextDue() : past;
     }
     Instant next = dueTimes.nextUntaken(job, now, reader);
     while (next != null && isRepetition(job, job.spec(), next)) {

@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.DeclarationState;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.DstRules;
@@ -91,7 +92,10 @@ record ReplaceCommandFactory(
         dueAsBefore
             ? asBefore(spec, from)
             : firstDue(draft, spec, stored, overdue, past == null ? from : past.minusMillis(1));
-    if (stored != null && !dueAsBefore && spec.schedule().recurring()) {
+    if (past != null && stored != null && stored.status() == JobStatus.PAUSED) {
+      // A pause would drop the run, so the job moves when it is resumed.
+      first = Objects.requireNonNull(stored.nextDue());
+    } else if (stored != null && !dueAsBefore && spec.schedule().recurring()) {
       while (spec.schedule().hasInstants() && isUsed(stored, spec, first, from)) {
         first = admission.firstDue(spec, first);
       }

@@ -20,6 +20,7 @@ import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.scheduler.policy.Descendants;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.EarlyRunRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.search.DueSource;
 import io.scheduleddb.scheduler.statemachine.ConflictForecast;
@@ -254,9 +255,22 @@ public record ReplicatedRedeliveryService(
     if (backfill.to().isAfter(clock.instant())) {
       throw JobAdmission.bad("/to", backfill.to() + " is in the future");
     }
+    int limit = Backfill.MOST / weight(job, backfill);
     return UnknownZones.asked(
         job.spec(),
-        () -> span(job, backfill.from(), backfill.to(), Backfill.MOST / weight(job, backfill)));
+        () -> {
+          Span all = span(job, backfill.from(), backfill.to(), limit);
+          return backfill.again() ? all : withoutMovedRuns(all);
+        });
+  }
+
+  /// Omits the times whose runs an earlier calendar had placed on other days.
+  private Span withoutMovedRuns(Span span) {
+    EarlyRunRules rules = new EarlyRunRules(dueTimes, commandClient.reader());
+    return new Span(
+        span.job,
+        span.times.stream().filter(due -> !rules.hasRunOnAnotherDay(span.job, due)).toList(),
+        span.next);
   }
 
   /// Returns how many times each scheduled time counts toward the limits of a request and a

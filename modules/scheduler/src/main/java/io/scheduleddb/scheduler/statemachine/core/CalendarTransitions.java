@@ -14,6 +14,7 @@ import io.scheduleddb.api.log.QueueCommand;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.log.StoringCommand;
 import io.scheduleddb.api.schedule.Calendar;
+import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.CalendarStore.Change;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -135,9 +136,11 @@ public final class CalendarTransitions {
     return reply;
   }
 
-  /// Marks a job for rescheduling if it uses calendars.
+  /// Marks a job for rescheduling if it uses calendars, or if its own exclusions can move it back.
   public static void markIfUsesCalendars(@Nullable Job job, ApplyContext context) {
-    if (job != null && !job.spec().exclude().calendars().isEmpty()) {
+    if (job != null
+        && (!job.spec().exclude().calendars().isEmpty()
+            || job.spec().exclude().policy() == JobExclusions.Policy.PREVIOUS_DAY)) {
       markForRescheduling(job, context);
     }
   }

@@ -14,7 +14,7 @@ public final class PastMoves {
     }
     String others = jobs.size() == 1 ? "" : " and at least " + (jobs.size() - 1) + " more";
     return List.of(
-        "this change moves the next run of job %s%s to a time that has passed, so it runs at once, unless its misfire_policy or misfire_max_age drops it"
+        "this change moves the next run of job %s%s to a time that has passed, so it runs at once, or when it is resumed, unless its misfire_policy or misfire_max_age drops it"
             .formatted(jobs.getFirst().name(), others));
   }
 }
