@@ -43,6 +43,15 @@ class HealthCommandsTest extends CommandLineTest {
   }
 
   @Test
+  void aDescriptionOfAHealthyJobHasNoStartOfAProblem() {
+    responses.put("GET /jobs/a", "{\"id\":\"a\",\"health\":{\"status\":\"healthy\"}}");
+    responses.put("GET /jobs/a/next?count=5", "{}");
+    responses.put("GET /jobs/a/executions?limit=5", "{\"executions\":[]}");
+    assertEquals(0, run("jobs", "describe", "a"), this::err);
+    assertTrue(out().contains("Health:      healthy\n"), this::out);
+  }
+
+  @Test
   void aDescriptionExplainsTheProblem() {
     responses.put("GET /jobs/a", JOB);
     responses.put("GET /jobs/a/next?count=5", "{}");

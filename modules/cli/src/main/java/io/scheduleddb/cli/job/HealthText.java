@@ -4,6 +4,7 @@ import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TimeText;
 import jakarta.json.JsonObject;
+import java.time.Instant;
 
 /// Describes a job's health. Each text is empty for a job that has none.
 final class HealthText {
@@ -17,11 +18,11 @@ final class HealthText {
   /// Returns the status, with the reason, start and detail of a problem.
   static String describe(JsonObject job, Terminal terminal) {
     JsonObject health = JsonFields.object(job, "health");
-    String since = TimeText.local(JsonFields.instant(health, "since"), terminal.zone());
+    Instant since = JsonFields.instant(health, "since");
     String detail = JsonFields.text(health, "detail");
     return JsonFields.text(health, "status")
         + (reason(job).isEmpty() ? "" : " (" + reason(job) + ")")
-        + (since.isEmpty() ? "" : " since " + since)
+        + (since == null ? "" : " since " + TimeText.local(since, terminal.zone()))
         + (detail.isEmpty() ? "" : ": " + detail);
   }
 
