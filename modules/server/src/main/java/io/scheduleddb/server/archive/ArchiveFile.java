@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A base backup or a log file, as its name describes it. Files sort by time.
+/// A base backup or a log file, as its name describes it. Names sort in the order of the log, even
+/// after a [ClockCorrection].
 ///
 /// @param time no write in the file is later
 /// @param after the index before a log file's first entry; for a base, the same as `last`
@@ -30,11 +31,19 @@ import org.jspecify.annotations.Nullable;
 record ArchiveFile(Path path, Instant time, long after, long last) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-  private static final String STAMP = "(\\d{8}T\\d{6}\\.\\d{3}Z)";
+  static final String STAMP = "(\\d{8}T\\d{6}\\.\\d{3}Z)";
   private static final String INDEX = "-(-1|\\d{1,18})";
 
   static final Pattern BASE = Pattern.compile("base-" + STAMP + INDEX + "\\.db");
   static final Pattern LOG = Pattern.compile(STAMP + INDEX + INDEX + "\\.log");
+
+  static String stamp(Instant time) {
+    return TIME.format(time);
+  }
+
+  static Instant parseTime(String stamp) {
+    return TIME.parse(stamp, Instant::from);
+  }
 
   static String baseName(Instant time, long index) {
     return "base-" + TIME.format(time) + "-" + index + ".db";
@@ -66,7 +75,7 @@ record ArchiveFile(Path path, Instant time, long after, long last) {
           ? Optional.of(
               new ArchiveFile(
                   path,
-                  TIME.parse(name.group(1), Instant::from),
+                  parseTime(name.group(1)),
                   Long.parseLong(name.group(2)),
                   Long.parseLong(name.group(name.groupCount()))))
           : Optional.empty();

@@ -8,9 +8,11 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.consensus.ArchivedEntries;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.restore.BackupRestorer;
+import io.scheduleddb.server.process.CommandFailedException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -25,25 +27,60 @@ public final class ArchiveReplay {
 
   private static final int TRANSACTION_BYTES = 256 << 10;
 
+  private final ClusterArchive archive;
   private final LogChain chain;
   private final Instant until;
+  private final Instant time;
 
   /// Verifies all files that the replay needs.
   ///
   /// @param until null for the latest state
-  /// @throws io.scheduleddb.server.process.CommandFailedException if the archive lacks that state
+  /// @throws CommandFailedException if the archive lacks that state
   public ArchiveReplay(Path folder, @Nullable Instant until, Consumer<String> warnings) {
     this.until = Objects.requireNonNullElse(until, Instant.MAX);
-    chain = ChainSelector.select(folder, this.until, warnings);
+    archive = ChainSelector.cluster(folder, this.until);
+    ClockCorrection ongoing = null;
+    for (ClockCorrection correction : ClockCorrection.in(archive)) {
+      ClockCorrection.Period period = correction.period(archive);
+      if (period.contains(this.until)) {
+        throw undatable(period, this.until);
+      }
+      ongoing = until == null && period.end().equals(Instant.MAX) ? correction : ongoing;
+    }
+    chain = ChainSelector.select(archive, this.until, warnings);
+    if (ongoing != null) {
+      warnings.accept(
+          "the cluster's clock was set back from %s. The state has every archived write, but those after %s have no reliable time"
+              .formatted(ongoing.from(), ongoing.to()));
+    }
+    time = Collections.min(List.of(chain.reached(), ongoing == null ? this.until : ongoing.to()));
+  }
+
+  private static CommandFailedException undatable(ClockCorrection.Period period, Instant until) {
+    return ChainSelector.badData(
+        "the cluster's clock was set back, so the log doesn't show which writes were made before --until %s. The latest usable time is %s; to restore that state, use --until %2$s. For a later state, %somit --until"
+            .formatted(
+                until,
+                period.start(),
+                period.end().equals(Instant.MAX)
+                    ? ""
+                    : "use a time from " + period.end() + ", or "));
+  }
+
+  /// Returns the replay of the same cluster's latest state.
+  ///
+  /// @throws CommandFailedException if the archive lacks that state
+  public ArchiveReplay latest() {
+    return new ArchiveReplay(archive.path(), null, _ -> {});
   }
 
   public Path base() {
     return chain.base().path();
   }
 
-  /// Returns the time of the state that the replay gives.
+  /// Returns the time up to which the replay gives every acknowledged write.
   public Instant time() {
-    return chain.reached().isAfter(until) ? until : chain.reached();
+    return time;
   }
 
   /// @param store a store with the content of [#base]

@@ -7,16 +7,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/// Deletes an archive's oldest bases and log files. A cluster's last usable chain is deleted only
-/// after a restored cluster has replaced it for the whole period.
+/// Deletes an archive's oldest bases and log files, but never a cluster's last usable chain.
 ///
-/// @param current the cluster that is being archived, whose newest base has just been verified
-/// @param now the time that its chain has reached, so that nothing expires during an outage
-/// @param growthBytes what the archive will take until its next base is complete
-record ArchiveRetention(
-    ArchiveOptions options, ClusterArchive current, Instant now, long growthBytes) {
+/// @param now the time that the newest chain has reached, so that nothing expires during an outage
+/// @param baseBytes the size of the next base
+/// @param logBytes what the log will take until then
+record ArchiveRetention(ArchiveOptions options, Instant now, long baseBytes, long logBytes) {
   /// Log files that are this much older than a base can't continue it, whatever their indexes.
   private static final Duration MAX_DOWNLOAD_TIME = Duration.ofDays(1);
 
@@ -24,16 +26,14 @@ record ArchiveRetention(
     Instant expiry = now.minus(options.keep());
     List<ClusterArchive> clusters = ClusterArchive.in(options.folder());
     long bytes = clusters.stream().mapToLong(ClusterArchive::bytes).sum();
+    BooleanSupplier diskHasRoom = attainableRoom(clusters);
     for (ClusterArchive archive : clusters) {
-      if (current.replaces(archive) && current.restoredAt().isBefore(expiry)) {
-        bytes -= delete(archive, archive.bases(), _ -> true);
-        continue;
-      }
       List<ArchiveFile> bases = archive.bases();
       for (int i = 1; i < bases.size(); i++) {
         ArchiveFile next = bases.get(i);
         boolean expired = !next.time().isAfter(expiry);
-        if ((expired || !hasRoom(bytes)) && isUsable(archive, next)) {
+        if ((expired || !isWithinLimit(bytes) || !diskHasRoom.getAsBoolean())
+            && isUsable(archive, next)) {
           bytes -= delete(archive, bases.subList(0, i), log -> precedes(log, next));
           Event.of("archive-pruned")
               .with("before", next.time().toString())
@@ -44,16 +44,40 @@ record ArchiveRetention(
         }
       }
     }
-    if (!hasRoom(bytes)) {
+    if (!isWithinLimit(bytes) || !options.space().fits(baseBytes + logBytes)) {
       Event.of("archive-too-small")
-          .with("needed_bytes", bytes + growthBytes)
+          .with("needed_bytes", bytes + baseBytes + logBytes)
           .warn(
-              "only the last chain of each cluster is left, and the next base backup won't fit; raise --max-size or enlarge the disk");
+              "the next base backup and its log won't fit, even with only the last chain of each cluster; raise --max-size or free the disk");
     }
   }
 
-  private boolean hasRoom(long bytes) {
-    return bytes + growthBytes <= options.maxBytes() && options.space().fits(growthBytes);
+  private boolean isWithinLimit(long bytes) {
+    return bytes + baseBytes + logBytes <= options.maxBytes();
+  }
+
+  /// Returns whether the disk has the room that deleting old chains can give it: for the next base
+  /// and its log, or else for that base, or else for the next log file. If other programs have
+  /// filled the disk beyond that, deleting would gain nothing.
+  private BooleanSupplier attainableRoom(List<ClusterArchive> clusters) {
+    long spare = clusters.stream().mapToLong(ArchiveRetention::bytesBeforeLastChain).sum();
+    OptionalLong room =
+        LongStream.of(baseBytes + logBytes, baseBytes, 0)
+            .filter(needed -> options.space().fits(needed - spare))
+            .findFirst();
+    return () -> room.isEmpty() || options.space().fits(room.getAsLong());
+  }
+
+  private static long bytesBeforeLastChain(ClusterArchive archive) {
+    List<ArchiveFile> bases = archive.bases();
+    if (bases.size() < 2) {
+      return 0;
+    }
+    return Stream.concat(
+            bases.stream().limit(bases.size() - 1),
+            archive.logs(Instant.EPOCH).filter(log -> precedes(log, bases.getLast())))
+        .mapToLong(ArchiveFile::bytes)
+        .sum();
   }
 
   private static boolean isUsable(ClusterArchive archive, ArchiveFile base) {
@@ -82,7 +106,6 @@ record ArchiveRetention(
       // This removes a directory only if it is empty.
       var _ = !old.isEmpty() && hour.toFile().delete();
     }
-    var _ = archive.path().toFile().delete();
     return freed;
   }
 

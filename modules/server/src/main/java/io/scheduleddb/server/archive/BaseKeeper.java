@@ -90,10 +90,12 @@ final class BaseKeeper {
       BackupFormat.Contents contents = BackupFormat.verifyDownload(file.file());
       UUID cluster = contents.label().cluster();
       // A node labels a backup before it copies the store, so the backup can have later writes.
-      String name =
-          ArchiveFile.baseName(
-              contents.label().createdAt().plus(took), contents.position().index());
-      ClusterArchive.of(options.folder(), cluster).add(file, name);
+      Instant copied = contents.label().createdAt().plus(took);
+      // Names must sort in the order of the log, also after the clock was set back.
+      ClusterArchive archive = ClusterArchive.of(options.folder(), cluster);
+      Instant time = copied.isBefore(archive.end()) ? archive.end().plusMillis(1) : copied;
+      String name = ArchiveFile.baseName(time, contents.position().index());
+      archive.add(file, name);
       Event.of("archive-base").with("file", cluster + "/" + name).info("stored a base backup");
       state.baseTaken(cluster, breaks);
     }
@@ -121,9 +123,9 @@ final class BaseKeeper {
         reportDamage(chain.defect());
       }
       long nextBase = Math.max(base.bytes(), options.space().declaredBytes());
-      long growth = nextBase + Math.max(0, maxLogBytes(base) - logBytes);
+      long nextLog = Math.max(0, maxLogBytes(base) - logBytes);
       Instant now = Collections.min(List.of(chain.reached(), clock.instant()));
-      new ArchiveRetention(options, archive, now, growth).prune();
+      new ArchiveRetention(options, now, nextBase, nextLog).prune();
     } catch (UnusableFileException e) {
       reportDamage(e.getMessage());
     }

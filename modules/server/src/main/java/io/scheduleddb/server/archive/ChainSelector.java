@@ -18,8 +18,7 @@ final class ChainSelector {
   /// @param until [Instant#MAX] for the latest state
   /// @param warnings receives the defects that don't affect the result
   /// @throws CommandFailedException if the archive doesn't have that state
-  static LogChain select(Path folder, Instant until, Consumer<String> warnings) {
-    ClusterArchive archive = cluster(folder, until);
+  static LogChain select(ClusterArchive archive, Instant until, Consumer<String> warnings) {
     List<String> defects = new ArrayList<>();
     Instant needed = Instant.MIN;
     for (ArchiveFile base : archive.bases().reversed()) {
@@ -79,7 +78,8 @@ final class ChainSelector {
         .orElse("");
   }
 
-  private static ClusterArchive cluster(Path folder, Instant until) {
+  /// Returns the only cluster in `folder` that can have the state at `until`.
+  static ClusterArchive cluster(Path folder, Instant until) {
     List<ClusterArchive> all = ClusterArchive.in(folder);
     if (all.isEmpty()) {
       ClusterArchive named = new ClusterArchive(folder);
@@ -91,12 +91,13 @@ final class ChainSelector {
       return named;
     }
     List<ClusterArchive> begun = all.stream().filter(each -> !each.start().isAfter(until)).toList();
-    if (begun.isEmpty()) {
-      return all.getFirst();
+    if (begun.size() <= 1) {
+      return begun.isEmpty() ? all.getFirst() : begun.getFirst();
     }
-    ClusterArchive newest = begun.getLast();
-    if (begun.stream().allMatch(each -> each.equals(newest) || newest.replaces(each))) {
-      return newest;
+    List<ClusterArchive> covering =
+        begun.stream().filter(each -> !each.end().isBefore(until)).toList();
+    if (covering.size() == 1) {
+      return covering.getFirst();
     }
     throw new InvalidSettingException(
         folder

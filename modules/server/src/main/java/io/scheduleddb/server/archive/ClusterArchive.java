@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// each hour, so that nothing needs to list all of them at once.
 record ClusterArchive(Path path) {
   private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
-
-  /// Only a restored cluster has such an index, because its log starts at the time in microseconds.
-  private static final long RESTORED_INDEX = 1_000_000_000_000_000L;
 
   static ClusterArchive of(Path archive, UUID cluster) {
     return new ClusterArchive(archive.resolve(cluster.toString()));
@@ -88,18 +84,6 @@ record ClusterArchive(Path path) {
 
   long bytes() {
     return files().mapToLong(ArchiveFile::bytes).sum();
-  }
-
-  /// Returns whether this cluster was restored after `other` had ended. A cluster that started
-  /// empty replaces none, because that is what nodes do after all their volumes are lost.
-  boolean replaces(ClusterArchive other) {
-    return bases().stream().anyMatch(file -> file.last() >= RESTORED_INDEX)
-        && start().isAfter(other.end());
-  }
-
-  /// Returns about when a restored cluster began, even after its first files have been deleted.
-  Instant restoredAt() {
-    return Instant.EPOCH.plus(bases().getFirst().last(), ChronoUnit.MICROS);
   }
 
   /// Stores a finished file durably under `name`, which may begin with a directory.

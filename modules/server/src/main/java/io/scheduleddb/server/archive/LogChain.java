@@ -27,6 +27,7 @@ final class LogChain {
   private LogPosition position;
   private LogChunk.@Nullable Entry lastEntry;
   private Instant reached;
+  private Instant previousName = Instant.EPOCH;
   private @Nullable String defect;
 
   /// Verifies the files up to `until`, or up to the first defect.
@@ -62,6 +63,8 @@ final class LogChain {
   }
 
   private void add(ArchiveFile file) throws UnusableFileException {
+    boolean isDated = !ClockCorrection.isHeld(previousName, file.time());
+    previousName = file.time();
     LogChunk chunk;
     try {
       chunk = file.readLog(contents.label().cluster());
@@ -97,7 +100,7 @@ final class LogChain {
       lastEntry = chunk.entries().getLast();
     }
     defect = null;
-    reached = file.time().isAfter(reached) ? file.time() : reached;
+    reached = isDated && file.time().isAfter(reached) ? file.time() : reached;
   }
 
   private boolean continues(LogChunk chunk) {

@@ -5,11 +5,13 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.log.LogChunk;
+import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.server.data.PartialFile;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -27,6 +29,9 @@ final class LogFollower {
   /// A node that has the entries may be briefly unreachable while another says that it lacks them.
   static final int CONFLICTS_PER_GAP = 3;
 
+  /// The clocks of two nodes can differ by this much.
+  private static final Duration MAX_SKEW = ClusterClock.TOLERANCE.multipliedBy(2);
+
   private final ArchiveOptions options;
   private final ArchiveSource source;
   private final ArchiveState state;
@@ -34,7 +39,18 @@ final class LogFollower {
   /// The entries that aren't written yet; null while the position is unknown.
   private @Nullable LogChunk pending;
 
+  /// The time in the name of the last file.
   private Instant written = Instant.EPOCH;
+
+  /// The cluster's clock at the last poll, and when the last file was written.
+  private Instant polled = Instant.EPOCH;
+
+  private Instant polledAtWrite = Instant.EPOCH;
+
+  /// A chunk's time is never before its entries', so it can hide a clock that was set back.
+  private boolean isClockInDoubt;
+
+  private boolean isCorrectionRecorded;
   private boolean isWriteDue;
   private int conflicts;
 
@@ -60,6 +76,7 @@ final class LogFollower {
 
   private void continueAfter(LogChunk chunk) {
     written = chunk.time();
+    polledAtWrite = polled;
     pending = new LogChunk(chunk.cluster(), chunk.last(), written, List.of());
   }
 
@@ -71,8 +88,10 @@ final class LogFollower {
       restart();
       return false;
     }
+    Instant clock;
     LogChunk next;
     try {
+      clock = isClockInDoubt ? source.entries(null, state.isRestorable()).time() : null;
       next = source.entries(pending, state.isRestorable());
     } catch (ProblemException | PeerLinkException e) {
       if (e instanceof ProblemException refusal
@@ -83,12 +102,33 @@ final class LogFollower {
       throw e;
     }
     conflicts = 0;
-    pending = pending.plus(next);
+    polled = Objects.requireNonNullElse(clock, next.time());
+    Instant newest = Collections.max(List.of(pending.time(), next.time()));
+    boolean isSetBack = clock != null && clock.plus(MAX_SKEW).isBefore(pending.time());
+    isClockInDoubt = !polled.isAfter(pending.time());
+    isCorrectionRecorded &= isClockInDoubt;
+    pending =
+        new LogChunk(pending.cluster(), pending.after(), newest, pending.plus(next).entries());
     Duration period = pending.entries().isEmpty() ? IDLE_WRITE_PERIOD : WRITE_PERIOD;
     isWriteDue =
-        pending.isFull() || Duration.between(written, next.time()).abs().compareTo(period) >= 0;
+        pending.isFull() || Duration.between(polledAtWrite, polled).abs().compareTo(period) >= 0;
     writeIfDue();
+    if (isSetBack && !isCorrectionRecorded && !next.isFull()) {
+      recordCorrection(next.cluster());
+    }
     return next.isFull();
+  }
+
+  private void recordCorrection(UUID cluster) throws IOException {
+    flush();
+    new ClockCorrection(written, polled)
+        .record(ClusterArchive.of(options.folder(), cluster), options.folder());
+    isCorrectionRecorded = true;
+    Event.of("archive-clock-set-back")
+        .with("from", written.toString())
+        .with("to", polled.toString())
+        .warn(
+            "the cluster's clock was set back; all writes are archived, but restore --until can't select a time in between");
   }
 
   private void restart() throws IOException {
@@ -104,6 +144,14 @@ final class LogFollower {
                       + pending.cluster()
                       + ", whose last state is kept");
     }
+    // Each cluster's names have their own order.
+    written =
+        ClusterArchive.of(options.folder(), start.cluster())
+            .lastLog()
+            .map(ArchiveFile::time)
+            .orElse(Instant.EPOCH);
+    polled = start.time();
+    isCorrectionRecorded = false;
     pending = start;
     conflicts = 0;
     isWriteDue = true;

@@ -83,8 +83,9 @@ final class CredentialReport {
         ? "secrets: %d, all verified with SECRETS_KEY_FILE\n".formatted(count)
         : """
         secrets: %d
-        warning: the secrets weren't verified, because SECRETS_KEY_FILE isn't set. A node stays unready
-        until it has the keys that encrypted them.
+        warning: the secrets weren't verified, because SECRETS_KEY_FILE isn't set.
+        Without their key, the restored nodes never become ready. Set SECRETS_KEY_FILE to the old cluster's
+        keys. If those are lost, replace or delete each secret directly on the first node.
         """
             .formatted(count);
   }

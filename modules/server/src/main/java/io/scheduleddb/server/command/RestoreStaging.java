@@ -12,6 +12,7 @@ import io.scheduleddb.scheduler.restore.RestoreForecast;
 import io.scheduleddb.server.archive.ArchiveReplay;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
+import io.scheduleddb.server.data.DataDirectory;
 import io.scheduleddb.server.data.PartialFile;
 import io.scheduleddb.server.data.ToolSpace;
 import io.scheduleddb.server.process.CommandFailedException;
@@ -104,6 +105,10 @@ final class RestoreStaging {
           new BackupFormat.Contents(label, store.applied(), base.schema(), store.reader().counts());
       RestorePlan plan = new RestorePlan(options.configuration(), contents, Clock.systemUTC());
       String credentials = CredentialReport.of(store, options.configuration(), plan.now());
+      String discarded =
+          replay == null || arguments.until() == null
+              ? ""
+              : countDiscarded(replay, options, file.resolveSibling("latest"), space);
       if (arguments.output() != null) {
         space.require(Files.size(file));
         export(store, label, file.resolveSibling("output.db"), arguments.output());
@@ -116,8 +121,36 @@ final class RestoreStaging {
         restorer.pauseDeliveries();
       }
       RestoreForecast forecast = restorer.forecast();
-      String report = BackupReport.of(base, contents) + ForecastReport.of(forecast) + credentials;
+      String report =
+          BackupReport.of(base, contents) + discarded + ForecastReport.of(forecast) + credentials;
       return new Result(plan, store.checkpoint(), report, unknown, forecast.isPaused());
+    }
+  }
+
+  /// Builds the archive's latest state in `folder`. A restore doesn't need it, so a failure is only
+  /// reported.
+  private String countDiscarded(
+      ArchiveReplay restored, ModuleOptionsFactory options, Path folder, ToolSpace space)
+      throws IOException {
+    progress.show("Counting the discarded jobs", "");
+    Path file = folder.resolve("backup.db");
+    try {
+      ArchiveReplay latest = restored.latest();
+      space.require(Files.size(latest.base()) + spare(latest.base()));
+      Files.createDirectory(folder);
+      try (InputStream in = Files.newInputStream(latest.base())) {
+        write(in, file, space);
+      }
+      BackupFormat.unlabel(file);
+      try (SqliteJobStore store =
+          SqliteJobStore.open(StorageOptions.of(file), THROW, Telemetry.Store.NONE)) {
+        latest.applyTo(store, options.scheduler(), percent -> replaying(percent, file, space));
+        return DiscardedJobs.report(store.reader(), restored.time(), latest.time());
+      }
+    } catch (CommandFailedException | StorageException | IOException e) {
+      return DiscardedJobs.unknown(e);
+    } finally {
+      DataDirectory.delete(folder);
     }
   }
 

@@ -2,61 +2,26 @@ package io.scheduleddb.server.archive;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.log.LogChunk;
 import io.scheduleddb.api.log.LogPosition;
-import io.scheduleddb.server.config.InvalidSettingException;
-import io.scheduleddb.server.data.ToolSpace;
-import io.scheduleddb.server.process.CommandFailedException;
-import io.scheduleddb.storage.BackupFormat;
-import io.scheduleddb.storage.SqliteJobStore;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Runs the archiver's two loops in turns on a manual clock, and restores what they wrote.
-class ArchiveTest {
-  @TempDir private Path directory;
-  private final List<String> warnings = new ArrayList<>();
-  private Instant now = Instant.parse("2030-03-05T13:59:40Z");
-  private long maxBytes = 1L << 30;
-  private Path archive;
-  private ScriptedCluster cluster;
-  private LogFollower follower;
-  private BaseKeeper keeper;
-
-  @BeforeEach
-  void start() throws IOException {
-    archive = Files.createDirectory(directory.resolve("archive"));
-    startCluster(UUID.randomUUID(), 0);
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
-  }
-
+/// What an archive can restore after outages and damage.
+class ArchiveTest extends ArchiveFixture {
   @Test
   void restoresTheStateAtAnyTime() throws IOException {
     Instant first = write("a");
@@ -222,68 +187,6 @@ class ArchiveTest {
   }
 
   @Test
-  void keepsTheWholePeriodAndLittleMore() throws IOException {
-    passDays(6);
-    assertEquals("day 4", restore(now.minus(Duration.ofDays(2))));
-    assertEquals(3, files().bases().size());
-    assertTrue(files().hours().size() <= 4, files().hours()::toString);
-  }
-
-  @Test
-  void theSizeLimitDeletesAllButTheLastChain() throws IOException {
-    maxBytes = files().bases().getFirst().bytes() / 2;
-    startArchiver();
-    passDays(2);
-    assertEquals(1, files().bases().size());
-    assertEquals("day 2", restore(null));
-  }
-
-  @Test
-  void pruningKeepsTheLogFilesThatWereWrittenDuringTheTransferOfABase() throws IOException {
-    maxBytes = files().bases().getFirst().bytes() / 2;
-    startArchiver();
-    cluster.duringTransfer =
-        () -> {
-          cluster.write("during the transfer");
-          pollOnly(10);
-        };
-    passDays(1);
-    cluster.duringTransfer = () -> {};
-
-    assertEquals(1, files().bases().size());
-    assertEquals("during the transfer", restore(null));
-  }
-
-  @Test
-  void aClusterThatRestartedEmptyNeitherHidesNorExpiresTheLostOne() throws IOException {
-    Instant written = write("precious");
-    Path lost = files().path();
-    stop();
-    startCluster(UUID.randomUUID(), 0);
-    passDays(4);
-
-    String message = assertThrows(InvalidSettingException.class, () -> restore(null)).getMessage();
-    assertTrue(message.contains(lost.toString()), message);
-    assertEquals("precious", restore(written));
-    archive = lost;
-    assertEquals("precious", restore(null));
-  }
-
-  @Test
-  void aRestoredClusterReplacesTheLostOneAfterThePeriod() throws IOException {
-    Instant written = write("old");
-    Path lost = files().path();
-    stop();
-    startCluster(UUID.randomUUID(), now.toEpochMilli() * 1_000);
-    passDays(1);
-    assertEquals("day 1", restore(null));
-    assertEquals("old", restore(written));
-
-    passDays(2);
-    assertTrue(Files.notExists(lost));
-  }
-
-  @Test
   void theHistoriesBeforeAndAfterARollbackOfTheVolumesAreNotMixed() throws IOException {
     write("a");
     Instant written = write("b");
@@ -307,98 +210,5 @@ class ArchiveTest {
     Files.write(files().hours().getLast().resolve(ArchiveFile.logName(fork)), fork.encode());
 
     assertEquals("b", restore(latestUsable(null, "has another entry at index")));
-  }
-
-  private LogChunk lastChunk() throws IOException {
-    return LogChunk.decode(Files.readAllBytes(files().lastLog().orElseThrow().path()));
-  }
-
-  private void startCluster(UUID id, long index) throws IOException {
-    cluster =
-        new ScriptedCluster(Files.createTempDirectory(directory, "node"), id, index, () -> now);
-    startArchiver();
-  }
-
-  private void startArchiver() throws IOException {
-    var options =
-        new ArchiveOptions(archive, Duration.ofDays(2), maxBytes, ToolSpace.ofLocked(archive));
-    ArchiveState state = new ArchiveState();
-    follower = new LogFollower(options, cluster, state);
-    keeper = new BaseKeeper(options, cluster, state, () -> now);
-    run(6);
-  }
-
-  private void run(int seconds) throws IOException {
-    for (int i = 0; i < seconds; i++) {
-      now = now.plusSeconds(1);
-      try {
-        follower.poll();
-        keeper.maintain();
-      } catch (ProblemException e) {
-        // The archiver logs this, and tries again.
-      }
-    }
-  }
-
-  /// Runs only the log follower, which continues while a base is downloaded.
-  private void pollOnly(int seconds) {
-    try {
-      for (int i = 0; i < seconds; i++) {
-        now = now.plusSeconds(1);
-        follower.poll();
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /// Archives a write, and returns its time.
-  private Instant write(String value) throws IOException {
-    now = now.plusMillis(10);
-    Instant time = now;
-    cluster.write(value);
-    run(5);
-    return time;
-  }
-
-  private void passDays(int days) throws IOException {
-    for (int day = 1; day <= days; day++) {
-      now = now.plus(Duration.ofDays(1));
-      write("day " + day);
-    }
-  }
-
-  private ClusterArchive files() {
-    return ClusterArchive.of(archive, cluster.id);
-  }
-
-  private static void flip(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    bytes[bytes.length / 2] ^= 1;
-    Files.write(file, bytes);
-  }
-
-  private String restore(@Nullable Instant until) throws IOException {
-    ArchiveReplay replay = new ArchiveReplay(archive, until, warnings::add);
-    Path copy = Files.copy(replay.base(), directory.resolve(UUID.randomUUID() + ".db"));
-    BackupFormat.unlabel(copy);
-    try (SqliteJobStore store = ScriptedCluster.open(copy)) {
-      replay.applyTo(store, ScriptedCluster.OPTIONS, _ -> {});
-      return ((DeliveryState.Paused) store.reader().deliveryState()).reason();
-    }
-  }
-
-  private String failure(@Nullable Instant until) {
-    CommandFailedException failure =
-        assertThrows(CommandFailedException.class, () -> restore(until));
-    assertEquals(CommandFailedException.BAD_DATA, failure.exitCode());
-    return failure.getMessage();
-  }
-
-  private Instant latestUsable(@Nullable Instant until, String cause) {
-    String message = failure(until);
-    Matcher time = Pattern.compile("latest usable time is (\\S+Z)").matcher(message);
-    assertTrue(message.contains(cause) && time.find(), message);
-    return Instant.parse(time.group(1));
   }
 }

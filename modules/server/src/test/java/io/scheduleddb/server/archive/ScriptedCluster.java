@@ -25,7 +25,9 @@ import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -55,6 +57,9 @@ final class ScriptedCluster implements ArchiveSource, AutoCloseable {
   private final SqliteJobStore store;
   private long index;
 
+  /// The time of the last entry, which never decreases.
+  private Instant newest = Instant.EPOCH;
+
   ScriptedCluster(Path folder, UUID id, long index, InstantSource clock) {
     this.folder = folder;
     this.id = id;
@@ -81,7 +86,8 @@ final class ScriptedCluster implements ArchiveSource, AutoCloseable {
   void write(String value, long proposedIn) {
     ProtoWriter out = new ProtoWriter();
     out.number(1, LogFormat.NEWEST);
-    out.time(2, clock.instant());
+    newest = Collections.max(List.of(newest, clock.instant()));
+    out.time(2, newest);
     out.message(3, new PauseCommand.ResumeDeliveries(), CommandCodec::write);
     out.message(3, new PauseCommand.PauseDeliveries(value, null), CommandCodec::write);
     out.number(4, proposedIn);
@@ -106,7 +112,7 @@ final class ScriptedCluster implements ArchiveSource, AutoCloseable {
     return new LogChunk(
         id,
         new LogPosition(1, after),
-        clock.instant(),
+        after == index ? clock.instant() : Collections.max(List.of(newest, clock.instant())),
         List.copyOf(log.tailMap(after, false).values()));
   }
 

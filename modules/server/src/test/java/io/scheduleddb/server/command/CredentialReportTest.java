@@ -110,5 +110,6 @@ class CredentialReportTest {
     assertTrue(String.valueOf(failure.getMessage()).contains("team/old"), failure::getMessage);
     assertTrue(CredentialReport.of(store, withKeys("a", "b"), NOW).contains("111, all verified"));
     assertTrue(CredentialReport.of(store, withKeys(), NOW).contains("weren't verified"));
+    assertTrue(CredentialReport.of(store, withKeys(), NOW).contains("never become ready"));
   }
 }

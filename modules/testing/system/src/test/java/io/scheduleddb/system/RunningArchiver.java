@@ -53,6 +53,12 @@ final class RunningArchiver implements AutoCloseable {
         });
   }
 
+  /// Stops the archiver, which first stores the last entries.
+  void stop() throws InterruptedException {
+    process.destroy();
+    assertEquals(0, process.waitFor());
+  }
+
   /// Stops archiving, and asserts that a replay gives the same digest as a copy of the live store.
   void assertReplaysToTheLiveDigest() throws Exception {
     Path live = archive.resolveSibling("live.db");
@@ -61,8 +67,7 @@ final class RunningArchiver implements AutoCloseable {
     Await.LONG.until(
         "the last entry of the copy is archived",
         () -> read(logFiles().getLast()).last().index() >= index);
-    process.destroy();
-    assertEquals(0, process.waitFor());
+    stop();
     cutAfter(index);
 
     Path replayed = archive.resolveSibling("replayed.db");
