@@ -13,9 +13,9 @@ case $folder in
   *) spool=$work/archive spool_keep=6h ;;
 esac
 
-# Lists the spool's complete files with the extension $1.
+# Lists the spool's complete files with the extension $1. Only log files are in the directories of hours.
 spooled() {
-  find "$spool" -name '.*' -prune -o -name "*.$1" -printf '%P\n' | sort
+  find "$spool" -maxdepth "$([ "$1" = db ] && echo 2 || echo 3)" -name '.*' -prune -o -name "*.$1" -printf '%P\n' | sort
 }
 
 # Uploads the new files with the extension $1, in order, so that an interruption leaves no gap. The list stored.$1
@@ -34,17 +34,29 @@ upload() {
     comm -12 "$stored.next" "$stored" | sort -o "$stored.next" - "$stored.batch"
   fi
   mv "$stored.next" "$stored"
-  write_metrics "$(date -u +%s -d "$(recovery_point)")"
+  write_metrics "$(date -u +%s -d "$(recovery_point)")" "$(earliest_time)"
 }
 
 # Prints the time up to which the stored log files continue a stored base without a gap.
 recovery_point() {
   touch "$work/stored.db" "$work/stored.log"
-  sed -En 's|^(.*)/base-(.*)Z-(.*)\.db$|\1 \2 base \3|p; s|^(.*)/.*/(.*)Z-(-?[0-9]+)-(.*)\.log$|\1 \2 \3 \4|p' \
-    "$work/stored.db" "$work/stored.log" |
-    awk 'BEGIN { time = "19700101T000000" }
-      $3 == "base" || ($1 in last && $3 <= last[$1] && $4 >= last[$1]) { last[$1] = $4; if ($2 > time) time = $2 }
-      END { print time }' | readable
+  # A week has over 100,000 log files, for which regular expressions with groups take seconds.
+  awk -F/ 'BEGIN { time = "19700101T000000" }
+    { parts = split($NF, name, "-"); end = name[parts] + 0 }
+    name[1] == "base" { last[$1] = end; if (name[2] > time) time = name[2] }
+    NF == 3 && $1 in last && name[2] + 0 <= last[$1] && end >= last[$1] { last[$1] = end; if (name[1] > time) time = name[1] }
+    END { print time }' "$work/stored.db" "$work/stored.log" | readable
+}
+
+# Prints the Unix time of the oldest stored base of the cluster that has the newest one, or nothing if there is none.
+# The list kept.db has the remote's oldest bases, which the spool has deleted.
+earliest_time() {
+  touch "$work/kept.db"
+  cluster=$(sort -t/ -k2 "$work/stored.db" | tail -n 1 | cut -d/ -f1)
+  [ -n "$cluster" ] || return 0
+  oldest=$(grep -h "^$cluster/" "$work/stored.db" "$work/kept.db" | sort | head -n 1 | readable)
+  # The name's fraction of a second is rounded up.
+  echo $(($(date -u +%s -d "$oldest") + 1))
 }
 
 # Converts the times of file names to RFC 3339.
@@ -85,8 +97,10 @@ select_chain() {
 prune() {
   [ "$BACKUP_ARCHIVE_DAYS" -gt 0 ] || return 0
   all=$(clusters)
+  : >"$work/kept.next"
   for cluster in $all; do
     select_chain "$cluster" "$BACKUP_ARCHIVE_DAYS days ago"
+    echo "$bases" | awk -v base="$base" -v cluster="$cluster" 'NF && $0 >= base { print cluster "/" $0; exit }' >>"$work/kept.next"
     for old in $(echo "$bases" | awk -v base="$base" '$0 < base'); do
       rclone deletefile "$archive/$cluster/$old"
       echo "Deleted $archive/$cluster/$old"
@@ -95,6 +109,7 @@ prune() {
       rclone delete --rmdirs --include '*.log' "$archive/$cluster/$old"
     done
   done
+  mv "$work/kept.next" "$work/kept.db"
   # Replaces uploaded files that the remote has lost. This lists only the spool's directories.
   touch "$work/stored.db" "$work/stored.log"
   rclone copy --size-only --files-from-raw "$work/stored.db" --files-from-raw "$work/stored.log" "$spool" "$archive"
@@ -132,6 +147,18 @@ list_archives() {
   done
 }
 
+# Filters the output of list_archives, and prints the IDs of the clusters that cover time $1.
+clusters_at() {
+  awk -v time="$(date -u -d "$1" +%Y-%m-%dT%H:%M:%SZ)" '$3 <= time && time <= $5 { print substr($1, 9) }'
+}
+
+# Prints patterns for the files that select_chain has selected.
+selected_files() {
+  echo "$selected"
+  # The entries just before the limit can be in a file of the next hour.
+  echo "$hours" | awk -v first="$first_hour" -v limit="$limit" 'NF && $0 >= first { print $0 "/*.log" } $0 > limit { exit }'
+}
+
 # Writes a tar file with the part of archive $1 that a restore to time $2 needs. Without $2, that is the latest state.
 fetch_archive() {
   [ "$BACKUP_ARCHIVE_DAYS" -eq 0 ] || timeout 1m sh "$0" upload log ||
@@ -139,18 +166,19 @@ fetch_archive() {
   available=$(list_archives)
   [ -n "$available" ] || fail "$archive has no base"
   cluster=$(echo "$available" | awk -v name="$1" 'name == "archive" || name == $1 { print substr($1, 9) }')
+  if [ -n "$2" ] && [ "$(echo "$cluster" | wc -w)" -gt 1 ]; then cluster=$(echo "$available" | clusters_at "$2"); fi
   [ "$(echo "$cluster" | wc -w)" -eq 1 ] || fail "the name is \"$1\", but must be one of these:
-$available"
-  select_chain "$cluster" "${2:-9999-01-01}"
-  [ -n "$base" ] || fail "archive/$cluster has no base at or before $2:
 $available"
   # A fixed name lets the next download replace the remains of an interrupted one.
   rm -rf "$work/fetch"
   trap 'rm -rf "$work/fetch"' EXIT
-  # The entries just before the limit can be in a file of the next hour.
-  {
-    echo "$selected"
-    echo "$hours" | awk -v first="$first_hour" -v limit="$limit" 'NF && $0 >= first { print $0 "/*.log" } $0 > limit { exit }'
-  } | sed 's|^|/|' | rclone copy --include-from - --transfers 16 "$archive/$cluster" "$work/fetch/$cluster"
+  select_chain "$cluster" "${2:-9999-01-01}"
+  [ -n "$base" ] || fail "archive/$cluster has no base at or before $2:
+$available"
+  wanted=$(selected_files)
+  # A restore to an earlier time counts the jobs that it discards in the latest state.
+  select_chain "$cluster" 9999-01-01
+  printf '%s\n' "$wanted" "$(selected_files)" 'clock-*.log' | sed 's|^|/|' |
+    rclone copy --include-from - --transfers 16 "$archive/$cluster" "$work/fetch/$cluster"
   tar -C "$work/fetch" -c "$cluster"
 }

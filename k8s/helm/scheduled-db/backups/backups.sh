@@ -58,7 +58,7 @@ newest_time() {
   fi
 }
 
-# Publishes $1 as the time of the newest backup.
+# Publishes $1 as the time of the newest backup and, for an archive, $2 as the earliest time that can be restored.
 write_metrics() {
   cat >"$work/metrics.$$" <<EOF
 # HELP scheduled_db_backup_last_success_timestamp_seconds When the newest verified backup was made; 0 if there is none
@@ -67,6 +67,11 @@ scheduled_db_backup_last_success_timestamp_seconds{statefulset="$STATEFULSET"} $
 # HELP scheduled_db_backup_interval_seconds The time between scheduled backups
 # TYPE scheduled_db_backup_interval_seconds gauge
 scheduled_db_backup_interval_seconds{statefulset="$STATEFULSET"} $interval
+EOF
+  [ -z "${2:-}" ] || cat >>"$work/metrics.$$" <<EOF
+# HELP scheduled_db_backup_earliest_timestamp_seconds The earliest time to which the archive can restore the cluster
+# TYPE scheduled_db_backup_earliest_timestamp_seconds gauge
+scheduled_db_backup_earliest_timestamp_seconds{statefulset="$STATEFULSET"} $2
 EOF
   mv "$work/metrics.$$" "$work/public/metrics.txt"
 }

@@ -110,10 +110,41 @@ class ArchiveScriptTest {
   }
 
   @Test
-  void onlyTheChainOfTheRequestedTimeIsFetched() throws IOException {
-    create(remote, BASE_1, LOG_1, LOG_2, BASE_2, LOG_3, BASE_3);
-    assertEquals(Set.of(BASE_2, LOG_3, BASE_3), fetched("archive"));
-    assertEquals(Set.of(BASE_1, LOG_1, LOG_2), fetched("archive 2020-01-01T03:59+02:00"));
+  void theEarliestTimeIsThatOfTheCurrentClustersOldestBaseInTheRemote() throws IOException {
+    create(remote, BASE_1, BASE_2, LOG_3, BASE_3);
+    create(pod.spool(), BASE_4);
+    pod.run("prune");
+    pod.run("upload db");
+    assertEquals(Instant.parse("2020-01-01T03:10:01Z"), pod.earliest());
+    create(pod.spool(), EMPTY_BASE);
+    pod.run("upload db");
+    assertEquals(Instant.parse("2020-02-01T00:00:01Z"), pod.earliest());
+  }
+
+  @Test
+  void onlyTheChainsOfTheRequestedTimeAndOfTheLatestStateAreFetched() throws IOException {
+    create(remote, BASE_1, LOG_1, LOG_2, BASE_2, LOG_3, BASE_3, LOG_4, BASE_4);
+    assertEquals(Set.of(LOG_3, BASE_3, LOG_4, BASE_4), fetched("archive"));
+    assertEquals(
+        Set.of(BASE_1, LOG_1, LOG_2, LOG_3, BASE_3, LOG_4, BASE_4),
+        fetched("archive 2020-01-01T03:59+02:00"));
+  }
+
+  @Test
+  void aClockCorrectionIsStoredAndAlwaysFetched() throws IOException {
+    String correction = LOST + "/clock-20200101T013000.000Z-20200101T011000.000Z.log";
+    create(pod.spool(), BASE_1, LOG_1, correction);
+    pod.run("upload db");
+    pod.run("upload log");
+    assertEquals(Instant.parse("2020-01-01T01:30:00Z"), pod.lastSuccess());
+    assertEquals(Set.of(BASE_1, LOG_1, correction), fetched("archive"));
+  }
+
+  @Test
+  void aTimeSelectsTheOnlyClusterThatCoversIt() throws IOException {
+    create(remote, BASE_1, LOG_1, EMPTY_BASE);
+    assertEquals(Set.of(BASE_1, LOG_1), fetched("archive 2020-01-01T02:15+01:00"));
+    assertThrows(IllegalStateException.class, () -> fetched("archive 2020-01-15T00:00Z"));
   }
 
   @Test

@@ -53,12 +53,21 @@ final class BackupPod implements AutoCloseable {
 
   /// Returns the time that the pod's metrics report as stored.
   Instant lastSuccess() throws IOException {
+    return time("last_success");
+  }
+
+  Instant earliest() throws IOException {
+    return time("earliest");
+  }
+
+  private Instant time(String metric) throws IOException {
     Path metrics = folder.resolve("work/public/metrics.txt");
     if (!Files.exists(metrics)) {
       return Instant.EPOCH;
     }
     String seconds =
-        Files.readString(metrics).replaceAll("(?s).*timestamp_seconds\\{\\S+ (\\d+).*", "$1");
+        Files.readString(metrics)
+            .replaceAll("(?s).*" + metric + "_timestamp_seconds\\{\\S+ (\\d+).*", "$1");
     return Instant.ofEpochSecond(Long.parseLong(seconds));
   }
 
