@@ -23,6 +23,18 @@ updates:
     groups:
       npm:
         update-types: [minor, patch]
+  # The Dockerfile's base images need no entry, because their tags follow the patches.
+  - package-ecosystem: docker
+    directories:
+      - /k8s/base/monitoring/*
+      - /k8s/components/**/*
+    schedule:
+      interval: weekly
+    groups:
+      images:
+        update-types: [minor, patch]
+    ignore:
+      - dependency-name: scheduled-db
   - package-ecosystem: github-actions
     directory: /
     schedule:

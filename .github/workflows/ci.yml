@@ -41,11 +41,14 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: mamba-org/setup-micromamba@v2
+      - name: Install Java 17, on which the libraries are tested
+        if: matrix.stage == 'installation'
+        run: apt-get update && apt-get install --yes --no-install-recommends openjdk-17-jdk-headless
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: .ci/run ${{ matrix.stage }}
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         if: failure() || hashFiles('target/reruns/verdicts') != ''
         with:
           name: logs-${{ matrix.stage }}

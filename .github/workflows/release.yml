@@ -34,12 +34,14 @@ jobs:
       - name: Let the container's user read the repository
         run: git config --system --add safe.directory '*'
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 25
-      - uses: mamba-org/setup-micromamba@v2
+      - name: Install Java 17, on which the libraries are tested
+        run: apt-get update && apt-get install --yes --no-install-recommends openjdk-17-jdk-headless
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Build and test the files
@@ -52,18 +54,40 @@ jobs:
           install_node
           install_tools scripts/lib/tools.txt
           scripts/publish build "$GITHUB_REF_NAME"
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: target/release
           if-no-files-found: error
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/site
           retention-days: 30
 
+  # Each image is built on its own architecture, because the build runs the program to train its AOT cache.
+  image:
+    strategy:
+      matrix:
+        include:
+          - {architecture: amd64, runner: ubuntu-24.04}
+          - {architecture: arm64, runner: ubuntu-24.04-arm}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: scripts/publish image "$GITHUB_REF_NAME"
+        env:
+          PLATFORM: linux/${{ matrix.architecture }}
+      - uses: actions/upload-artifact@v7
+        with:
+          name: image-${{ matrix.architecture }}
+          path: target/images
+          if-no-files-found: error
+
   upload:
-    needs: [ci, build]
+    needs: [ci, build, image]
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     permissions:
@@ -73,10 +97,15 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: release
           path: target/release
+      - uses: actions/download-artifact@v8
+        with:
+          pattern: image-*
+          merge-multiple: true
+          path: target/images
       - run: scripts/publish upload "$GITHUB_REF_NAME"
         env:
           GH_TOKEN: ${{ github.token }}
@@ -93,4 +122,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -77,15 +77,26 @@ class PublishScriptTest {
   void anUploadCreatesTheReleaseLastAndHidesTheToken() throws Exception {
     assertFalse(project.run(0, "PUBLISHED=v2.0.0 " + UPLOAD).contains("the-token"));
     assertEquals(
-        "gh api, container build, docker run, docker login, helm registry, docker push, helm push,"
-            + " gh release",
+        "gh api, docker load, docker load, docker login, helm registry, docker push, docker push,"
+            + " docker buildx, helm push, gh release",
         calls());
+  }
+
+  @Test
+  void anImageIsSavedOnlyIfItRunsAJob() throws Exception {
+    String image = " scripts/publish image v2.1.0";
+    assertContains("expected linux/amd64 or linux/arm64", project.run(1, "PLATFORM=arm" + image));
+    project.run(1, "BROKEN='docker run' PLATFORM=linux/arm64" + image);
+    assertEquals("container build, docker run", calls());
+    assertContains(
+        "+ docker save --output target/images/arm64.tar ghcr.io/acme/jobs:2.1.0-arm64",
+        project.run(0, "PLATFORM=linux/arm64" + image));
   }
 
   @Test
   void aDryRunOnlyPreparesTheFiles() throws Exception {
     assertContains(
-        "+ docker push ghcr.io/acme/jobs:2.1.0",
+        "--tag ghcr.io/acme/jobs:2.1.0 ghcr.io/acme/jobs:2.1.0-amd64 ghcr.io/acme/jobs:2.1.0-arm64",
         project.run(0, "scripts/publish --dry-run upload v2.1.0"));
     assertContains("expected v2.1.0", project.run(1, "scripts/publish --dry-run build v3.0.0"));
     assertEquals("", calls());
@@ -113,7 +124,7 @@ class PublishScriptTest {
           echo "## Unreleased" >CHANGELOG.md           | expected 2.1
           echo >>target/release/scheduled-db-2.1.0.jar | have changed
           export PUBLISHED=v2.1.0                      | already exists
-          export BROKEN="docker run"                   | + docker run
+          export BROKEN="docker load"                  | + docker load
           export GITHUB_REPOSITORY=jobs                | expected OWNER/NAME
           """)
   void nothingIsPushedAfterAMistake(String mistake, String message) throws Exception {
