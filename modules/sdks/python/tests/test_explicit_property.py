@@ -170,7 +170,9 @@ class Trial:
             # Without a stored deadline, the event had arrived before the call.
             deadline = self.execution.steps.get((f"{name} (deadline)", number))
             relative = (
-                time_of(deadline, "until") if deadline else time_of(self.execution.steps[name, number], "ended_at")
+                time_of(deadline, "until")
+                if deadline
+                else time_of(self.execution.steps[f"{name} (decision)", number], "ended_at")
             )
             if at <= (seconds * number if is_instant else relative):
                 break
@@ -225,11 +227,11 @@ def accept_late_events(monkeypatch):
 
 
 def forget_the_last_try(monkeypatch):
-    def backoff(self, failed, original=Tries.backoff):
+    def after(self, failed, original=Tries.after):
         failed.record.update(last=self._number >= self._attempts, delay_ms=1000)
         return original(self, failed)
 
-    monkeypatch.setattr(Tries, "backoff", backoff)
+    monkeypatch.setattr(Tries, "after", after)
 
 
 def change_the_key(monkeypatch):

@@ -118,6 +118,7 @@ def test_tries_are_stored_in_the_format_that_all_sdks_share(start, scheduled_db,
         ("flight", 4): {"(failed)": other | {"last": False, "delay_ms": 1000}},
         ("flight (backoff)", 4): None,
         ("flight", 5): {"(failed)": other | {"last": True}},
+        ("flight (failed)", 5): None,
     }
 
 
@@ -177,6 +178,7 @@ def test_a_step_inside_is_stored_once_for_all_tries(run, effect):
         (list, {"attempts": "3"}, "is '3'; expected 1 to 100"),
         (list, {"backoff": "soon"}, "backoff of .* is 'soon'; expected a timedelta"),
         (list, {"backoff": "31d"}, "is '31d'; expected 0 seconds to 30 days"),
+        ("booked", {}, "has the type str; expected a function"),
         (lambda: {"(failed)": 1}, {}, "marks a failed try"),
         (lambda: current_job().try_step("b", list), {}, 'try_step\\("b"\\) is inside the step "a"'),
     ],
@@ -198,6 +200,33 @@ def test_a_plain_step_does_not_take_a_failed_try_for_its_value(start, scheduled_
     scheduled_db.advance("1h", raise_errors=False)
     with pytest.raises(JobFailedError, match="is stored as a failed try"):
         handle.result()
+
+
+def test_a_plain_step_keeps_a_value_that_only_resembles_a_failed_try(start):
+    value = {"(failed)": {"key": "k", "reason": "mine", "last": True}, "more": 1}
+    assert start(lambda job: job.astep("a", lambda: value)).result() == value
+
+
+def test_giving_up_does_not_renew_the_attempts_of_the_job(kind, effect):
+    async def flow(job):
+        with suppress(StepFailedError):
+            await job.atry_step("a", partial(effect, "a", 1), attempts=1)
+        raise OSError("no fallback")
+
+    assert len(Execution(max_attempts=3).run(as_handler(kind, flow)).errors) == 3
+
+
+def test_a_saga_undoes_after_all_branches_have_settled(run, effect):
+    async def flow(job):
+        async def book(name, fails, backoff):
+            with suppress(StepFailedError):
+                return await job.atry_step(name, partial(effect, name, fails), backoff=backoff)
+
+        if None in await asyncio.gather(book("flight", 3, "1s"), book("hotel", 2, "10m")):
+            await job.astep("undo", effect, "undo")
+
+    run(flow)
+    assert effect[-4:] == ["flight", "hotel", "hotel", "undo"]
 
 
 def test_another_branch_cannot_take_the_name_during_a_backoff(run, effect):

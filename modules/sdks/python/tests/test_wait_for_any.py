@@ -111,9 +111,9 @@ def test_the_decision_is_stored_in_the_shared_format_and_survives_a_deployment(s
         ("paid", 1, "event"): None,
         ("voided", 1, "event"): 1,
         ("answer (deadline)", 1, "sleep"): None,
-        ("answer", 1, "step"): {"event": None},
+        ("answer (decision)", 1, "step"): {"event": None},
         ("answer (deadline)", 2, "sleep"): None,
-        ("answer", 2, "step"): {"event": "voided"},
+        ("answer (decision)", 2, "step"): {"event": "voided"},
         ("rest", 1, "sleep"): None,
     }
     events[:] = ["paid"]
@@ -139,7 +139,9 @@ def test_wait_for_event_keeps_its_timeout_before_and_after(start, scheduled_db, 
     scheduled_db.advance("90m")
     is_deployed = is_removed
     scheduled_db.advance("2h")
-    assert [each["result"] for each in steps_of(handle) if each["name"] == "paid (wait)"] == [{"event": None}]
+    assert [each["result"] for each in steps_of(handle) if each["name"] == "paid (wait) (decision)"] == [
+        {"event": None}
+    ]
     handle.send_event("paid", "2027-01-09")
     assert handle.result() == 9
 
@@ -203,7 +205,6 @@ def test_an_execution_that_starts_a_year_late_can_wait_for_days(start, scheduled
         ([], "has 0 events; expected 1 to 100"),
         ([str(each) for each in range(101)], "has 101 events"),
         (["paid", "paid"], "is 'paid'; expected a name"),
-        (["answer"], "is 'answer'; expected a name"),
         (["x" * 129], "1 to 128 characters"),
         ([7], "is 7; expected a name"),
         (["mail"], '"mail" was stored with the kind step, but is now event'),
@@ -218,6 +219,51 @@ def test_invalid_events_are_final(start, scheduled_db, events, message):
     scheduled_db.advance(raise_errors=False)
     with pytest.raises(JobFailedError, match=message):
         handle.result()
+
+
+def test_an_event_may_have_the_name_of_a_call(start, scheduled_db):
+    async def flow(job):
+        first = await job.await_for_any("answer", ["paid"], timeout="1d")
+        return [first.event, (await job.await_for_any("answer", ["answer"], timeout="1d")).event]
+
+    handle = start(flow)
+    scheduled_db.advance()
+    handle.send_event("answer")
+    handle.send_event("paid")
+    assert handle.result() == ["paid", "answer"]
+
+
+def test_an_event_that_keeps_winning_causes_one_warning(start, scheduled_db, app):
+    async def flow(job):
+        for number in range(8):
+            await job.await_for_any(f"answer {number % 2}", ["paid"], timeout="1d")
+            await job.astep(f"log {number}", job.log, str(number))
+            await job.asleep("pause", "1h")
+
+    handle = start(flow)
+    handle.send_event("paid")
+    scheduled_db.advance("1d")
+    log = execution_of(app, handle)["attempts"][0]["log"]
+    assert '"paid" from wait_for_any("answer 0") for the third time' in log.pop(4)
+    assert log == list("01234567")
+
+
+def test_a_step_with_the_name_of_an_event_can_be_renamed(start, scheduled_db, app):
+    name = "voided"
+
+    async def flow(job):
+        await job.await_for_any("answer", ["paid", "voided"], timeout="1d")
+        return await job.astep(name, lambda: "done")
+
+    handle = start(flow)
+    handle.send_event("voided")
+    scheduled_db.advance(raise_errors=False)
+    with pytest.raises(JobFailedError, match='the event "voided"; rename the step'):
+        handle.result()
+    name = "void"
+    app.executions.redeliver(execution_of(app, handle)["execution_id"])
+    scheduled_db.advance()
+    assert execution_of(app, handle)["result"] == "done"
 
 
 def test_it_is_refused_inside_a_step(run):

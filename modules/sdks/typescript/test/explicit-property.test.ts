@@ -71,7 +71,7 @@ class Trial {
       startOf({ id }, round) {
         // Without a deadline, an event had arrived before the round.
         const isRound = ({ name, use = 1 }: { name: string; use?: number }) =>
-          [id, `${id} (deadline)`].includes(name) && use === round;
+          [`${id} (decision)`, `${id} (deadline)`].includes(name) && use === round;
         const { started_at = '' } = execution.steps.find(isRound) ?? {};
         return Date.parse(started_at);
       },

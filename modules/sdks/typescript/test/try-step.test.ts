@@ -83,6 +83,40 @@ describe('a handler that acts on a failure', () => {
     );
   });
 
+  it('undoes a join after all of its branches have settled', async () => {
+    const { effects, call } = services({ flight: 3, hotel: 2 });
+    const done = await run(async (job) => {
+      const book = (name: string, backoff: string) => job.tryStep(name, call(name), { backoff }).catch(onlyStepFailed);
+      const results = await Promise.all([book('flight', '1s'), book('hotel', '10m')]);
+      if (results.some((each) => each instanceof StepFailedError)) {
+        await job.step('undo', call('undo'));
+      }
+    }, '1h');
+    assert.deepEqual([done.state, effects], ['completed', ['hotel', 'undo']]);
+  });
+
+  it('gets no new attempts from giving up', async () => {
+    const { call } = services({ call: 1 });
+    await work((job) =>
+      job.tryStep('call', call('call'), { attempts: 1 }).catch(() => Promise.reject(new Error('no'))),
+    );
+    await create({ retry: { max_attempts: 3 } });
+    await node().advance('1d');
+    const { state, attempts } = await execution();
+    assert.deepEqual([state, attempts.length], ['failed', 3]);
+  });
+
+  it('fails if a deployment makes the step a plain one', async () => {
+    const { call } = services({ call: 1 });
+    let passes = 0;
+    const done = await run(async (job) => {
+      await job.step('other', () => ({ '(failed)': { key: 'k', reason: 'mine', last: true }, more: 1 }));
+      await (++passes === 1 ? job.tryStep('call', call('call')) : job.step('call', call('call')).catch(() => {}));
+    }, '1h');
+    assert.deepEqual([done.state, done.attempts.length], ['failed', 1]);
+    assert.match(done.attempts[0]?.error_message ?? '', /^"call" is stored as a failed try, but is now a plain step/);
+  });
+
   it('is told about tryStep if it undoes the work of a plain step', async () => {
     const { call } = services({ generate: 1 });
     const { warnings } = await simulate(async (job) => {
@@ -143,9 +177,11 @@ describe('tries', () => {
         ['call', 1, 'step', { '(failed)': { key: first, reason: '503 1', last: false, delay_ms: 1500 } }],
         ['call (backoff)', 1, 'sleep', undefined],
         ['call', 2, 'step', { '(failed)': { key: first, reason: '503 2', last: true } }],
+        ['call (failed)', 2, 'step', null],
         ['call', 3, 'step', { '(failed)': { key: second, reason: '503 3', last: false, delay_ms: 1500 } }],
         ['call (backoff)', 3, 'sleep', undefined],
         ['call', 4, 'step', { '(failed)': { key: second, reason: '503 4', last: true } }],
+        ['call (failed)', 4, 'step', null],
       ],
     );
   });
@@ -239,6 +275,7 @@ it('a misuse fails the execution at once, even if the handler catches it', async
     [using({ backoff: '5' }), /has the backoff '5'; expected a duration/],
     [using({ backoff: -1 }), /has the backoff -1/],
     [using({ retries: 5 }), /has the options { retries: 5 }; expected an object with only attempts and backoff/],
+    [(job) => job.tryStep('a', Promise.reject(new Error('503')) as never), /has the type object; expected a function/],
     [using(5), /has the options 5/],
     [(job) => job.tryStep('a'.repeat(119), nothing), /expected a string of 1 to 118 characters/],
     [(job) => job.tryStep('a', () => ({ '(failed)': true })), /has the key "\(failed\)"/],

@@ -81,9 +81,9 @@ describe('the winner', () => {
         ['paid', 1, 'event', false, undefined],
         ['voided', 1, 'event', true, 'voided'],
         ['answer (deadline)', 1, 'sleep', true, undefined],
-        ['answer', 1, 'step', true, { event: null }],
+        ['answer (decision)', 1, 'step', true, { event: null }],
         ['answer (deadline)', 2, 'sleep', false, undefined],
-        ['answer', 2, 'step', true, { event: 'voided' }],
+        ['answer (decision)', 2, 'step', true, { event: 'voided' }],
       ],
     );
   });
@@ -267,9 +267,46 @@ it('a call that is never awaited delays the completion only until it has a winne
 });
 
 it('the value of an ordinary step is not taken for a winner', async () => {
-  const before = (job: LeasedJob) => job.step('answer', () => 7).then(() => job.sleep('pause', '1h'));
+  const before = (job: LeasedJob) => job.step('answer (decision)', () => 7).then(() => job.sleep('pause', '1h'));
   await withOutage(before, () => node().advance('1h'), answer);
-  assert.match((await execution()).attempts[0]?.error_message ?? '', /"answer" was stored by a step/);
+  assert.match((await execution()).attempts[0]?.error_message ?? '', /"answer \(decision\)" was stored by a step/);
+});
+
+it('an event may have the name of a call', async () => {
+  await run(async (job) => {
+    const first = await answer(job);
+    return [first.event, (await job.waitForAny('answer', { events: ['answer'], timeout: '1d' })).event];
+  }, '1m');
+  await send('answer');
+  await send('paid');
+  assert.deepEqual(await resultAfter('1s'), ['paid', 'answer']);
+});
+
+it('an event that keeps winning causes one warning', async () => {
+  await run(async (job) => {
+    for (let round = 0; round < 8; round++) {
+      await job.waitForAny(`answer ${round % 2}`, { events, timeout: '1d' });
+      await job.step('log', () => job.log(String(round)));
+      await job.sleep('pause', '1h');
+    }
+    return 'done';
+  }, '1m');
+  await send('paid');
+  assert.equal(await resultAfter('1d'), 'done');
+  const log = (await execution()).attempts[0]?.log ?? [];
+  assert.equal(log.toSpliced(4, 1).join(''), '01234567');
+  assert.match(log[4] ?? '', /"paid" from waitForAny\("answer 0"\) for the third time.* remove the event/);
+});
+
+it('a step with the name of an event can be renamed', async () => {
+  let name = 'voided';
+  await run((job) => answer(job).then(() => job.step(name, () => 'done')), '1m');
+  await send('voided');
+  await node().advance('1s');
+  assert.match((await execution()).attempts[0]?.error_message ?? '', /the event "voided"; rename the step/);
+  name = 'void';
+  await node().client.executions.redeliver(id);
+  assert.equal(await resultAfter('1m'), 'done');
 });
 
 it('a misuse fails the execution at once, even if the handler catches it', async () => {
@@ -279,8 +316,7 @@ it('a misuse fails the execution at once, even if the handler catches it', async
     [using({ events: Array.from({ length: 101 }, (_, index) => `e${index}`) }), /has 101 events/],
     [using({ events: 'paid' }), /has the events 'paid'/],
     [using({ events: [''] }), /the name of an event in waitForAny\("a"\) is ''/],
-    [using({ events: ['b', 'b'] }), /uses the name "b" twice/],
-    [using({ events: ['a'] }), /uses the name "a" twice/],
+    [using({ events: ['b', 'b'] }), /lists the event "b" twice/],
     [using({ timeout: undefined }), /has no timeout/],
     [using({ timeout: 'soon' }), /delay.* must be/],
     [using({ timeout: '400d' }), /delay.* at most 366 days/],

@@ -175,7 +175,7 @@ class Job:
             attempts: From 1 to 100. A final `JobFailure` ends the tries at once.
             backoff: The first delay, which doubles up to an hour. A failure's `retry_after` replaces it.
         """
-        tries = Tries(self._open_pass(), name, attempts, backoff)
+        tries = Tries(self._open_pass(), name, function, attempts, backoff)
         return cast(T, self._sync.try_step(name, functools.partial(function), tries))
 
     @overload
@@ -190,7 +190,7 @@ class Job:
         self, name: str, function: Callable[[], Any], /, *, attempts: int = 3, backoff: Duration = 1
     ) -> Any:
         """Like `try_step`. The function is called as by `astep`."""
-        tries = Tries(self._open_pass(), name, attempts, backoff)
+        tries = Tries(self._open_pass(), name, function, attempts, backoff)
         return await self._async.try_step(name, functools.partial(function), tries)
 
     def sleep(self, name: str, duration: Duration | datetime) -> None:

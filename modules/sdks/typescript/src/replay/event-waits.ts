@@ -12,6 +12,9 @@ import { clampedDuration, MIN_WAIT_MS, sleepEnd } from './wait-durations.js';
 
 const MAX_EVENTS = 100;
 const WAIT_SUFFIX = ' (wait)';
+const DECISION_SUFFIX = ' (decision)';
+/** An event that wins one call this often is probably expected to be consumed. */
+const SUSPECT_WINS = 3;
 
 /** Runs the calls of `waitForEvent` and `waitForAny` in one pass. */
 export class EventWaits {
@@ -59,9 +62,9 @@ export class EventWaits {
       throw pass.reject(`${subject} has ${actual}; expected an array of 1 to ${MAX_EVENTS} names`);
     }
     events.forEach((event) => pass.checkName(`name of an event in ${subject}`, event));
-    const repeated = events.find((event, index) => event === name || events.indexOf(event) < index);
+    const repeated = events.find((event, index) => events.indexOf(event) < index);
     if (repeated !== undefined) {
-      throw pass.reject(`${subject} uses the name "${repeated}" twice; the call and each event need their own names`);
+      throw pass.reject(`${subject} lists the event "${repeated}" twice; expected distinct names`);
     }
     events.forEach((event) => this.#listed.add(event));
     return this.#first(name, [...events], timeout, (result) => result);
@@ -75,7 +78,7 @@ export class EventWaits {
       return true;
     }
     // Concurrent calls can come in another order than before, so what an earlier pass has done takes precedence.
-    const wasOpen = Object(journal.find(name + WAIT_SUFFIX, 1)?.result).event === name;
+    const wasOpen = Object(journal.find(name + WAIT_SUFFIX + DECISION_SUFFIX, 1)?.result).event === name;
     return (wasOpen || this.#listed.has(name)) && !order.intervalOf(wait);
   }
 
@@ -95,26 +98,46 @@ export class EventWaits {
       call.wait = { name: name + DEADLINE_SUFFIX, ...end };
       call.anyWait = {
         begin: (pending) => waits.begin(call.use, pending),
-        check: () => this.#storeWinner(call, waits),
+        check: () => this.#storeWinner(name, call, waits),
       };
     };
     const read = ({ result }: Entry) => {
       if (isDecision(result)) {
         return convert(waits.result(result));
       }
-      const message = `the name "${name}" was stored by a step, but is now used by waitForAny; choose another name`;
+      const message = `"${name}${DECISION_SUFFIX}" was stored by a step, but is now used by waitForAny; choose another name`;
       return Promise.reject(pass.reject(message));
     };
-    return pass.call('step', name, start, read);
+    return pass.call('step', name + DECISION_SUFFIX, start, read);
   }
 
-  #storeWinner(call: Call, waits: AnyWait): void {
+  #storeWinner(name: string, call: Call, waits: AnyWait): void {
     const decision = waits.decide(call.use);
     if (decision) {
       call.wait = call.anyWait = undefined;
+      this.#warnOfRepeats(name, decision);
       // A failed request has already failed the pass, which rejects the call.
       const store = () => this.requests.store(call.name, call.use, decision).catch(() => {});
       this.pass.queue.track(Branches.run(undefined, store));
+    }
+  }
+
+  /** Warns once per execution, before the decision is stored. */
+  #warnOfRepeats(name: string, { event }: Decision): void {
+    const wins = new Map<string, number>();
+    for (const entry of this.pass.journal.entries.values()) {
+      if (entry.name.endsWith(DECISION_SUFFIX) && isDecision(entry.result) && entry.result.event !== null) {
+        const key = `${entry.name}\0${entry.result.event}`;
+        wins.set(key, (wins.get(key) ?? 0) + 1);
+      }
+    }
+    const earlier = event === null ? 0 : wins.get(`${name}${DECISION_SUFFIX}\0${event}`);
+    if (earlier === SUSPECT_WINS - 1 && Math.max(...wins.values()) === earlier) {
+      this.pass.warn(
+        'repeated winner',
+        `gets the event "${event}" from waitForAny("${name}") for the third time, because events aren't consumed; ` +
+          `remove the event from the list once it has won, or number the names, as in "${event}-2"`,
+      );
     }
   }
 }

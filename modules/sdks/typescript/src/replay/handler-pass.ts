@@ -154,6 +154,9 @@ export class HandlerPass extends PassState {
       this.requireOrdered(`the step name "${name}" is used twice, which`);
     }
     const stored = this.journal.find(name, state.use);
+    if (stored?.kind === 'event' && kind === 'step') {
+      throw this.reject(`the step "${name}" has the name of the event "${name}"; rename the step, and redeliver`);
+    }
     if (stored && (stored.kind === 'failure' ? 'step' : stored.kind) !== kind) {
       throw this.reject(
         `the step "${name}" was stored with the kind ${stored.kind}, but is now used by ` +

@@ -99,7 +99,7 @@ export class LeaseSteps {
         const names = [...(this.#inside.get(outer) ?? []), name, ...this.pass.journal.notes.inside(name)];
         this.#inside.set(outer, names);
       }
-      return entry.result ?? null;
+      return this.tries.read(name, entry.result ?? null);
     });
   }
 

@@ -9,6 +9,7 @@ import { enclosingStep } from './step-work.js';
 
 const FAILED = '(failed)';
 const BACKOFF_SUFFIX = ' (backoff)';
+const FAILED_SUFFIX = ' (failed)';
 const MAX_ATTEMPTS = 100;
 const MAX_REASON_BYTES = 512;
 /** The backoff stops doubling here. */
@@ -53,6 +54,13 @@ export class TriedSteps {
     pass.requireOrdered('tryStep');
     pass.checkName('name of tryStep', name, BACKOFF_SUFFIX);
     pass.requireOutsideStep(`tryStep("${name}")`);
+    if (typeof work !== 'function') {
+      // The promise of a function that has been called must not end the process.
+      Promise.resolve(work).catch(() => {});
+      throw pass.reject(
+        `the work of tryStep("${name}") has the type ${typeof work}; expected a function, such as () => f() instead of f()`,
+      );
+    }
     const policy = this.#policyOf(name, options ?? {});
     // Once the pass is over, the call is refused anyway, and an earlier one may not have unwound yet.
     if (this.#active.has(name) && !pass.isOver) {
@@ -69,6 +77,15 @@ export class TriedSteps {
         `the step "${step}" is inside tryStep("${outer}"), which can't contain steps; give each part its own tryStep`,
       );
     }
+  }
+
+  /** Returns the stored value of a step. A deployment may have made it a plain one, which can't continue the tries. */
+  read(name: string, value: unknown): unknown {
+    if (this.#active.has(name) || !isFailedTry(value)) {
+      return value;
+    }
+    const message = `"${name}" is stored as a failed try, but is now a plain step; use tryStep, or redeliver with restart`;
+    return Promise.reject(this.pass.reject(message));
   }
 
   /** Throws the first failure that no code of the handler has seen. */
@@ -97,7 +114,7 @@ export class TriedSteps {
   }
 
   async #repeat(steps: Steps, name: string, work: Work, policy: Policy): Promise<unknown> {
-    const { names, queue } = this.pass;
+    const { queue } = this.pass;
     let firstKey: string | undefined;
     this.#active.add(name);
     try {
@@ -110,6 +127,10 @@ export class TriedSteps {
         }
         const { key, reason, last, delay_ms = 0 } = value[FAILED];
         if (last) {
+          // Completion deletes the values of steps, but keeps this name. A handler that has ended can't start a step.
+          if (!queue.isEnding) {
+            await steps.step(this.#afterTry(name, FAILED_SUFFIX), () => {});
+          }
           throw this.#guarded(new StepFailedError(name, reason));
         }
         if (queue.isEnding) {
@@ -117,13 +138,18 @@ export class TriedSteps {
           throw this.#guarded(new JobFailure(message, { final: true }));
         }
         firstKey = key;
-        // A backoff has the use of its try, also if a loop repeats the call.
-        names.next(name + BACKOFF_SUFFIX, false).use = names.lastUse(name);
-        await steps.sleep(name + BACKOFF_SUFFIX, delay_ms);
+        await steps.sleep(this.#afterTry(name, BACKOFF_SUFFIX), delay_ms);
       }
     } finally {
       this.#active.delete(name);
     }
+  }
+
+  /** Returns the name of the call that follows a failed try. It gets the try's use, also if a loop repeats `tryStep`. */
+  #afterTry(name: string, suffix: string): string {
+    const { names } = this.pass;
+    names.next(name + suffix, false).use = names.lastUse(name);
+    return name + suffix;
   }
 
   /** Runs the work once, and returns the value to store. */
@@ -134,7 +160,7 @@ export class TriedSteps {
     } catch (error) {
       return { [FAILED]: { key, ...onError(error) } };
     }
-    if (isFailedTry(typeof Object(value).toJSON === 'function' ? Object(value).toJSON() : value)) {
+    if (Object(typeof Object(value).toJSON === 'function' ? Object(value).toJSON() : value)[FAILED] != null) {
       throw this.pass.reject(
         `the value of tryStep("${name}") has the key "${FAILED}", which marks a failed try; wrap it in an object`,
       );
@@ -167,6 +193,14 @@ export class TriedSteps {
   }
 }
 
+/** Matches only the exact format, because a plain step may store any other value with that key. */
 function isFailedTry(value: unknown): value is { [FAILED]: FailedTry } {
-  return Object(value)[FAILED] != null;
+  const failure = Object(Object(value)[FAILED]);
+  return (
+    typeof failure.key === 'string' &&
+    typeof failure.reason === 'string' &&
+    (failure.last === true || (failure.last === false && Number.isInteger(failure.delay_ms))) &&
+    Object.keys(failure).length === (failure.last ? 3 : 4) &&
+    Object.keys(Object(value)).length === 1
+  );
 }

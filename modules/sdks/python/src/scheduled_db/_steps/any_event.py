@@ -4,6 +4,7 @@ Its deadline is a sleep, and each event is a wait that stays open for later call
 server gave the lowest order, so it depends on no worker. It is stored as a step before the handler sees it.
 """
 
+from collections import Counter
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
@@ -11,7 +12,7 @@ from datetime import datetime
 from typing import Any, Generic, TypeVar
 
 from .._wire import Duration, Json, delay_text, seconds, time_text
-from .calls import MAX_NAME_LENGTH, Call, is_too_long, stored_name
+from .calls import DECISION, MAX_NAME_LENGTH, Call, is_too_long, stored_name
 from .handler_pass import HandlerPass
 from .journal import Key, time_of
 from .marks import id_of
@@ -19,6 +20,8 @@ from .waits import MIN_WAIT_SECONDS, Event, Wait, event_wait
 
 T = TypeVar("T", covariant=True)
 _MAX_EVENTS = 100
+# An event that wins one call this often is probably expected to be consumed.
+_SUSPECT_WINS = 3
 # A day less than an execution may wait, because a pass can outlast the expiry of its lease.
 _LIFETIME_SECONDS = 365 * 86_400
 
@@ -52,12 +55,12 @@ class AnyEventWait(Wait):
             raise self._pass.reject(f"events of {subject} is {events!r}; expected a list of names, or a dict of types")
         if not 0 < len(events) <= _MAX_EVENTS:
             raise self._pass.reject(f"{subject} has {len(events)} events; expected 1 to {_MAX_EVENTS}")
-        taken = [self.name, self._deadline_name]
+        taken = [self.name + DECISION, self._deadline_name]
         for event in events:
             if not isinstance(event, str) or not event or "\0" in event or is_too_long(event) or event in taken:
                 raise self._pass.reject(
                     f"an event of {subject} is {event!r}; expected a name of 1 to {MAX_NAME_LENGTH} characters "
-                    "that differs from the call's and from the other events'"
+                    "that differs from the other events'"
                 )
             taken.append(event)
 
@@ -73,10 +76,25 @@ class AnyEventWait(Wait):
         if first := min(ended, key=lambda each: each["order"], default=None):
             call.decision = {"event": None if first is deadline else first["name"]}
             call.wait, call.event_waits = None, {}
+            self._warn_of_repeats(call.key[0], call.decision["event"])
         else:
             timeout = self._event_timeout(deadline)
             call.wait = {"name": self._deadline_name, "use": call.key[1], **self._end}
             call.event_waits = {key: event_wait(key, handler_pass.event_timeouts.get(key, timeout)) for key in entries}
+
+    def _warn_of_repeats(self, step: str, event: str | None) -> None:
+        """Warn once per execution, before the decision is stored."""
+        wins: Counter[tuple[str, str | None]] = Counter()
+        for (name, _), entry in self._journal.entries.copy().items():
+            match entry.get("result"):
+                case {"event": str(winner)} if name.endswith(DECISION):
+                    wins[name, winner] += 1
+        if wins[step, event] == _SUSPECT_WINS - 1 == max(wins.values()):
+            self._pass.warn(
+                f'gets the event "{event}" from wait_for_any("{self.name}") for the third time, because events '
+                f"aren't consumed; remove the event from the list once it has won, or number the names, "
+                f'as in "{event}-2"'
+            )
 
     def _claim(self, key: Key, kind: str) -> Json:
         """Return a wait's entry, if any. Unless `wait_for_event` has begun it, no pass repeats it as a call."""
@@ -113,7 +131,9 @@ class AnyEventWait(Wait):
                 return AnyEvent(None, None)
             case {"event": str(event)} if sent := self._journal.finished(self._key_of(event)):
                 return AnyEvent(event, Event(event, self._hints.get(event, Any), 0).value(handler_pass, sent))
-        raise handler_pass.reject(f'"{self.name}" was stored by a step, but is now a wait_for_any; choose another name')
+        raise handler_pass.reject(
+            f'"{self.name}{DECISION}" was stored by a step, but is now a wait_for_any; choose another name'
+        )
 
 
 class _OpenEventWait(AnyEventWait):

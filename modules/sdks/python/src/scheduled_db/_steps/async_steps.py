@@ -15,7 +15,7 @@ from .handler_pass import HandlerPass
 from .inference.branches import Branch, Timeout
 from .inference.driver import Driver
 from .lost_waits import skip_if_expired
-from .tries import Tries
+from .tries import NO_WORK, Tries
 from .waits import Event, Wait
 
 T = TypeVar("T")
@@ -73,8 +73,11 @@ class AsyncSteps:
 
     async def try_step(self, name: str, work: partial[Any], tries: Tries) -> Any:
         while type(value := await self._call("step", name, partial(self._step, tries=tries), work)) is FailedTry:
-            with tries.backoff(value) as sleep:
-                await self.wait(sleep)
+            with tries.after(value) as following:
+                if isinstance(following, str):
+                    await self.step(following, NO_WORK)
+                else:
+                    await self.wait(following)
         return value
 
     async def wait(self, wait: Wait) -> Any:

@@ -16,6 +16,9 @@ from .journal import NESTING, Key
 MAX_NAME_LENGTH = 128
 # The only key of the value that all SDKs store for a failed try.
 FAILED_TRY = "(failed)"
+# The suffixes of the empty step that follows a last failed try, and of the step that stores the winner of a wait.
+GIVEN_UP = " (failed)"
+DECISION = " (decision)"
 
 
 @dataclass
@@ -95,8 +98,12 @@ def waits_of(calls: Iterable[Call]) -> dict[Key, Json]:
 
 
 def failed_try_in(data: object) -> Json | None:
-    record = data.get(FAILED_TRY) if isinstance(data, dict) else None
-    return record if isinstance(record, dict) and record.keys() >= {"key", "reason", "last"} else None
+    """Match only the exact format, because a plain step may store any other value with that key."""
+    record = data.get(FAILED_TRY) if isinstance(data, dict) and len(data) == 1 else None
+    if not isinstance(record, dict):
+        return None
+    types = {"key": str, "reason": str, "last": bool} | ({} if record.get("last") else {"delay_ms": int})
+    return record if {name: type(value) for name, value in record.items()} == types else None
 
 
 def is_too_long(name: str) -> bool:

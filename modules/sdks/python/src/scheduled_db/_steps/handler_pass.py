@@ -23,7 +23,7 @@ from .._logs import warn_once
 from .._task import MAX_VALUE_BYTES
 from .._wire import Json, dumps, present
 from . import step_values, stored_errors, unstored_value
-from .calls import FAILED_TRY, Call, FailedTry, Scope, failed_try_in, running_step, stored_name
+from .calls import DECISION, FAILED_TRY, GIVEN_UP, Call, FailedTry, Scope, failed_try_in, running_step, stored_name
 from .journal import MAX_STEPS, NESTING, Journal, Key, rank_of
 from .marks import id_of
 
@@ -148,7 +148,7 @@ class HandlerPass:
         if kind == "snooze":
             yield Call(kind, ("", 0), failures_before=len(self.failures))
             return
-        name = name if kind == "event" else stored_name(name, outer)
+        name = name if kind == "event" else stored_name(name + DECISION if kind == "wait" else name, outer)
         with self._lock:
             scope = outer.inner if outer else self._scope
             key = self._next_key(kind, name, scope)
@@ -195,6 +195,8 @@ class HandlerPass:
         """Count a step or a wait toward the limit, and check that its name has kept its kind."""
         name = key[0]
         stored_kind = self.journal.entries.get(key, {}).get("kind", kind)
+        if stored_kind == "event" and kind == "step":
+            raise self.reject(f'the step "{name}" has the name of the event "{name}"; rename the step, and redeliver')
         if stored_kind.replace("failure", "step") != kind:
             raise self.reject(
                 f'"{name}" was stored with the kind {stored_kind}, but is now {kind}; choose another name'
@@ -213,9 +215,9 @@ class HandlerPass:
         self._scope.uses[key[0]] = key[1]
 
     @contextmanager
-    def between_tries(self, key: Key, backoff_name: str) -> Iterator[None]:
-        """Keep other branches from using a step's name, and give its backoff the use of the failed try."""
-        self.end_use((stored_name(backoff_name, None), key[1] - 1))
+    def after_try(self, key: Key, next_name: str) -> Iterator[None]:
+        """Keep other branches from using a step's name, and give the next call the use of the failed try."""
+        self.end_use((stored_name(next_name, None), key[1] - 1))
         self._scope.pending.add(key[0])
         try:
             yield
@@ -305,7 +307,7 @@ class HandlerPass:
         """Convert a step's value. A failure is final, because each retry would repeat the work."""
         if call.failed_try:
             return {FAILED_TRY: call.failed_try}
-        if _open_writes.exist():
+        if _open_writes.exist() and not call.key[0].endswith(GIVEN_UP):
             self.warn(
                 "finishes a step while a SQLAlchemy transaction has uncommitted writes, so a rollback could undo work "
                 "that is stored as finished; commit inside the step"
@@ -343,7 +345,10 @@ class HandlerPass:
             raise self.note_failure(call, stored_errors.recreated(entry["result"]))
         if record := failed_try_in(entry.get("result")):
             if not call.is_try:
-                raise self.reject(f'"{call.key[0]}" is stored as a failed try, but is now a plain step; use try_step')
+                raise self.reject(
+                    f'"{call.key[0]}" is stored as a failed try, but is now a plain step; '
+                    "use try_step, or redeliver with restart"
+                )
             call.failed_try = record
             return FailedTry(call.key, record)
         if unstored_value.is_record(entry.get("result")):

@@ -12,7 +12,7 @@ from .._threads import is_on_event_loop
 from .any_event import resolved
 from .calls import Call, FailedTry
 from .handler_pass import HandlerPass
-from .tries import Tries
+from .tries import NO_WORK, Tries
 from .waits import Wait
 
 
@@ -38,8 +38,11 @@ class SyncSteps:
                 "in an async task, use atry_step"
             )
         while type(value := self.step(name, work, tries)) is FailedTry:
-            with tries.backoff(value) as sleep:
-                self.wait(sleep)
+            with tries.after(value) as following:
+                if isinstance(following, str):
+                    self.step(following, NO_WORK)
+                else:
+                    self.wait(following)
         return value
 
     def _run(self, call: Call, work: Callable[[], Any], tries: Tries | None) -> None:

@@ -4,12 +4,14 @@ Each try is a use of an ordinary step, and a failed one is stored as that step's
 and how long the backoff is, so that no crash, snooze or deployment can change what a later pass sees.
 """
 
+import inspect
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 
 from .._errors import JobFailure, StepFailedError, summary_of, without_group
 from .._wire import Duration, present, printable, seconds, without_header_forms
-from .calls import Call, FailedTry, running_step
+from .calls import GIVEN_UP, Call, FailedTry, running_step
 from .handler_pass import HandlerPass
 from .waits import Sleep
 
@@ -17,18 +19,26 @@ _MAX_ATTEMPTS = 100
 _MAX_DOUBLED_SECONDS = 3600
 _MAX_DELAY_SECONDS = 30 * 86_400
 _MAX_REASON_CHARACTERS = 512
+NO_WORK = partial(lambda: None)
 
 
 class Tries:
     """One call of `try_step`."""
 
-    def __init__(self, handler_pass: HandlerPass, name: str, attempts: int, backoff: Duration) -> None:
+    def __init__(self, handler_pass: HandlerPass, name: str, work: object, attempts: int, backoff: Duration) -> None:
         self._pass, self._name, self._attempts = handler_pass, name, attempts
         self._number = 1
         subject = f'try_step("{name}")'
         if outer := running_step.get():
             raise handler_pass.reject(
                 f'{subject} is inside the step "{outer.key[0]}", but its backoff is a wait; call it between steps'
+            )
+        if not callable(work):
+            if inspect.iscoroutine(work):
+                work.close()
+            raise handler_pass.reject(
+                f"the work of {subject} has the type {type(work).__name__}; "
+                "expected a function, such as f or partial(f, x) instead of f(x)"
             )
         if type(attempts) is not int or not 1 <= attempts <= _MAX_ATTEMPTS:
             raise handler_pass.reject(f"attempts of {subject} is {attempts!r}; expected 1 to {_MAX_ATTEMPTS}")
@@ -67,11 +77,16 @@ class Tries:
         return min(self._backoff * 2.0 ** (self._number - 1), max(self._backoff, _MAX_DOUBLED_SECONDS))
 
     @contextmanager
-    def backoff(self, failed: FailedTry) -> Iterator[Sleep]:
-        """Provide the sleep before the next try, or raise `StepFailedError` after the last."""
+    def after(self, failed: FailedTry) -> Iterator[Sleep | str]:
+        """Provide the sleep before the next try. After the last, name an empty step, and then raise `StepFailedError`.
+
+        Completion deletes the values of steps, but keeps that name.
+        """
         if failed.record["last"]:
+            with self._pass.after_try(failed.key, self._name + GIVEN_UP):
+                yield self._name + GIVEN_UP
             raise self._pass.settled(StepFailedError(self._name, failed.record["reason"]))
         self._number += 1
         sleep = Sleep(f"{self._name} (backoff)", failed.record["delay_ms"] / 1000)
-        with self._pass.between_tries(failed.key, sleep.name):
+        with self._pass.after_try(failed.key, sleep.name):
             yield sleep

@@ -249,7 +249,7 @@ class JobInspectionTest extends CommandLineTest {
         path,
         """
         {"scheduled_at":"2026-12-24T08:00:00Z","input":{},
-         "attempts":[{"attempt":1,"log":["Try 1 of the step \\"card\\" failed: declined"]}]}
+         "attempts":[{"attempt":1}]}
         """);
     responses.put(
         path + "/steps",
@@ -258,10 +258,12 @@ class JobInspectionTest extends CommandLineTest {
          {"name":"train","kind":"step","done":true},
          {"name":"train (backoff)","kind":"sleep","done":true},
          {"name":"train","use":2,"kind":"step","done":true},
-         {"name":"card","kind":"step","done":true,"attempt":1},
+         {"name":"card","kind":"step","done":true},
+         {"name":"card (failed)","kind":"step","done":true},
+         {"name":"card","use":2,"kind":"step","done":true},
          {"name":"withdrawn","kind":"event","started_at":"2026-12-24T08:00:01Z","until":"2027-12-24T07:59:00Z"},
          {"name":"answer (deadline)","kind":"sleep","started_at":"2026-12-24T08:00:01Z"},
-         {"name":"answer","kind":"step","done":true,"result":{"event":"paid"}}]}
+         {"name":"answer (decision)","kind":"step","done":true,"result":{"event":"paid"}}]}
         """);
     assertEquals(0, runInNewYork("jobs", "execution", "a", "2026-12-24", "03:00:00"), this::err);
     assertEquals(
@@ -269,8 +271,10 @@ class JobInspectionTest extends CommandLineTest {
             "failed: sold out",
             "failed",
             "done",
-            "result no longer stored",
-            "failed: declined",
+            "done",
+            "failed",
+            "no more tries",
+            "done",
             "did not arrive",
             "not reached",
             "received paid"),

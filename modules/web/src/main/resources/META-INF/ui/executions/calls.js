@@ -3,6 +3,8 @@
 
 const BACKOFF = ' (backoff)';
 const DEADLINE = ' (deadline)';
+const DECISION = ' (decision)';
+const GIVEN_UP = ' (failed)';
 const FAILED = '(failed)';
 /** The events of waitForAny stay open for 365 days, less the time that was left of the lease. */
 const MIN_OPEN_MS = 300 * 86_400_000;
@@ -12,9 +14,10 @@ const MIN_OPEN_MS = 300 * 86_400_000;
  *
  * @typedef {object} Try
  * @property {LoadedStep} step
- * @property {'failed'|'succeeded'|'unknown'} outcome
+ * @property {boolean} hasFailed
  * @property {string} [reason]
  * @property {LoadedStep} [backoff]
+ * @property {LoadedStep} [givenUp] the empty step that follows the last try if that has failed
  *
  * @typedef {object} Choice a call of waitForAny
  * @property {string} name
@@ -28,56 +31,23 @@ const MIN_OPEN_MS = 300 * 86_400_000;
 const callOf = ({ kind, name }, suffix) =>
   kind === 'sleep' && name.endsWith(suffix) ? name.slice(0, -suffix.length) : undefined;
 
-/** @type {(each: Try, number: number, attempts: Api.Attempt[]) => Try} completes a try whose value is deleted */
-function withLog(each, number, attempts) {
-  const attempt = attempts.find(({ attempt: n }) => n === each.step.attempt);
-  /** @type {(n: number) => string|undefined} */
-  const reasonOf = n => {
-    const prefix = `Try ${n} of the step "${each.step.name}" failed: `;
-    const line = attempt?.log?.findLast(text => text.includes(prefix));
-    return line?.slice(line.indexOf(prefix) + prefix.length);
-  };
-  const reason = reasonOf(number);
-  if (reason !== undefined) {
-    return { ...each, outcome: 'failed', reason };
-  }
-  // A log loses its oldest lines first, unless the worker has crashed.
-  const hasSucceeded = each.outcome === 'unknown' && !attempt?.error_type && reasonOf(number - 1) !== undefined;
-  return hasSucceeded ? { ...each, outcome: 'succeeded' } : each;
-}
-
-/** @type {(steps: LoadedStep[], attempts: Api.Attempt[]) => Try[][]} `steps` are all uses and backoffs of one name */
-function triesOf(steps, attempts) {
-  /** @type {Try[][]} */
-  const calls = [];
-  steps.forEach((step, i) => {
-    if (step.kind === 'step') {
-      const failure = Object(step.result)[FAILED];
-      const isDeleted = step.resultJson === undefined;
-      const backoff = (failure || isDeleted) && steps[i + 1]?.kind === 'sleep' ? steps[i + 1] : undefined;
-      const call = calls.at(-1)?.at(-1)?.backoff ? calls.pop() ?? [] : [];
-      const outcome = failure || backoff ? 'failed' : isDeleted && call.length > 0 ? 'unknown' : 'succeeded';
-      calls.push([...call, { step, outcome, reason: failure ? String(failure.reason) : undefined, backoff }]);
-    }
-  });
-  // The log doesn't say which call of a repeated name it means.
-  return calls.length === 1 && steps[0].resultJson === undefined
-    ? [calls[0].map((each, i) => withLog(each, i + 1, attempts))]
-    : calls;
-}
-
-/** @type {(steps: LoadedStep[], execution: Api.ExecutionDetails) => Try[][]} the calls with a failed try */
-export function failedTries(steps, execution) {
-  /** @type {Map<string, LoadedStep[]>} */
+/** @type {(steps: LoadedStep[]) => Try[][]} the calls with a failed try */
+export function failedTries(steps) {
+  const byKey = new Map(steps.map(step => [`${step.kind} ${step.use} ${step.name}`, step]));
+  /** @type {Map<string, Try[][]>} */
   const byName = new Map();
-  for (const step of steps) {
-    const name = step.kind === 'step' ? step.name : callOf(step, BACKOFF);
-    if (name !== undefined) {
-      byName.set(name, [...byName.get(name) ?? [], step]);
-    }
+  for (const step of steps.filter(({ kind }) => kind === 'step')) {
+    const failure = Object(step.result)[FAILED];
+    const [backoff, givenUp] = failure || step.resultJson === undefined
+      ? [byKey.get(`sleep ${step.use} ${step.name}${BACKOFF}`), byKey.get(`step ${step.use} ${step.name}${GIVEN_UP}`)]
+      : [];
+    const calls = byName.get(step.name) ?? [];
+    const earlier = calls.at(-1)?.at(-1)?.backoff ? calls.pop() ?? [] : [];
+    const reason = failure ? String(failure.reason) : undefined;
+    calls.push([...earlier, { step, hasFailed: Boolean(failure || backoff || givenUp), reason, backoff, givenUp }]);
+    byName.set(step.name, calls);
   }
-  return [...byName.values()].flatMap(uses => triesOf(uses, execution.attempts))
-    .filter(tries => tries[0].outcome === 'failed');
+  return [...byName.values()].flat().filter(tries => tries[0].hasFailed);
 }
 
 /** @type {(steps: LoadedStep[], execution: Api.ExecutionDetails) => LoadedStep[]} the events of all waitForAny calls */
@@ -119,7 +89,7 @@ export function choicesOf(steps, execution) {
     const events = known.length > 0 ? known : wasOpen;
     previous.set(name, events);
     const decision = steps.slice(i)
-      .find(step => step.kind === 'step' && step.name === name && step.use === deadline.use);
+      .find(step => step.kind === 'step' && step.name === name + DECISION && step.use === deadline.use);
     const winner = winnerOf({ name, deadline, events, decision }, steps, kept);
     const all = winner && winner !== deadline && !events.includes(winner) ? [winner, ...events] : events;
     return [{ name, deadline, events: all, decision, winner }];

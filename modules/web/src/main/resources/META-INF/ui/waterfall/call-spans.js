@@ -10,16 +10,12 @@ import { interval, stepSpans } from './step-spans.js';
  * @import { History, Span } from './spans.js'
  */
 
-/** @type {Record<Try['outcome'], Partial<Span>>} */
-const TRY_STATES = {
-  succeeded: {},
-  failed: { icon: 'cross', color: 'bad', state: 'Failed', note: '' },
-  unknown: { icon: 'minus', color: 'calm', state: '', note: 'Its result is no longer stored' },
-};
+/** @type {Partial<Span>} */
+const FAILED_TRY = { icon: 'cross', color: 'bad', state: 'Failed', note: '' };
 
 /** @type {(each: Try, history: History, now: number) => Span} */
-const trySpan = ({ step, outcome, reason }, history, now) => ({
-  ...stepSpans(step, history, now)[0], ...TRY_STATES[outcome], message: outcome === 'failed' ? reason ?? 'Failed' : '',
+const trySpan = ({ step, hasFailed, reason }, history, now) => ({
+  ...stepSpans(step, history, now)[0], ...hasFailed && FAILED_TRY, message: hasFailed ? reason ?? 'Failed' : '',
 });
 
 /** @type {(tries: Try[], history: History, now: number) => Span[]} */
@@ -89,8 +85,8 @@ export function callSpans(history, now) {
   const { steps, execution } = history;
   /** @type {Map<LoadedStep, Span[]>} */
   const rows = new Map(keptEvents(steps, execution).map(event => [event, []]));
-  for (const tries of failedTries(steps, execution)) {
-    tries.flatMap(({ step, backoff }) => backoff ? [step, backoff] : [step]).forEach(step => rows.set(step, []));
+  for (const tries of failedTries(steps)) {
+    tries.flatMap(({ step, backoff, givenUp }) => [step, backoff, givenUp]).forEach(step => step && rows.set(step, []));
     rows.set(tries[0].step, triesSpans(tries, history, now));
   }
   for (const choice of choicesOf(steps, execution)) {

@@ -35,7 +35,8 @@ final class DecidedWaitsTest {
     worker.report(200, lease, "suspend", CHOICE);
     worker.send(200, "POST", "/jobs/p/events", "{'name':'paid'}");
     lease = worker.resume();
-    worker.report(200, lease, "step", "{'name':'answer','result':{'event':'paid'},'after':1}");
+    worker.report(
+        200, lease, "step", "{'name':'answer (decision)','result':{'event':'paid'},'after':1}");
   }
 
   private long daysUntil(String instant) {

@@ -13,6 +13,12 @@ public final class CallConventions {
   /// The only member of the value of a failed try.
   public static final String FAILED = "(failed)";
 
+  /// Follows the name of a `tryStep` in the name of the empty step after its last failed try.
+  public static final String GIVEN_UP = " (failed)";
+
+  /// Follows the name of a `waitForAny` in the name of the step that stores its winner.
+  public static final String DECISION = " (decision)";
+
   private static final String DEADLINE = " (deadline)";
 
   /// The SDKs aim for 365 days, less the time that is left of their lease.

@@ -2,7 +2,6 @@ package io.scheduleddb.cli.job;
 
 import io.scheduleddb.api.step.CallConventions;
 import io.scheduleddb.cli.terminal.JsonFields;
-import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import java.time.Instant;
@@ -11,8 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Describes the steps and waits of `tryStep` and `waitForAny` whose stored state would mislead: a
@@ -27,7 +24,6 @@ final class CallStates {
   CallStates(JsonObject execution) {
     List<JsonObject> steps = JsonFields.objects(execution, "steps");
     addTries(steps);
-    addLoggedFailures(steps, JsonFields.objects(execution, "attempts"));
     addChoices(steps, execution);
   }
 
@@ -40,60 +36,30 @@ final class CallStates {
     return leftOver.contains(step);
   }
 
-  /// Completion deletes the values. Then only a backoff shows that the try before it has failed.
+  /// Completion deletes the values. Then only the step or sleep after a try shows that it has
+  /// failed.
   private void addTries(List<JsonObject> steps) {
-    Map<String, JsonObject> latestByBackoff = new HashMap<>();
-    Set<String> retried = new HashSet<>();
+    Map<String, JsonObject> triesBySuccessor = new HashMap<>();
     for (JsonObject step : steps) {
-      String name = JsonFields.text(step, "name");
-      if (is(step, "step")) {
-        latestByBackoff.put(name + CallConventions.BACKOFF, step);
-        boolean isRetry = retried.remove(name + CallConventions.BACKOFF);
+      String key = JsonFields.number(step, "use") + " " + JsonFields.text(step, "name");
+      JsonObject failed = triesBySuccessor.get(JsonFields.text(step, "kind") + key);
+      if (failed != null) {
+        states.putIfAbsent(failed, "failed");
+        if (is(step, "step")) {
+          states.put(step, "no more tries");
+        }
+      } else if (is(step, "step")) {
         if (JsonFields.object(step, "result").get(CallConventions.FAILED)
             instanceof JsonObject failure) {
-          addFailure(step, JsonFields.text(failure, "reason"));
-        } else if (isRetry && !step.containsKey("result")) {
-          states.put(step, "result no longer stored");
+          String reason = JsonFields.text(failure, "reason");
+          states.put(step, "failed: " + JobListing.truncate(reason, MAX_REASON_LENGTH));
         }
-      } else if (is(step, "sleep") && latestByBackoff.containsKey(name)) {
-        JsonObject failed = latestByBackoff.get(name);
-        retried.add(name);
-        if (!failed.containsKey("result")) {
-          states.put(failed, "failed");
+        if (states.containsKey(step) || !step.containsKey("result")) {
+          triesBySuccessor.put("sleep" + key + CallConventions.BACKOFF, step);
+          triesBySuccessor.put("step" + key + CallConventions.GIVEN_UP, step);
         }
       }
     }
-  }
-
-  /// The log doesn't say which call of a repeated name it means, so those are left out.
-  private void addLoggedFailures(List<JsonObject> steps, List<JsonObject> attempts) {
-    Map<String, Long> uses =
-        steps.stream()
-            .collect(
-                Collectors.groupingBy(
-                    step -> JsonFields.text(step, "name"), Collectors.counting()));
-    for (JsonObject step : steps) {
-      String name = JsonFields.text(step, "name");
-      long calls =
-          uses.getOrDefault(name, 0L) - uses.getOrDefault(name + CallConventions.BACKOFF, 0L);
-      if (is(step, "step") && !step.containsKey("result") && calls == 1) {
-        String prefix =
-            "Try %d of the step \"%s\" failed: "
-                .formatted(Math.max(1, JsonFields.number(step, "use")), name);
-        attempts.stream()
-            .filter(
-                each -> JsonFields.number(each, "attempt") == JsonFields.number(step, "attempt"))
-            .flatMap(each -> each.get("log") instanceof JsonArray log ? log.stream() : Stream.of())
-            .map(JsonFields::text)
-            .filter(line -> line.contains(prefix))
-            .forEach(
-                line -> addFailure(step, line.substring(line.indexOf(prefix) + prefix.length())));
-      }
-    }
-  }
-
-  private void addFailure(JsonObject step, String reason) {
-    states.put(step, "failed: " + JobListing.truncate(reason, MAX_REASON_LENGTH));
   }
 
   private void addChoices(List<JsonObject> steps, JsonObject execution) {
@@ -106,7 +72,7 @@ final class CallStates {
       JsonObject deadline = is(step, "step") ? undecided.remove(use + name) : null;
       if (call != null) {
         starts.add(JsonFields.text(step, "started_at"));
-        undecided.put(use + call, step);
+        undecided.put(use + call + CallConventions.DECISION, step);
       } else if (deadline != null) {
         addDecision(step, deadline);
       }

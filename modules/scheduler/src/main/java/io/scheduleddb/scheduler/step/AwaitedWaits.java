@@ -29,12 +29,13 @@ public final class AwaitedWaits {
     List<StoredStep> open = records.openWaits();
     boolean isSnoozing = records.state().snoozedUntil != null;
     if ((open.size() < 2 && !isSnoozing)
-        || open.stream().noneMatch(wait -> callOf(wait) != null || isOpenEnded(wait, records))) {
+        || open.stream()
+            .noneMatch(wait -> decisionOf(wait) != null || isOpenEnded(wait, records))) {
       return open;
     }
     Set<Instant> callStarts =
         records.steps().stream()
-            .filter(step -> callOf(step) != null)
+            .filter(step -> decisionOf(step) != null)
             .map(StoredStep::startedAt)
             .collect(Collectors.toSet());
     Predicate<StoredStep> isKeptOpen =
@@ -42,7 +43,7 @@ public final class AwaitedWaits {
     List<StoredStep> events = open.stream().filter(isKeptOpen).toList();
     List<StoredStep> others =
         open.stream().filter(wait -> !isKeptOpen.test(wait) && !isLost(wait, records)).toList();
-    List<StoredStep> deadlines = others.stream().filter(wait -> callOf(wait) != null).toList();
+    List<StoredStep> deadlines = others.stream().filter(wait -> decisionOf(wait) != null).toList();
     if (deadlines.isEmpty() || events.isEmpty()) {
       return others.isEmpty() && !isSnoozing ? open : others;
     }
@@ -54,17 +55,19 @@ public final class AwaitedWaits {
         .toList();
   }
 
-  /// Returns the stored name of the `waitForAny` whose deadline a step is, or null.
-  private static @Nullable String callOf(StoredStep step) {
+  /// Returns the stored name of the decision of the `waitForAny` whose deadline a step is, or null.
+  private static @Nullable String decisionOf(StoredStep step) {
     String call =
         step.kind() == StoredStep.Kind.SLEEP
             ? CallConventions.callOfDeadline(StepNames.plain(step.name()))
             : null;
-    return call == null ? null : StepNames.of(call, StepNames.use(step.name()));
+    return call == null
+        ? null
+        : StepNames.of(call + CallConventions.DECISION, StepNames.use(step.name()));
   }
 
   private static boolean isLost(StoredStep deadline, StepRecords records) {
-    StoredStep decision = records.step(callOf(deadline));
+    StoredStep decision = records.step(decisionOf(deadline));
     return decision != null
         && decision.kind() == StoredStep.Kind.STEP
         && decision.number() > deadline.number();

@@ -1,16 +1,19 @@
 package io.scheduleddb.client;
 
 import java.lang.reflect.Type;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of {@link JobContext#waitForAny}: the event that has arrived first, or a timeout. */
 public final class AnyEvent {
   private final String name;
+  private final List<String> events;
   private final @Nullable Step winner;
   private final PayloadCodec codec;
 
-  AnyEvent(String name, @Nullable Step winner, PayloadCodec codec) {
+  AnyEvent(String name, List<String> events, @Nullable Step winner, PayloadCodec codec) {
     this.name = name;
+    this.events = List.copyOf(events);
     this.winner = winner;
     this.codec = codec;
   }
@@ -20,9 +23,20 @@ public final class AnyEvent {
     return winner == null;
   }
 
-  /** Returns whether this event has arrived first. It is false for all names after a timeout. */
+  /**
+   * Returns whether this event has arrived first. It is false for all events after a timeout.
+   *
+   * @throws JobFailedException if the name is neither among the call's events nor its winner. It is
+   *     permanent
+   */
   public boolean is(String event) {
-    return winner != null && winner.name().equals(event);
+    boolean hasWon = winner != null && winner.name().equals(event);
+    if (!hasWon && !events.contains(event)) {
+      throw JobFailedException.permanent(
+          "\"%s\" is not an event of waitForAny(\"%s\"); expected one of %s"
+              .formatted(event, name, events));
+    }
+    return hasWon;
   }
 
   /**

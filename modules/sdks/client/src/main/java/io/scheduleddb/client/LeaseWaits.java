@@ -92,7 +92,7 @@ final class LeaseWaits {
                 () -> pass.choices().awaitAny(name, List.copyOf(events), end, this::warnOfKey))
             .map(entry -> new Step(JsonObject.of(entry)))
             .orElse(null);
-    return new AnyEvent(name, winner, origin.namespaced().codec());
+    return new AnyEvent(name, events, winner, origin.namespaced().codec());
   }
 
   ChildGroup children(String name, Map<String, NewJob> jobs, @Nullable Duration timeout) {

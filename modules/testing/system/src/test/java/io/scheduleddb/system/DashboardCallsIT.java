@@ -70,7 +70,9 @@ class DashboardCallsIT {
         use,
         "{'(failed)':{'key':'k','reason':'%s','last':%b%s}}"
             .formatted(reason, isLast, isLast ? "" : ",'delay_ms':0"));
-    if (!isLast) {
+    if (isLast) {
+      step(name + " (failed)", use, "null");
+    } else {
       suspend("{'name':'%s (backoff)','use':%d,'delay':'0s'}".formatted(name, use));
       resume();
     }
@@ -134,30 +136,30 @@ class DashboardCallsIT {
   }
 
   @Test
-  void aCompletedExecutionShowsWhatItsBackoffsAndItsLogStillTell() throws Exception {
+  void aCompletedExecutionStillShowsWhichTriesHaveFailed() throws Exception {
     begin("fallback");
     failTry("train", 1, "busy", false);
     step("train", 2, "42");
     failTry("card", 1, "declined", true);
     failTry("taxi", 1, "no driver", false);
-    step("taxi", 2, "7");
-    String line = "Try 1 of the step \\'%s\\' failed: %s\\n";
-    String log = line.formatted("card", "declined") + line.formatted("taxi", "no driver");
-    post(lease + "/complete", "{'log':'" + log + "'}");
+    failTry("taxi", 2, "no driver", true);
+    step("taxi", 3, "7");
+    post(lease + "/complete", "{}");
 
     open();
 
     assertRows(
         """
-        calm | train | 2 tries
+        good | train | 2 tries
           bad | Try 1 | Failed
           asleep | Backoff
-          calm | Try 2 | Its result is no longer stored
-        bad | card | declined
-        good | taxi | 2 tries
-          bad | Try 1 | no driver
-          asleep | Backoff
           good | Try 2
+        bad | card | Failed
+        bad | taxi | 2 tries
+          bad | Try 1 | Failed
+          asleep | Backoff
+          bad | Try 2 | Failed
+        good | taxi (use 3)
         """);
   }
 
@@ -177,7 +179,7 @@ class DashboardCallsIT {
     browser.click("Send event").sees("Waits for\npaid\nwithdrawn").confirm("paid");
     browser.type("Value (JSON)", "20").confirm("Send event").sees("The event was sent.");
     resume();
-    step("answer", 1, "{'event':'paid'}");
+    step("answer (decision)", 1, "{'event':'paid'}");
     suspend("{'name':'warranty','delay':'30d'}");
 
     open().sees("Wakes in");
@@ -206,7 +208,7 @@ class DashboardCallsIT {
     begin("dunning");
     suspend(EVENTS + ",{'name':'answer (deadline)','delay':'0s'}");
     resume();
-    step("answer", 1, "{'event':null}");
+    step("answer (decision)", 1, "{'event':null}");
     step("remind", 1, "null");
     suspend(EVENTS + ",{'name':'answer (deadline)','use':2,'delay':'1d'}");
 

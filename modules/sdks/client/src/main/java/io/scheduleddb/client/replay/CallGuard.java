@@ -74,7 +74,7 @@ final class CallGuard {
   private void admit(StepCall call) {
     if (!call.isStep() && isWorking()) {
       throw pass.reject(
-          INSIDE_STEP, call.method + (call.isSnooze() ? "()" : "(\"" + call.id.name() + "\")"));
+          INSIDE_STEP, call.method + (call.isSnooze() ? "()" : "(\"" + call.givenName() + "\")"));
     }
     if (isWorking()) {
       refuseNestedTries(call);

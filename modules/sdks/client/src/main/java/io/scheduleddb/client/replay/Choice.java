@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,9 +19,14 @@ import java.util.stream.Stream;
  */
 final class Choice implements PendingWait {
   static final String DEADLINE = " (deadline)";
+  static final String DECISION = " (decision)";
+
+  /** An event that wins one call this often is probably expected to be consumed. */
+  private static final int SUSPECT_WINS = 3;
 
   private final PassState pass;
   private final OpenEvents open;
+  private final String name;
   private final List<String> events;
   private final StepId deadline;
 
@@ -30,6 +36,7 @@ final class Choice implements PendingWait {
   Choice(PassState pass, StepId id, List<String> events, Map<String, Object> end) {
     this.pass = pass;
     this.open = pass.openEvents;
+    this.name = id.name();
     this.events = events;
     this.deadline = new StepId(id.name() + DEADLINE, id.use());
     this.end = end;
@@ -51,6 +58,28 @@ final class Choice implements PendingWait {
         .filter(id -> pass.stored.rank(id).order() <= pass.stored.cursor())
         .min(Comparator.comparing(pass.stored::rank))
         .map(id -> Collections.singletonMap("event", id.equals(deadline) ? null : id.name()));
+  }
+
+  /** Returns the decision that is about to be stored, and warns once per execution of repeats. */
+  Map<String, ?> decide() {
+    Map<String, ?> decision = decision().orElseThrow();
+    Map<List<String>, Integer> wins = new HashMap<>();
+    for (StepId id : pass.stored.named) {
+      StepEntry entry = id.name().endsWith(DECISION) ? pass.stored.get(id) : null;
+      if (entry != null && entry.details().get("event") instanceof String winner) {
+        wins.merge(List.of(id.name(), winner), 1, Integer::sum);
+      }
+    }
+    if (decision.get("event") instanceof String event
+        && wins.getOrDefault(List.of(name + DECISION, event), 0) == SUSPECT_WINS - 1
+        && Collections.max(wins.values()) < SUSPECT_WINS) {
+      String predicate =
+          "gets the event \"%s\" from waitForAny(\"%s\") for the third time, because events aren't consumed; remove the event from the list once it has won, or number the names, as in \"%s-2\""
+              .formatted(event, name, event);
+      pass.host.log("The handler " + predicate);
+      pass.host.warn("repeated winner", predicate);
+    }
+    return decision;
   }
 
   /** Returns the time of the deadline, unless it is a duration that hasn't been stored. */

@@ -33,11 +33,11 @@ public final class Choices {
     check(name, events);
     return calls.await(
         "waitForAny",
-        name,
+        name + Choice.DECISION,
         StepCall.CHOICE,
         id -> {
           beforeWait.run();
-          return pass.locked(() -> new Choice(pass, id, events, end));
+          return pass.locked(() -> new Choice(pass, new StepId(name, id.use()), events, end));
         },
         entry -> pass.locked(() -> winner(new StepEntry(entry))));
   }
@@ -53,11 +53,10 @@ public final class Choices {
     }
     events.forEach(each -> names.checkLength("the event name", each));
     if (Set.copyOf(events).size() < events.size()
-        || events.contains(name)
+        || events.contains(name + Choice.DECISION)
         || events.contains(name + Choice.DEADLINE)) {
       throw pass.reject(
-          "waitForAny(\"%s\") has the events %s; expected names that differ from each other and from its own",
-          name, events);
+          "waitForAny(\"%s\") has the events %s; expected distinct names", name, events);
     }
   }
 

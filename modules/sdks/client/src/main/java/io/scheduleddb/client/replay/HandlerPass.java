@@ -88,7 +88,7 @@ public final class HandlerPass {
   public <R extends @Nullable Object> R step(
       String name, Work<?, ?> work, Function<Map<?, ?>, R> read) throws Exception {
     tries.forgetKey(name);
-    return step("step", name, work, read);
+    return step("step", name, work, entry -> read.apply(tries.requirePlain(entry)));
   }
 
   <R extends @Nullable Object> R step(
@@ -204,7 +204,7 @@ public final class HandlerPass {
         }
         if (call.wait instanceof Choice choice) {
           reports.storeFailures(() -> caught.takeBefore(call));
-          reports.store(new Note(call.id, "step", pass.locked(choice::decision).orElseThrow()));
+          reports.store(new Note(call.id, "step", pass.locked(choice::decide)));
         }
       }
       return deliver(call, read);

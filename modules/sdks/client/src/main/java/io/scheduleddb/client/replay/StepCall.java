@@ -93,6 +93,12 @@ final class StepCall {
     return markId;
   }
 
+  /** Returns the name that the handler has passed. */
+  String givenName() {
+    String name = id.name();
+    return kind.equals(CHOICE) ? name.substring(0, name.length() - Choice.DECISION.length()) : name;
+  }
+
   boolean isStep() {
     return kind.equals("step");
   }

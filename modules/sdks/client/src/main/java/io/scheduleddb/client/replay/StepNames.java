@@ -86,6 +86,11 @@ final class StepNames {
 
   private void admit(StepCall call, StoredSteps stored) {
     StepEntry before = stored.get(call.id);
+    if (before != null && before.is("event") && call.isStep()) {
+      throw pass.reject(
+          "the step %s has the name of the event \"%s\"; rename the step, and redeliver",
+          call.id, call.id.name());
+    }
     if (before != null
         && !before.is(call.storedKind())
         && !(call.isStep() && before.is("failure"))) {

@@ -24,6 +24,7 @@ public final class Tries {
 
   private static final String FAILED = "(failed)";
   private static final String BACKOFF = " (backoff)";
+  private static final String GIVEN_UP = " (failed)";
   private static final int MAX_ATTEMPTS = 100;
   private static final int MAX_REASON_BYTES = 512;
   private static final Duration MAX_DOUBLED = Duration.ofHours(1);
@@ -78,6 +79,30 @@ public final class Tries {
     }
   }
 
+  /** Returns the entry of a plain step, unless a deployment has made it one after a failed try. */
+  Map<?, ?> requirePlain(Map<?, ?> json) {
+    StepEntry entry = new StepEntry(json);
+    if (isFailedTry(entry)) {
+      throw pass.reject(
+          "%s is stored as a failed try, but is now a plain step; use tryStep, or redeliver with restart",
+          entry.id());
+    }
+    return json;
+  }
+
+  /**
+   * Matches only the exact format, because a plain step may store any other value with that key.
+   */
+  private static boolean isFailedTry(StepEntry entry) {
+    return entry.details().size() == 1
+        && entry.details().get(FAILED) instanceof Map<?, ?> failure
+        && failure.get("key") instanceof String
+        && failure.get("reason") instanceof String
+        && failure.get("last") instanceof Boolean isLast
+        && failure.size() == (isLast ? 3 : 4)
+        && (isLast || failure.get("delay_ms") instanceof Number);
+  }
+
   /** Returns the converted entry of the try that has succeeded. */
   public <R extends @Nullable Object> R run(
       Request request, HandlerPass.Work<?, ?> work, Function<Map<?, ?>, R> read) throws Exception {
@@ -98,21 +123,28 @@ public final class Tries {
         Map<?, ?> failure = (Map<?, ?>) Objects.requireNonNull(failed.details().get(FAILED));
         keys.put(name, String.valueOf(failure.get("key")));
         if (Boolean.TRUE.equals(failure.get("last"))) {
+          // Completion deletes the values of steps, but keeps this name.
+          steps.step("step", after(failed.id(), GIVEN_UP), id -> null, entry -> entry);
           RuntimeException error =
               pass.host.newStepFailure(name, String.valueOf(failure.get("reason")));
           steps.outcome().markPermanent(error);
           throw error;
         }
-        synchronized (pass) {
-          // A backoff has the use of its try, also if a loop repeats the call.
-          names.finish(new StepId(name + BACKOFF, failed.id().use() - 1));
-        }
         request.sleep.accept(
-            name + BACKOFF, Duration.ofMillis(StepEntry.number(failure, "delay_ms", 0)));
+            after(failed.id(), BACKOFF),
+            Duration.ofMillis(StepEntry.number(failure, "delay_ms", 0)));
       }
     } finally {
       running.remove(name);
     }
+  }
+
+  /** Names the call that follows a failed try, and gives it the try's use, also in a loop. */
+  private String after(StepId failed, String suffix) {
+    synchronized (pass) {
+      names.finish(new StepId(failed.name() + suffix, failed.use() - 1));
+    }
+    return failed.name() + suffix;
   }
 
   private void check(Request request) {
@@ -147,7 +179,7 @@ public final class Tries {
           }
         },
         entry ->
-            new StepEntry(entry).details().get(FAILED) instanceof Map<?, ?>
+            isFailedTry(new StepEntry(entry))
                 ? new Try<R>(null, new StepEntry(entry))
                 : new Try<R>(read.apply(entry), null));
   }

@@ -298,7 +298,8 @@ final class ExplicitHandler {
     long start =
         execution.server.timeOf(new StepId(call.name() + " (deadline)", call.use()), "started_at");
     // Without a stored deadline, the event had arrived before the call.
-    return start < 0 ? execution.server.timeOf(call, "ended_at") : start + pick.hours * HOUR;
+    StepId decision = new StepId(call.name() + " (decision)", call.use());
+    return start < 0 ? execution.server.timeOf(decision, "ended_at") : start + pick.hours * HOUR;
   }
 
   private Stream<String> expected(Saga saga) {

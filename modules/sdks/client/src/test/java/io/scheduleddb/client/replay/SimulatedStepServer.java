@@ -120,7 +120,9 @@ final class SimulatedStepServer {
     hasCrashed &= !isFailure;
     failures = !isFailure && (hasCrashed || id.name().equals(failedStep)) ? 0 : failures;
     failedStep = id.name().equals(failedStep) ? null : failedStep;
-    return Map.of("result", entry.get("result"), "order", lastOrder);
+    Map<String, Object> response = new HashMap<>(Map.of("order", lastOrder));
+    response.put("result", entry.get("result"));
+    return response;
   }
 
   private StepId begin(Map<?, ?> wait) {

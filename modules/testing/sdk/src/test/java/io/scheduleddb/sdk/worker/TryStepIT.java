@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.JobFailedException;
 import io.scheduleddb.client.JsonObject;
+import io.scheduleddb.client.Outcome;
 import io.scheduleddb.client.Step;
 import io.scheduleddb.client.StepAction;
 import io.scheduleddb.client.StepFailedException;
@@ -14,9 +15,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -170,7 +173,8 @@ class TryStepIT extends ExplicitCallsFixture {
           }
         });
     NODE.advance(HOUR);
-    assertEquals(List.of("book 1", "book (backoff) 1", "book 2"), stepNames("a"));
+    assertEquals(
+        List.of("book 1", "book (backoff) 1", "book 2", "book (failed) 2"), stepNames("a"));
     assertEquals(1, Set.copyOf(keys).size());
     String first =
         "{\"(failed)\":{\"key\":\"%s\",\"reason\":\"busy\",\"last\":false,\"delay_ms\":1000}}"
@@ -180,7 +184,7 @@ class TryStepIT extends ExplicitCallsFixture {
         Map.of(
             "(failed)",
             Map.of("key", keys.getFirst(), "reason", "é".repeat(254) + "…", "last", true)),
-        steps("a").getLast().result());
+        steps("a").get(2).result());
   }
 
   @Test
@@ -223,7 +227,7 @@ class TryStepIT extends ExplicitCallsFixture {
           }
         });
     assertFailedWith("a", "the step \"pay\" failed: declined");
-    assertEquals(List.of("pay 1"), stepNames("a"));
+    assertEquals(List.of("pay 1", "pay (failed) 1"), stepNames("a"));
   }
 
   @Test
@@ -292,6 +296,68 @@ class TryStepIT extends ExplicitCallsFixture {
     NODE.advance(DAY);
     assertEquals(List.of("hotel"), effects);
     assertFailedWith("a", "the step \"flight\" failed");
+  }
+
+  @Test
+  void aSagaUndoesAfterAllBranchesHaveSettled() {
+    start(
+        "a",
+        job -> {
+          StepAction decline =
+              () -> {
+                throw JobFailedException.permanent("declined");
+              };
+          try {
+            join(
+                List.of(
+                    () -> job.tryStep("flight", Object.class, () -> run(decline)),
+                    () -> job.tryStep("hotel", Object.class, () -> run(failing(2, "hotel")))));
+          } catch (ExecutionException e) {
+            if (!(e.getCause() instanceof StepFailedException)) {
+              throw e;
+            }
+            note(job, "undo");
+          }
+        });
+    NODE.advance(HOUR);
+    assertCompletedWith("hotel", "undo");
+  }
+
+  private static String run(StepAction action) throws Exception {
+    action.run();
+    return "";
+  }
+
+  @Test
+  void aPlainStepDoesNotTakeAFailedTryForItsValue() {
+    start(
+        "a",
+        job -> {
+          job.step("other", Map.class, () -> Map.of("(failed)", Map.of("reason", "mine")));
+          if (calls.get() == 0) {
+            job.tryStep("book", failing(1, "book"));
+          } else {
+            job.step("book", failing(1, "book"));
+          }
+        });
+    NODE.advance(HOUR);
+    assertFailedWith("a", "\"book\" is stored as a failed try, but is now a plain step");
+  }
+
+  @Test
+  void givingUpDoesNotRenewTheAttemptsOfTheJob() {
+    start(
+        "a",
+        job -> {
+          try {
+            job.tryStep("book", 1, failing(1, "book"));
+          } catch (StepFailedException e) {
+            throw new IOException("no fallback");
+          }
+        });
+    NODE.advance(DAY.multipliedBy(30));
+    assertEquals(Optional.of(Outcome.FAILED), execution("a").outcome());
+    assertEquals(List.of("book 1", "book (failed) 1"), stepNames("a"));
   }
 
   @Test

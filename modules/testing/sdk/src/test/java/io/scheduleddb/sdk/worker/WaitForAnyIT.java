@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,10 +77,10 @@ class WaitForAnyIT extends ExplicitCallsFixture {
             "answer (deadline) 1",
             "paid 1",
             "voided 1",
-            "answer 1",
+            "answer (decision) 1",
             "remind 1 1",
             "answer (deadline) 2",
-            "answer 2",
+            "answer (decision) 2",
             "got voided 1",
             "rest 1"),
         stepNames("a"));
@@ -151,7 +152,9 @@ class WaitForAnyIT extends ExplicitCallsFixture {
         "a",
         job -> {
           List<String> events = effects.isEmpty() ? List.of("paid") : List.of("voided");
-          note(job, "got " + job.waitForAny("answer", events, DAY).value(String.class));
+          AnyEvent answer = job.waitForAny("answer", events, DAY);
+          assertTrue(answer.is("paid"));
+          note(job, "got " + answer.value(String.class));
           job.sleep("rest", DAY);
         });
     send("voided");
@@ -175,7 +178,9 @@ class WaitForAnyIT extends ExplicitCallsFixture {
     NODE.advance(HOUR);
     send("paid");
     assertCompletedWith("got voided", "1 timeout", "2 paid");
-    assertTrue(stepNames("a").containsAll(List.of("paid (wait) 2", "paid (wait) (deadline) 2")));
+    assertTrue(
+        stepNames("a")
+            .containsAll(List.of("paid (wait) (decision) 2", "paid (wait) (deadline) 2")));
   }
 
   @Test
@@ -245,12 +250,62 @@ class WaitForAnyIT extends ExplicitCallsFixture {
   }
 
   @Test
+  void anEventMayHaveTheNameOfACall() {
+    start(
+        "a",
+        job -> {
+          note(job, "first " + job.waitForAny("answer", EVENTS, DAY).event());
+          note(job, "then " + job.waitForAny("answer", List.of("answer"), DAY).event());
+        });
+    send("answer");
+    send("paid");
+    assertCompletedWith("first paid", "then answer");
+  }
+
+  @Test
+  void anEventThatKeepsWinningCausesOneWarning() throws Exception {
+    start(
+        "a",
+        job -> {
+          for (int round = 0; round < 8; round++) {
+            job.waitForAny("answer " + round % 2, EVENTS, DAY);
+            job.sleep("pause", HOUR);
+          }
+        });
+    send("paid");
+    NODE.advance(HOUR.multipliedBy(3));
+    assertEquals(List.of(), warnings);
+    NODE.advance(DAY);
+    assertCompletedWith();
+    assertEquals(1, execution("a").attempts().getFirst().log().size());
+    Await.LONG.untilEquals("the warnings", 1, warnings::size);
+    assertTrue(warnings.removeFirst().contains("from waitForAny(\"answer 0\") for the third time"));
+  }
+
+  @Test
+  void aStepWithTheNameOfAnEventCanBeRenamed() {
+    AtomicReference<String> name = new AtomicReference<>("voided");
+    start(
+        "a",
+        job -> {
+          job.waitForAny("answer", EVENTS, DAY);
+          note(job, name.get());
+        });
+    send("voided");
+    assertFailedWith("a", "the name of the event \"voided\"; rename the step, and redeliver");
+    name.set("void");
+    NODE.client().executions().redeliver(execution("a").executionId());
+    NODE.advance(HOUR);
+    assertCompletedWith("void");
+  }
+
+  @Test
   void aMisuseFailsTheExecutionAtOnce() {
     List<String> many = IntStream.range(0, 101).mapToObj(i -> "e" + i).toList();
     start("none", job -> job.waitForAny("x", List.of(), DAY));
     start("many", job -> job.waitForAny("x", many, DAY));
     start("twice", job -> job.waitForAny("x", List.of("e", "e"), DAY));
-    start("own", job -> job.waitForAny("paid", EVENTS, DAY));
+    start("typo", job -> job.waitForAny("x", EVENTS, HOUR).is("payed"));
     start("name", job -> job.waitForAny("x".repeat(118), EVENTS, DAY));
     start("long", job -> job.waitForAny("x", EVENTS, START.plus(DAY.multipliedBy(400))));
     start("inside", job -> job.step("y", () -> job.waitForAny("x", EVENTS, DAY)));
@@ -260,7 +315,8 @@ class WaitForAnyIT extends ExplicitCallsFixture {
             "none", "has 0 events; expected 1 to 100",
             "many", "has 101 events",
             "twice", "has the events [e, e]",
-            "own", "differ from each other and from its own",
+            "typo",
+                "\"payed\" is not an event of waitForAny(\"x\"); expected one of [paid, voided]",
             "name", "has 118 characters; expected 1 to 117",
             "long", "366 days after the execution started",
             "inside", "waitForAny(\"x\") was called inside a step",
