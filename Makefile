@@ -11,8 +11,8 @@ NAMESPACE ?=
 # The name, namespace, image and environment of the overlay's StatefulSet.
 INSTALLATION = $(shell { kubectl kustomize k8s/overlays/$(OVERLAY) | kubectl annotate --local --filename - \
   scheduled-db/absent- --output go-template-file=scripts/lib/deploy/installations.tmpl; } 2>/dev/null)
-PODS = --namespace $(or $(NAMESPACE),$(word 2,$(INSTALLATION)),default) \
-  --selector app=scheduled-db,environment=$(or $(word 4,$(INSTALLATION)),$(OVERLAY))
+DEPLOYED_NAMESPACE = $(or $(NAMESPACE),$(word 2,$(INSTALLATION)),default)
+SELECTED = --namespace $(DEPLOYED_NAMESPACE) --selector environment=$(or $(word 4,$(INSTALLATION)),$(OVERLAY))
 
 # Unless IMAGE or TAG is set, the overlay chooses the image. If it has only a placeholder, such as dev-latest, it gets the
 # version. TAG alone applies to the overlay's repository.
@@ -65,7 +65,7 @@ run: ## Runs one node on port 8080
 cluster: ## Starts a local three-node cluster; stop it with scripts/cluster stop
 	scripts/cluster start
 
-docker-build: ## Builds the container image IMAGE
+docker-build: ## Builds the container image IMAGE, for PLATFORM if set (linux/amd64 or linux/arm64)
 	scripts/container build $(REFERENCE)
 
 docker-test: ## Runs the container tests; needs root, but no daemon or registry
@@ -77,11 +77,12 @@ docker-push: ## Pushes IMAGE to its registry
 k8s-deploy: ## Deploys k8s/overlays/OVERLAY with IMAGE to the current kubectl context
 	scripts/deploy apply $(DEPLOYMENT)
 
-k8s-status: ## Shows the status of the deployed resources
-	kubectl get statefulset,pod,service,pvc $(PODS)
+k8s-status: ## Shows the deployed resources, and what they lack for production
+	kubectl get statefulset,pod,service,pvc $(SELECTED),'app in (scheduled-db,scheduled-db-backup,alertmanager)'
+	$(if $(INSTALLATION),scripts/deploy status $(word 1,$(INSTALLATION)) $(DEPLOYED_NAMESPACE))
 
 logs: ## Follows the logs of all deployed pods
-	kubectl logs --follow --prefix --container scheduled-db --max-log-requests 10 $(PODS)
+	kubectl logs --follow --prefix --container scheduled-db --max-log-requests 10 $(SELECTED),app=scheduled-db
 
 delete: ## Deletes the deployed resources, but keeps the volumes
 	scripts/deploy delete $(DEPLOYMENT)

@@ -16,7 +16,8 @@ patches:
                 env:
                   - {name: BACKUP_ARCHIVE_DAYS, value: "7"}
                 resources:
-                  requests: {cpu: 50m, memory: 192Mi}
+                  # The storage holds five bases of a 1Gi volume. GKE Autopilot evicts a pod that exceeds its request.
+                  requests: {cpu: 50m, memory: 192Mi, ephemeral-storage: 4Gi}
   - target: {kind: ConfigMap, name: scheduled-db-config}
     patch: |-
       - {op: add, path: /data/BACKUP_MAX_AGE, value: 5m}

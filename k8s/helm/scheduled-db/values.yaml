@@ -1,7 +1,7 @@
 # The defaults match the production overlay without its monitoring stack. They require no API key; for production, add
 # values-secure.yaml.
 image:
-  # global.imageRegistry is prepended to this and to backups.rcloneImage, unless they name a registry.
+  # global.imageRegistry is prepended to this and to the other images, unless they name a registry.
   repository: scheduled-db
   # Defaults to the chart's appVersion, which is also the tag of `scripts/container build`. Set it, so that changing
   # another value with a newer chart keeps the image.
@@ -88,6 +88,13 @@ prometheusRule:
   enabled: false
   labels: {}
 
+# An Alertmanager at NAME-alertmanager:9093, for a Prometheus that has none.
+alertmanager:
+  # Naming a Secret with SLACK_WEBHOOK_URL, PAGERDUTY_ROUTING_KEY or WEBHOOK_URL enables it.
+  secretName: ""
+  # Defaults to the prom/alertmanager of components/alertmanager.
+  image: ""
+
 # A ConfigMap with the dashboard. It has the label grafana_dashboard: "1", which Grafana's sidecar looks for.
 grafanaDashboard:
   enabled: false
@@ -128,6 +135,9 @@ backups:
   storage:
     size: 16Gi
     className: ""
+  # Merged into the backup pod's resources. Continuous backups request 4Gi of ephemeral-storage, which suits the default
+  # storage.size. GKE Autopilot evicts a pod that exceeds its request.
+  resources: {}
   rcloneImage: rclone/rclone:1.73.3
   # Lets the backup pod have a cloud role of its own. By default, it uses the namespace's default account.
   serviceAccount:
@@ -149,7 +159,7 @@ serviceAccount:
   name: ""
   annotations: {}
 
-# The following values apply to the nodes and to the backup pod.
+# The following values apply to all pods.
 
 # Omits runAsUser, runAsGroup and fsGroup, which are otherwise 65534. OpenShift requires this.
 assignedUid: false

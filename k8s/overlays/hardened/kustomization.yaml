@@ -1,5 +1,5 @@
 # Production with API keys, node TLS, the network policy, the Ingress, scheduled backups, stored secrets and signing. It
-# needs the Secrets that "The hardened overlay" in ../../security.md lists.
+# needs the Secrets that "The hardened overlay" in ../../security.md lists. For a new installation, use ../secure.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -21,6 +21,9 @@ patches:
   - target: {name: scheduled-db-backup}
     patch: |-
       - {op: replace, path: /metadata/name, value: prod-scheduled-db-backup}
+  - target: {name: scheduled-db-alertmanager}
+    patch: |-
+      - {op: replace, path: /metadata/name, value: prod-scheduled-db-alertmanager}
 transformers:
   - |-
     apiVersion: builtin

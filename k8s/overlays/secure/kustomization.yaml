@@ -21,6 +21,9 @@ patches:
   - target: {name: scheduled-db-backup}
     patch: |-
       - {op: replace, path: /metadata/name, value: prod-scheduled-db-backup}
+  - target: {name: scheduled-db-alertmanager}
+    patch: |-
+      - {op: replace, path: /metadata/name, value: prod-scheduled-db-alertmanager}
   - target: {kind: StatefulSet, labelSelector: app=scheduled-db}
     patch: |-
       apiVersion: apps/v1

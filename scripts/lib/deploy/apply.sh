@@ -7,6 +7,11 @@ apply_overlay() {
   require_namespace
   for set in $sets; do check_owner; done
   keep_replicas
+  first_sets=
+  for set in $sets; do
+    keep_backups
+    if is_first_installation; then first_sets="$first_sets $set"; fi
+  done
   for set in $sets; do check_installation; done
   for set in $sets; do generate_secrets; done
   for set in $autoscaled_sets; do release_replicas; done
@@ -15,8 +20,14 @@ apply_overlay() {
   for set in $sets; do
     resume
     record_protections
+    kube annotate statefulset "$set" --overwrite "$OVERLAY_NAME=$overlay" >/dev/null
+    prepare_first_backup
   done
   while read -r set _; do await_rollout </dev/null; done <"$folder/replicas"
+  for set in $sets; do
+    require_first_backup
+    report_status
+  done
 }
 
 # Leaves out the volumes, their claims, and the namespace, whose deletion would include the claims.

@@ -18,6 +18,17 @@ claims() {
   echo "$all_claims" | sed -n "s|.*/\(data-$set-[0-9]*\)\$|\1|p"
 }
 
+# Fails if the nodes are stopped, or in maintenance, whose pods have no probes.
+runs_nodes() {
+  [ "$(installed .spec.replicas)" != 0 ] && [ -n "$(installed '.spec.template.spec.containers[*].readinessProbe')" ]
+}
+
+# Prints DEPLOY_TIMEOUT in seconds.
+timeout_seconds() {
+  echo "$timeout" | sed 's/[hms]/ &\
+/g' | awk '{ total += $1 * ($2 == "h" ? 3600 : $2 == "m" ? 60 : 1) } END { print total }'
+}
+
 await_rollout() {
   kube rollout status --timeout "$timeout" "statefulset/$set" ||
     fail "$set isn't ready (DEPLOY_TIMEOUT is $timeout), but its rollout continues; check the logs of its pods"

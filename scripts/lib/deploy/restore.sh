@@ -35,7 +35,9 @@ parse_restore() {
 }
 
 # Creates the idle pod $1 with the role $2 from the nodes' template. $3 is the JSON member that defines its data volume.
+# $4 is its request for ephemeral storage, if any.
 create_pod() {
+  resources=${4:+'"resources": {"requests": {"ephemeral-storage": "'$4'"}},'}
   installed .spec.template | sed 's/^{/{"apiVersion": "v1", "kind": "Pod",/' |
     kubectl patch --local --filename - --output json --patch '{
       "metadata": {"name": "'"$1"'", "labels": {"app": "scheduled-db-restore", "scheduled-db/'"$2"'": "'"$set"'"},
@@ -43,7 +45,7 @@ create_pod() {
       "spec": {"affinity": {"podAntiAffinity": null}, "topologySpreadConstraints": null, "restartPolicy": "Never",
         "volumes": [{"name": "data", '"$3"'}, {"name": "restore", "emptyDir": {}}],
         "containers": [{"name": "scheduled-db", "command": ["sh", "-c", "trap exit TERM; sleep infinity & wait"],
-          "startupProbe": null, "livenessProbe": null, "readinessProbe": null, "lifecycle": null, "ports": null,
+          "startupProbe": null, "livenessProbe": null, "readinessProbe": null, "lifecycle": null, "ports": null, '"$resources"'
           "volumeMounts": [{"name": "restore", "mountPath": "/restore"}]}]}}' | kube create --filename - >/dev/null
 }
 
@@ -76,7 +78,7 @@ stage_backup() {
   { "$@" && touch "$folder/sent"; } | pipe_to "$trial" 'cat >/restore/archive.tar'
   [ -e "$folder/sent" ] || fail "$source couldn't be read"
   pipe_to "$trial" "cd /restore; mkdir archive; tar -C archive -xf archive.tar; rm archive.tar
-    scheduled-db restore archive ${until:+--until $until} --output backup.db >/dev/null; rm -r archive" </dev/null
+    scheduled-db restore archive ${until:+--until $until} --output backup.db; rm -r archive" </dev/null >"$folder/staged"
 }
 
 # Prints the command that restores file $1. $2 is the time that `--ran-until now` stands for.
@@ -102,14 +104,24 @@ print_report() {
   grep -Ev 'is the only node|^Start the node|^directories, so|^Deliveries are paused' "$folder/report"
 }
 
+# Prints the backup pod's request for ephemeral storage, unless the nodes have their own. GKE Autopilot evicts a pod that
+# exceeds its request, and a trial handles the same files as that pod.
+trial_storage() {
+  [ -n "$(installed '.spec.template.spec.containers[*].resources.*.ephemeral-storage')" ] ||
+    installed_backup "$BACKUP_CONTAINER.resources.requests.ephemeral-storage"
+}
+
 verify_backup() {
   echo "Verifying $source with a trial restore in the temporary pod $trial."
   kube delete pod "$trial" --ignore-not-found >/dev/null
-  create_pod "$trial" trial '"emptyDir": {}'
+  create_pod "$trial" trial '"emptyDir": {}' "$(trial_storage)"
   await_pod "$trial"
+  : >"$folder/staged"
   stage_backup
   pipe_to "$trial" "$(restore_command /restore/backup.db "${stopped:-$(cluster_time)}")" </dev/null >"$folder/report"
   print_report
+  # Only the archive knows what came after --until.
+  sed -n '/^discarded jobs:/p' "$folder/staged"
   # The margin is for the write-ahead log.
   needed=$(($(run_in "$trial" 'du -sm /data /restore | sort -n | tail -n 1 | cut -f 1') * 9 / 8 + 16))
   [ "$replicas" -gt 0 ] || replicas=$(stopped_replicas)
@@ -126,10 +138,21 @@ nodes_with_volumes() {
   echo "$volumes" | sed -n "s/^data-\($set-[1-9][0-9]*\)\$/\1/p"
 }
 
+# Succeeds if the trial restore has found stored secrets, but had no key to verify them with.
+lacks_secrets_key() {
+  grep -q '^warning: .*SECRETS_KEY_FILE' "$folder/report"
+}
+
+warn_of_missing_key() {
+  echo "WARNING: the backup has stored secrets, but $set has no SECRETS_KEY_FILE. After the restore, NO NODE BECOMES READY"
+  echo 'until you add the key that encrypted them, or delete them; see "Restoring without the key" in k8s/backups.md.'
+}
+
 confirm_restore() {
   nodes=$(nodes_with_volumes)
-  printf '\nThis stops %s in namespace %s, and DELETES ALL DATA of these nodes:\n%s\nTo continue, type %s: ' \
-    "$set" "$namespace" "$nodes" "$set"
+  printf '\nThis stops %s in namespace %s, and DELETES ALL DATA of these nodes:\n%s\n' "$set" "$namespace" "$nodes"
+  if lacks_secrets_key; then warn_of_missing_key; fi
+  printf 'To continue, type %s: ' "$set"
   read -r answer || true
   [ "$answer" = "$set" ] || fail "the answer is \"$answer\", but must be \"$set\""
 }
@@ -175,9 +198,27 @@ replace_data() {
     run_in "$node" 'find /data -mindepth 1 -maxdepth 1 ! -name lost+found -exec rm -rf {} +; sync -f /data'
     echo "Deleted the data of $node."
   done
+  mv "$folder/report" "$folder/trial-report"
   run_in "$trial" 'cat /restore/backup.db' | pipe_to "$set-0" "$(restore_command - "$stopped")" >"$folder/report"
   record_progress "$replicas" "$stopped" "$request"
-  print_report
+  # With `--ran-until now`, the counts can have grown since the trial.
+  print_report | grep -Fvx -f "$folder/trial-report" || true
+}
+
+# Prints the node's own explanation whenever it changes.
+await_first_node() {
+  echo "Waiting for $set-0 to become ready."
+  limit=$(timeout_seconds) started=$(date +%s) checked=$(date +%s) reported=
+  until [ -n "$(installed .status.readyReplicas)" ]; do
+    now=$(date +%s)
+    [ "$limit" -eq 0 ] || [ $((now - started)) -lt "$limit" ] || fail "$set-0 isn't ready; check its log"
+    if [ $((now - checked)) -ge 15 ]; then
+      health=$(run_in "$set-0" 'scheduled-db health' 2>&1 | grep -v '^command terminated') || true
+      [ "$health" = "$reported" ] || printf '%s\n' "$health" | sed "s/^/  /"
+      reported=$health checked=$now
+    fi
+    sleep 1
+  done
 }
 
 # Starts the first node alone, because enough empty nodes would form a cluster of their own.
@@ -189,9 +230,7 @@ start_nodes() {
   done
   delete_volume_pods --field-selector "metadata.name=$set-0"
   kube scale statefulset "$set" --replicas "$replicas"
-  # kubectl wait takes a negative timeout for "no limit".
-  kube wait "statefulset/$set" --for 'jsonpath={.status.readyReplicas}' --timeout "$(echo "$timeout" | sed 's/^0$/-1s/')" \
-    >/dev/null || fail "$set-0 isn't ready; check its log"
+  await_first_node
   delete_volume_pods
   # This change also makes Kubernetes create the other pods without a backoff.
   kube annotate statefulset "$set" "$PROGRESS-" "$STOPPED_REPLICAS-" >/dev/null
@@ -215,8 +254,11 @@ EOF
   trap 'exit 130' HUP INT PIPE TERM
   if [ "$restored" != "$request" ]; then
     verify_backup
-    echo "The backup can be restored."
-    [ "$trial" != "$set-check" ] || exit 0
+    lacks_secrets_key || echo "The backup can be restored."
+    if [ "$trial" = "$set-check" ]; then
+      if lacks_secrets_key; then warn_of_missing_key; fi
+      exit 0
+    fi
     confirm_restore
     outcome="the nodes are stopped, but this run has deleted no data; run the same command again"
     stop_nodes

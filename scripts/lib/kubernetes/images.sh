@@ -81,6 +81,17 @@ image_in() {
   sed -n '/^ *image: /{s///p;q;}' "$1"
 }
 
+# As in the real image, the shell and its tools are BusyBox's. Debian's Alertmanager reads its templates from files.
+load_alertmanager() {
+  mkdir -p "$WORK/alertmanager"
+  tar -C / -c usr/bin/amtool usr/share/prometheus/alertmanager | tar -C "$WORK/alertmanager" -x
+  cp -p /usr/bin/prometheus-alertmanager "$WORK/alertmanager/usr/bin/alertmanager"
+  chmod -R a+rX "$WORK/alertmanager"
+  printf 'FROM %s\nRUN %s\nCOPY . /\n' $BASE_IMAGE \
+    'apt-get update && apt-get install --yes busybox && busybox --install -s /usr/local/bin' |
+    load_image "$WORK/alertmanager" "$(image_in k8s/components/alertmanager/resources/alertmanager.yaml)"
+}
+
 # Loads the pod sandbox image, and stand-ins for the public images that the manifests use.
 load_support_images() {
   require_base_image
@@ -88,6 +99,7 @@ load_support_images() {
     load_image "$STATE/cni" localhost/pause:1
   printf 'FROM %s\nCOPY prometheus /bin/\nENTRYPOINT ["/bin/prometheus"]\n' $BASE_IMAGE |
     load_image "$WORK/tools/bin" "$(image_in k8s/base/monitoring/prometheus/prometheus-deployment.yaml)"
+  load_alertmanager
   printf 'FROM %s\nCOPY rclone /usr/local/bin/\n' $BASE_IMAGE |
     load_image "$WORK/tools/bin" "$(image_in k8s/components/backups/deployment.yaml)" \
       "$(image_in examples/kubernetes-job/template.yaml)"

@@ -24,6 +24,15 @@ expect_failure() {
   grep -qF -e "$message" failure.log || fail "$* should have reported \"$message\""
 }
 
+# Fails unless the command $2... succeeds, and prints a line that matches the regular expression $1.
+expect_output() {
+  pattern=$1
+  shift
+  ("$@") >output.log 2>&1 || fail "this command failed: $*: $(cat output.log)"
+  cat output.log
+  grep -q -e "$pattern" output.log || fail "$* should have printed \"$pattern\""
+}
+
 # Succeeds if the command $2... prints $1. For use with await.
 prints() {
   expected=$1

@@ -17,3 +17,13 @@ metadata:
 {{- define "scheduled-db.backupMaxAge" -}}
 {{- if .Values.backups.enabled }}{{ if .Values.backups.archiveDays }}5m{{ else }}25h{{ end }}{{ end -}}
 {{- end }}
+
+{{/* The backup pod's default resources. */}}
+{{- define "scheduled-db.backupResources" -}}
+{{- if .Values.backups.archiveDays }}
+requests: {cpu: 50m, memory: 192Mi, ephemeral-storage: 4Gi}
+{{- else }}
+requests: {cpu: 10m, memory: 64Mi}
+{{- end }}
+limits: {cpu: 500m, memory: 512Mi}
+{{- end }}

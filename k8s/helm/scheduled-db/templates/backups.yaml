@@ -104,13 +104,7 @@ spec:
             - {name: TLS_KEY_FILE, value: /etc/scheduled-db/certificates/tls.key}
             - {name: TLS_CA_FILE, value: /etc/scheduled-db/certificates/ca.crt}
             {{- end }}
-          resources:
-            {{- if $backups.archiveDays }}
-            requests: {cpu: 50m, memory: 192Mi}
-            {{- else }}
-            requests: {cpu: 10m, memory: 64Mi}
-            {{- end }}
-            limits: {cpu: 500m, memory: 512Mi}
+          resources: {{ mergeOverwrite (include "scheduled-db.backupResources" . | fromYaml) ($backups.resources | default dict) | toJson }}
           livenessProbe:
             httpGet: {path: /metrics.txt, port: metrics}
             periodSeconds: 30

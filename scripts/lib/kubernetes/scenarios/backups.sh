@@ -1,32 +1,7 @@
 # The archive reaches S3 under load. The manual restores a point in time, a lost installation, and a lost majority.
 # shellcheck shell=sh
-export ACCESS_KEY_ID=access SECRET_ACCESS_KEY=secret
-endpoint=http://$NODE_ADDRESS:8333
-
-backups() {
-  kubectl exec "deployment/$SET-backup" -- sh /scripts/backups.sh "$@"
-}
-
-# Succeeds if the backup pod reports that S3 has the state at Unix time $1.
-has_stored() {
-  [ "$(kubectl exec "deployment/$SET-backup" -- sed -n 's/^scheduled_db_backup_last.* //p' /work/public/metrics.txt)" -gt "$1" ]
-}
-
-s3() {
-  timeout 60 rclone --config /dev/null --s3-provider Other --s3-endpoint "$endpoint" --s3-access-key-id $ACCESS_KEY_ID \
-    --s3-secret-access-key $SECRET_ACCESS_KEY "$@"
-}
-
-mkdir s3
-cat >s3.json <<EOF
-{"identities": [{"name": "backups", "actions": ["Admin", "Read", "Write", "List"],
-  "credentials": [{"accessKey": "$ACCESS_KEY_ID", "secretKey": "$SECRET_ACCESS_KEY"}]}]}
-EOF
-in_background weed server -dir=s3 -ip="$NODE_ADDRESS" -master.telemetry=false -master.peers=none -volume.port=8334 \
-  -master.volumeSizeLimitMB=16 -volume.max=32 -volume.minFreeSpace=0 -s3 -s3.config=s3.json >weed.log 2>&1
-await 60 "the S3 server" s3 mkdir :s3:my-bucket
-sed -i "s|https://s3.example.com|$endpoint|" k8s/backups.md
-documented backups.md 'create secret generic scheduled-db-backups'
+start_s3
+documented production.md 'create secret generic scheduled-db-backups'
 
 install_protected_overlay backups-archive backups-s3
 start_load
@@ -52,6 +27,7 @@ stale=$(volumes | sed -n "s/ Bound data-$SET-4\$//p")/data/node.properties
 touch "$stale"
 settings=$(field "statefulset/$SET" .spec)
 
+expect_output '^discarded jobs: [0-9]* in ' scripts/deploy restore "$SET" "$NAMESPACE" archive --until "$UNTIL" --check
 # The closed pipe ends the first attempt while it deletes the data.
 echo "$SET" | scripts/deploy restore "$SET" "$NAMESPACE" archive --until "$UNTIL" --ran-until now | sed '/^Deleted/q'
 expect "the number of replicas after the interruption" "$(replicas)" 0

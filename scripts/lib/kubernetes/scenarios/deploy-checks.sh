@@ -39,6 +39,28 @@ scripts/deploy apply team
 expect "the list of sizes" "$(volume_sizes)" 1536Mi
 expect "the number of replicas" "$(replicas)" 0
 
+# An overlay that lacks the archive and the bucket keeps them, with their settings, until it is told otherwise.
+backup_settings() {
+  field "deployment/$SET-backup" \
+    '..env[?(@.name=="BACKUP_ARCHIVE_DAYS")].value},{..env[?(@.name=="BACKUP_DESTINATION")].value},{..secretRef.name'
+}
+
+kubectl create quota no-backups --hard pods=0,persistentvolumeclaims=1
+printf 'components:\n  - ../../components/backups\n' >>k8s/overlays/team/kustomization.yaml
+add_components team backups-archive backups-s3
+scripts/deploy apply team
+kubectl set env "deployment/$SET-backup" --containers backup BACKUP_ARCHIVE_DAYS=30
+remove_component team backups-archive
+remove_component team backups-s3
+expect_output 'Keeping the bucket' scripts/deploy apply team
+expect "the backup's settings" "$(backup_settings)" 30,,scheduled-db-backups
+expect "the list of claims" "$(kubectl get pvc --output name)" ''
+DEPLOY_ALLOW_REMOVING=BACKUP_DESTINATION scripts/deploy apply team
+expect "the backup's settings" "$(backup_settings)" 30,/backups,
+DEPLOY_ALLOW_REMOVING=BACKUP_ARCHIVE_DAYS scripts/deploy apply team
+expect "the backup's settings" "$(backup_settings)" ,/backups,
+kubectl delete "deployment/$SET-backup" "pvc/$SET-backup" quota/no-backups
+
 # The quota lets the remaining cases have replicas without pods.
 kubectl create quota no-pods --hard pods=0,persistentvolumeclaims=1
 kubectl create --filename - <<EOF

@@ -18,7 +18,7 @@ documented security.md 'create secret generic scheduled-db-certificates'
 documented security.md 'create secret generic scheduled-db-secrets'
 kubectl create namespace ingress-nginx --dry-run=client --output yaml | kubectl apply --filename -
 documented security.md 'kubectl label namespace'
-documented security.md 'OVERLAY=hardened'
+make k8s-deploy OVERLAY=hardened
 make k8s-status OVERLAY=hardened | grep "pod/$SET-0" || fail "make k8s-status doesn't show the pods"
 
 await_service

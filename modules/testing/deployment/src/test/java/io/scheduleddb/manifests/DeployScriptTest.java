@@ -71,6 +71,7 @@ class DeployScriptTest {
     "show team Team db:1, must consist of lowercase letters",
     "show team https://registry/jobs:1, without a URL scheme",
     "stop scheduled-db \"\", is empty",
+    "status scheduled-db \"\", is empty",
     "restore scheduled-db team \"\", is empty",
     "resize scheduled-db team 5, must be a size such as 5Gi",
   })
@@ -86,7 +87,8 @@ class DeployScriptTest {
     "k8s-deploy TAG=2, apply team registry:5000/jobs:2",
     "k8s-deploy NAMESPACE=other IMAGE=db:3, apply team other db:3",
     "docker-build k8s-deploy IMAGE=db:3 TAG=3, apply team db:3",
-    "k8s-status, '--namespace team --selector app=scheduled-db,environment=team'",
+    "k8s-status, status scheduled-db team",
+    "logs, '--namespace team --selector environment=team,app=scheduled-db'",
   })
   void makeOverridesTheOverlayOnlyWithVariablesThatAreSet(String arguments, String expected) {
     String missing = ExternalProgram.missing(ExternalProgram.MAKE);

@@ -65,6 +65,19 @@ class HelmChartTest {
   }
 
   @Test
+  void theProductionValuesMatchTheRecommendedComponents() {
+    Rendering overlay = Renderings.of(Renderings.RECOMMENDED + "+!files+no-monitoring");
+    JsonObject metadata = overlay.database().manifest().parts("metadata").getFirst().json();
+    metadata.getAsJsonObject("annotations").remove("scheduled-db/generate-secrets");
+    String values =
+        "--set=secretName=scheduled-db-secrets,backups.secretName=scheduled-db-backups,"
+            + "alertmanager.secretName=scheduled-db-alerts,autoscaling.enabled=false,"
+            + PRODUCTION;
+    assertEquivalent(
+        overlay, Rendering.of(Helm.template(Helm.CHART, "--values=values-secure.yaml", values)));
+  }
+
+  @Test
   void backupsToS3MatchTheComponent() {
     Rendering overlay = Renderings.of("hardened+!files+backups-s3+no-monitoring+gitops");
     String host = overlay.get("Ingress", "prod-scheduled-db").text("spec.rules.*.host");

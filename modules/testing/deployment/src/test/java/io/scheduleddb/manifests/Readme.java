@@ -57,9 +57,10 @@ record Readme(Map<String, String> pages) {
     return blocks().stream().filter(each -> where.equals(each.where()));
   }
 
-  /// Returns the cells of all table rows that start with a variable in backticks.
-  List<List<String>> rows() {
-    return text()
+  /// Returns the cells of the table rows of `page` that start with a variable in backticks.
+  List<List<String>> rows(String page) {
+    return pages
+        .getOrDefault(page, "")
         .lines()
         .filter(line -> line.matches("\\| `[A-Z_]+` \\|.*"))
         .map(line -> Stream.of(line.substring(1).split("\\|")).map(Readme::plain).toList())

@@ -158,7 +158,8 @@ class ReadmeTest {
   }
 
   private static boolean exists(@Nullable String kind, String name) {
-    return Stream.concat(Renderings.OVERLAYS.stream(), Stream.of("hardened"))
+    return Stream.concat(
+            Renderings.OVERLAYS.stream(), Stream.of("hardened", Renderings.RECOMMENDED))
         .map(Renderings::of)
         .anyMatch(each -> exists(each, kind == null ? "" : kind, name));
   }
@@ -220,7 +221,7 @@ class ReadmeTest {
   void theSettingsAreThoseOfTheConfigMap() {
     Map<String, String> settings =
         Kustomize.render(Kustomize.K8S.resolve("base/app")).settings().map("data");
-    List<List<String>> rows = README.rows();
+    List<List<String>> rows = README.rows("customizing.md");
     assertEquals(settings.keySet(), new TreeSet<>(rows.stream().map(List::getFirst).toList()));
     rows.forEach(row -> assertEquals(settings.get(row.getFirst()), row.get(1), row.toString()));
   }

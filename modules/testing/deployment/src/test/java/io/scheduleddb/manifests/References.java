@@ -23,6 +23,7 @@ final class References {
           "scheduled-db-tls",
           "scheduled-db-certificates",
           "scheduled-db-backups",
+          "scheduled-db-alerts",
           "grafana-admin");
 
   /// The ConfigMap that Kubernetes creates in every namespace.

@@ -14,6 +14,10 @@ import java.util.stream.Stream;
 /// relevant combinations.
 final class Renderings {
   static final List<String> OVERLAYS = List.of("dev", "staging", "production");
+
+  /// The overlay and the components of `k8s/production.md`.
+  static final String RECOMMENDED = "secure+backups-s3+alertmanager+fixed-replicas";
+
   private static final List<String> SAFE =
       List.of("autoscaling", "network-policy", "secrets", "tls");
   private static final List<String> ALL =
@@ -32,6 +36,9 @@ final class Renderings {
             with("dev", List.of("maintenance")),
             "hardened",
             "secure",
+            RECOMMENDED,
+            RECOMMENDED + "+tls+certificates",
+            "production+alertmanager",
             "minimal",
             "hardened+backups-s3",
             "hardened+client-certificates",
