@@ -41,7 +41,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: rclone
-          image: rclone/rclone:1.73.3
+          image: rclone/rclone:1.75.2
           command: [cp, /usr/local/bin/rclone, /tools/]
           resources:
             requests: {cpu: 10m, memory: 32Mi}

@@ -38,7 +38,7 @@ class HelmValuesTest {
     Files.writeString(
         chart.resolve("values.yaml"),
         Files.readString(Path.of("src/test/released/values-1.1.yaml")));
-    String values = "image.tag=mine,backups.enabled=true";
+    String values = "image.tag=mine,backups.enabled=true,backups.rcloneImage=mine";
     assertEquals(Helm.chart(values), Helm.render(chart, values));
   }
 
