@@ -70,6 +70,7 @@ class GeneratedClientsTest {
       Exclusions.yearly JobRequest.exclude_calendars JobRequest.labels JobRequest.webhook_headers
       KeyRequest.labels KeyRequest.namespaces KeyRequest.queues KeyRequest.scopes
       NoticeRule.headers NotificationTestRequest.headers SimulationRequest.outages
+      QueueRequest.key_overrides
       CompleteRequest.result FailRequest.checkpoint FailRequest.result HeartbeatRequest.checkpoint
       LeaseReport.checkpoint LeaseReport.result ReleaseRequest.checkpoint
       StepRequest.result SuspendRequest.checkpoint\

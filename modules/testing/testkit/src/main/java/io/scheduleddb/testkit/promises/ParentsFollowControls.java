@@ -111,7 +111,7 @@ public final class ParentsFollowControls extends Promise {
       case LeaseCommand.TakeLeases _ when reply instanceof Reply.LeasesTaken(var leases) ->
           leases.forEach(each -> taken(each.lease()));
       case LeaseCommand.ReportLeases(var reports)
-          when reply instanceof Reply.LeasesReported(var results) -> {
+          when reply instanceof Reply.LeasesReported(var results) && !results.isEmpty() -> {
         if (results.getFirst() instanceof ReportResult.Accepted
             && reports.getFirst().action() instanceof LeaseReport.Suspend wait) {
           suspended(of(reports.getFirst().lease()), wait, now);

@@ -48,6 +48,7 @@ public final class RefusedStepsDrain extends Promise implements SimulationObserv
           .forEach(resumed::add);
     } else if (command instanceof LeaseCommand.ReportLeases(var reports)
         && reply instanceof Reply.LeasesReported(var results)
+        && !results.isEmpty()
         && results.getFirst() instanceof ReportResult.Rejected(Problem problem)) {
       LeaseId lease = reports.getFirst().lease();
       check(!resumed.contains(lease), "a refused step ran again without room", lease, problem);

@@ -41,6 +41,7 @@ final class ReportedRateLimitsHold extends OrderPromise {
       holds.removeIf(hold -> hold.queue.equals(queue.name()));
     }
     if (command instanceof LeaseCommand.ReportLeases(var reports)
+        && !reports.isEmpty()
         && reports.getFirst().action() instanceof LeaseReport.Fail fail
         && fail.isRateLimited()
         && reply instanceof Reply.LeasesReported(var results)
