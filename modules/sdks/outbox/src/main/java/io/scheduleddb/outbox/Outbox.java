@@ -58,7 +58,7 @@ public final class Outbox implements AutoCloseable {
     clock = builder.clock;
     parts =
         new OutboxParts(
-            client, table, transactions, confirmations, new Deliveries(), new Backoff(), clock);
+            client, table, transactions, confirmations, new Deliveries(), new SendBackoff(), clock);
     thread =
         new OutboxThread(
             onProgress -> OutboxRelay.sendUnlocked(parts, OutboxRelay.Scope.BACKGROUND, onProgress),

@@ -10,5 +10,5 @@ record OutboxParts(
     OutboxTransactions transactions,
     Confirmations confirmations,
     Deliveries deliveries,
-    Backoff backoff,
+    SendBackoff backoff,
     InstantSource clock) {}

@@ -178,7 +178,7 @@ final class OutboxRelay {
       maxId = table.lastPending(connection, scope.maxId()).orElse(Long.MIN_VALUE);
     }
     if (lastId < maxId) {
-      int limit = isFirst ? FIRST_PAGE_ROWS : Backoff.MAX_ROUND_ROWS;
+      int limit = isFirst ? FIRST_PAGE_ROWS : SendBackoff.MAX_ROUND_ROWS;
       OutboxTable.Page page = table.page(connection, lastId, maxId, limit, isForCancellations);
       page.rows().forEach(order::add);
       lastId = page.lastId();

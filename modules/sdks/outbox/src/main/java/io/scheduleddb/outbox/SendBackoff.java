@@ -10,7 +10,7 @@ import java.util.Set;
  * <p>After a refusal, a round has one row, and each round that succeeds doubles that. A slow round
  * reduces it too, because the client hides the refusals of {@code create_rate} by retrying them.
  */
-final class Backoff {
+final class SendBackoff {
   static final int MAX_ROUND_ROWS = 500;
 
   private static final int MAX_REFUSED_ROWS = 50_000;
