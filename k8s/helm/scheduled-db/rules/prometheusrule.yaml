@@ -36,7 +36,8 @@ spec:
             min by (namespace, job, environment) (max by (namespace, job, environment, cluster_id) (
               max_over_time(scheduled_db_cluster_founded_timestamp_seconds[7d])))
             and on (namespace, job, environment, cluster_id) (
-              scheduled_db_cluster_founded_timestamp_seconds unless ignoring (cluster_id) time() - timestamp(up) > 90)
+              scheduled_db_cluster_founded_timestamp_seconds
+              unless time() - timestamp(scheduled_db_cluster_founded_timestamp_seconds) > 90)
           for: 1m
           labels:
             severity: critical
@@ -81,7 +82,8 @@ spec:
           expr: |
             max by (namespace, job, environment) (scheduled_db_voters)
             - sum by (namespace, job, environment) (
-              scheduled_db_ready unless scheduled_db_raft_is_listener == 1 unless time() - timestamp(up) > 90)
+              scheduled_db_ready unless scheduled_db_raft_is_listener == 1
+              unless time() - timestamp(scheduled_db_raft_is_leader) > 90)
             >= floor((max by (namespace, job, environment) (scheduled_db_voters) - 1) / 2)
             and on (namespace, job, environment) max by (namespace, job, environment) (scheduled_db_voters) > 2
           for: 10m
@@ -97,9 +99,9 @@ spec:
 
         - alert: ScheduledDbNodeUnhealthy
           expr: |
-            scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
+            scheduled_db_healthy == 0 unless time() - timestamp(scheduled_db_raft_is_leader) > 90
             unless on (namespace, job, environment) sum by (namespace, job, environment) (
-              scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) == 0
+              scheduled_db_raft_is_leader unless time() - timestamp(scheduled_db_raft_is_leader) > 90) == 0
           for: 5m
           labels:
             severity: warning
@@ -109,7 +111,9 @@ spec:
             runbook: docs/alerts.md#scheduleddbnodeunhealthy
 
         - alert: ScheduledDbNodeNotReady
-          expr: scheduled_db_ready == 0 and scheduled_db_healthy == 1 unless time() - timestamp(up) > 90
+          expr: |
+            scheduled_db_ready == 0 and scheduled_db_healthy == 1
+            unless time() - timestamp(scheduled_db_raft_is_leader) > 90
           for: 5m
           labels:
             severity: warning
@@ -318,7 +322,7 @@ spec:
         - alert: ScheduledDbDeliveriesStuck
           expr: |
             max by (namespace, job, environment) (
-              scheduled_db_oldest_due_age_seconds unless time() - timestamp(up) > 90) > 60
+              scheduled_db_oldest_due_age_seconds unless time() - timestamp(scheduled_db_raft_is_leader) > 90) > 60
           for: 5m
           labels:
             severity: critical
@@ -328,7 +332,7 @@ spec:
             runbook: docs/alerts.md#scheduleddbdeliveriesstuck
 
         - alert: ScheduledDbDispatcherStalled
-          expr: scheduled_db_dispatcher_stall_seconds > 10 unless time() - timestamp(up) > 90
+          expr: scheduled_db_dispatcher_stall_seconds > 10 unless time() - timestamp(scheduled_db_raft_is_leader) > 90
           for: 30s
           labels:
             severity: critical
@@ -351,7 +355,8 @@ spec:
         - alert: ScheduledDbBacklogGrows
           expr: |
             max by (namespace, job, environment) (scheduled_db_slot_entries{slot="overdue"})
-            - sum by (namespace, job, environment) (scheduled_db_calls_in_flight unless time() - timestamp(up) > 90)
+            - sum by (namespace, job, environment) (
+              scheduled_db_calls_in_flight unless time() - timestamp(scheduled_db_raft_is_leader) > 90)
             > 100
             and on (namespace, job, environment)
             max by (namespace, job, environment) (deriv(scheduled_db_slot_entries{slot="overdue"}[10m])) > 0
@@ -388,11 +393,12 @@ spec:
         - alert: ScheduledDbNoWorkers
           expr: |
             max by (namespace, job, environment, queue) (
-              scheduled_db_queue_worker_wait_seconds unless ignoring (queue) time() - timestamp(up) > 90) > 300
+              scheduled_db_queue_worker_wait_seconds
+              unless ignoring (queue) time() - timestamp(scheduled_db_raft_is_leader) > 90) > 300
             unless
             max by (namespace, job, environment, queue) (
               scheduled_db_queue_workers + scheduled_db_queue_leased
-              unless ignoring (queue) time() - timestamp(up) > 90) > 0
+              unless ignoring (queue) time() - timestamp(scheduled_db_raft_is_leader) > 90) > 0
             unless on (namespace, job, environment)
             max by (namespace, job, environment) (scheduled_db_deliveries_paused) > 0
             unless on (namespace, job, environment)
@@ -573,7 +579,9 @@ spec:
     - name: scheduled-db-raft
       rules:
         - alert: ScheduledDbNoLeader
-          expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) == 0
+          expr: |
+            sum by (namespace, job, environment) (
+              scheduled_db_raft_is_leader unless time() - timestamp(scheduled_db_raft_is_leader) > 90) == 0
           for: 1m
           labels:
             severity: critical
@@ -585,7 +593,9 @@ spec:
         # Terms aren't compared. An isolated leader steps down within seconds, and a deleted one counts for at most 90
         # seconds. Two leaders for longer mean either two separate clusters or a Raft safety violation.
         - alert: ScheduledDbSeveralLeaders
-          expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) > 1
+          expr: |
+            sum by (namespace, job, environment) (
+              scheduled_db_raft_is_leader unless time() - timestamp(scheduled_db_raft_is_leader) > 90) > 1
           for: 2m
           labels:
             severity: critical
@@ -596,9 +606,10 @@ spec:
 
         - alert: ScheduledDbNodeWithoutLeader
           expr: |
-            scheduled_db_raft_has_leader == 0 unless time() - timestamp(up) > 90
+            scheduled_db_raft_has_leader == 0 unless time() - timestamp(scheduled_db_raft_is_leader) > 90
             and on (namespace, job, environment)
-            sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) > 0
+            sum by (namespace, job, environment) (
+              scheduled_db_raft_is_leader unless time() - timestamp(scheduled_db_raft_is_leader) > 90) > 0
           for: 3m
           labels:
             severity: warning
@@ -637,7 +648,7 @@ spec:
             runbook: docs/alerts.md#scheduleddbfollowerlag
 
         - alert: ScheduledDbApplyLag
-          expr: scheduled_db_raft_apply_lag_entries > 1000 unless time() - timestamp(up) > 90
+          expr: scheduled_db_raft_apply_lag_entries > 1000 unless time() - timestamp(scheduled_db_raft_is_leader) > 90
           for: 5m
           labels:
             severity: warning
@@ -649,7 +660,8 @@ spec:
         - alert: ScheduledDbMemberSilent
           expr: |
             max by (namespace, job, environment, member) (
-              scheduled_db_raft_member_silence_seconds unless ignoring (member) time() - timestamp(up) > 90) > 180
+              scheduled_db_raft_member_silence_seconds
+              unless ignoring (member) time() - timestamp(scheduled_db_raft_is_leader) > 90) > 180
             unless on (namespace, job, environment)
             ALERTS{alertname=~"ScheduledDb(QuorumAtRisk|TargetDown|MemberMissing)"}
           for: 1m
@@ -735,7 +747,9 @@ spec:
     - name: scheduled-db-storage
       rules:
         - alert: ScheduledDbStorageFull
-          expr: scheduled_db_storage_full == 1 unless scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
+          expr: |
+            scheduled_db_storage_full == 1 unless scheduled_db_healthy == 0
+            unless time() - timestamp(scheduled_db_raft_is_leader) > 90
           for: 1m
           labels:
             severity: critical
@@ -758,7 +772,9 @@ spec:
             runbook: docs/alerts.md#scheduleddbstoragehold
 
         - alert: ScheduledDbNodeOutOfSpace
-          expr: scheduled_db_storage_full == 1 and scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
+          expr: |
+            scheduled_db_storage_full == 1 and scheduled_db_healthy == 0
+            unless time() - timestamp(scheduled_db_raft_is_leader) > 90
           for: 1m
           labels:
             severity: critical
@@ -822,7 +838,7 @@ spec:
             runbook: docs/alerts.md#scheduleddbcapacityrefusals
 
         - alert: ScheduledDbDataQuarantined
-          expr: scheduled_db_quarantine_bytes > 0 unless time() - timestamp(up) > 90
+          expr: scheduled_db_quarantine_bytes > 0 unless time() - timestamp(scheduled_db_raft_is_leader) > 90
           for: 1m
           labels:
             severity: warning

@@ -1,8 +1,9 @@
 # Alerts on node availability and health. Runbooks: docs/alerts.md.
 #
 # Prometheus doesn't end the series of a pod that was deleted while Prometheus itself was down, so they keep their last
-# values for five minutes. In all rule files, "unless time() - timestamp(up) > 90" drops them from sums and counts, and
-# from alerts that wait no longer than that.
+# values for five minutes. In all rule files, "unless time() - timestamp(...) > 90" drops them from sums and counts, and
+# from alerts that wait no longer than that. For a node's own metrics, the time must come from one of them, not from
+# `up`: a new Prometheus that still sees the terminating pod ends `up`, but not what only its predecessor had scraped.
 groups:
   - name: scheduled-db-availability
     rules:
@@ -35,7 +36,8 @@ groups:
           min by (namespace, job, environment) (max by (namespace, job, environment, cluster_id) (
             max_over_time(scheduled_db_cluster_founded_timestamp_seconds[7d])))
           and on (namespace, job, environment, cluster_id) (
-            scheduled_db_cluster_founded_timestamp_seconds unless ignoring (cluster_id) time() - timestamp(up) > 90)
+            scheduled_db_cluster_founded_timestamp_seconds
+            unless time() - timestamp(scheduled_db_cluster_founded_timestamp_seconds) > 90)
         for: 1m
         labels:
           severity: critical
@@ -80,7 +82,8 @@ groups:
         expr: |
           max by (namespace, job, environment) (scheduled_db_voters)
           - sum by (namespace, job, environment) (
-            scheduled_db_ready unless scheduled_db_raft_is_listener == 1 unless time() - timestamp(up) > 90)
+            scheduled_db_ready unless scheduled_db_raft_is_listener == 1
+            unless time() - timestamp(scheduled_db_raft_is_leader) > 90)
           >= floor((max by (namespace, job, environment) (scheduled_db_voters) - 1) / 2)
           and on (namespace, job, environment) max by (namespace, job, environment) (scheduled_db_voters) > 2
         for: 10m
@@ -96,9 +99,9 @@ groups:
 
       - alert: ScheduledDbNodeUnhealthy
         expr: |
-          scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
+          scheduled_db_healthy == 0 unless time() - timestamp(scheduled_db_raft_is_leader) > 90
           unless on (namespace, job, environment) sum by (namespace, job, environment) (
-            scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) == 0
+            scheduled_db_raft_is_leader unless time() - timestamp(scheduled_db_raft_is_leader) > 90) == 0
         for: 5m
         labels:
           severity: warning
@@ -108,7 +111,9 @@ groups:
           runbook: docs/alerts.md#scheduleddbnodeunhealthy
 
       - alert: ScheduledDbNodeNotReady
-        expr: scheduled_db_ready == 0 and scheduled_db_healthy == 1 unless time() - timestamp(up) > 90
+        expr: |
+          scheduled_db_ready == 0 and scheduled_db_healthy == 1
+          unless time() - timestamp(scheduled_db_raft_is_leader) > 90
         for: 5m
         labels:
           severity: warning

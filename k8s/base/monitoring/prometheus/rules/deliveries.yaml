@@ -115,7 +115,7 @@ groups:
       - alert: ScheduledDbDeliveriesStuck
         expr: |
           max by (namespace, job, environment) (
-            scheduled_db_oldest_due_age_seconds unless time() - timestamp(up) > 90) > 60
+            scheduled_db_oldest_due_age_seconds unless time() - timestamp(scheduled_db_raft_is_leader) > 90) > 60
         for: 5m
         labels:
           severity: critical
@@ -125,7 +125,7 @@ groups:
           runbook: docs/alerts.md#scheduleddbdeliveriesstuck
 
       - alert: ScheduledDbDispatcherStalled
-        expr: scheduled_db_dispatcher_stall_seconds > 10 unless time() - timestamp(up) > 90
+        expr: scheduled_db_dispatcher_stall_seconds > 10 unless time() - timestamp(scheduled_db_raft_is_leader) > 90
         for: 30s
         labels:
           severity: critical
@@ -148,7 +148,8 @@ groups:
       - alert: ScheduledDbBacklogGrows
         expr: |
           max by (namespace, job, environment) (scheduled_db_slot_entries{slot="overdue"})
-          - sum by (namespace, job, environment) (scheduled_db_calls_in_flight unless time() - timestamp(up) > 90)
+          - sum by (namespace, job, environment) (
+            scheduled_db_calls_in_flight unless time() - timestamp(scheduled_db_raft_is_leader) > 90)
           > 100
           and on (namespace, job, environment)
           max by (namespace, job, environment) (deriv(scheduled_db_slot_entries{slot="overdue"}[10m])) > 0
@@ -185,11 +186,12 @@ groups:
       - alert: ScheduledDbNoWorkers
         expr: |
           max by (namespace, job, environment, queue) (
-            scheduled_db_queue_worker_wait_seconds unless ignoring (queue) time() - timestamp(up) > 90) > 300
+            scheduled_db_queue_worker_wait_seconds
+            unless ignoring (queue) time() - timestamp(scheduled_db_raft_is_leader) > 90) > 300
           unless
           max by (namespace, job, environment, queue) (
             scheduled_db_queue_workers + scheduled_db_queue_leased
-            unless ignoring (queue) time() - timestamp(up) > 90) > 0
+            unless ignoring (queue) time() - timestamp(scheduled_db_raft_is_leader) > 90) > 0
           unless on (namespace, job, environment)
           max by (namespace, job, environment) (scheduled_db_deliveries_paused) > 0
           unless on (namespace, job, environment)

@@ -3,7 +3,9 @@ groups:
   - name: scheduled-db-raft
     rules:
       - alert: ScheduledDbNoLeader
-        expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) == 0
+        expr: |
+          sum by (namespace, job, environment) (
+            scheduled_db_raft_is_leader unless time() - timestamp(scheduled_db_raft_is_leader) > 90) == 0
         for: 1m
         labels:
           severity: critical
@@ -15,7 +17,9 @@ groups:
       # Terms aren't compared. An isolated leader steps down within seconds, and a deleted one counts for at most 90
       # seconds. Two leaders for longer mean either two separate clusters or a Raft safety violation.
       - alert: ScheduledDbSeveralLeaders
-        expr: sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) > 1
+        expr: |
+          sum by (namespace, job, environment) (
+            scheduled_db_raft_is_leader unless time() - timestamp(scheduled_db_raft_is_leader) > 90) > 1
         for: 2m
         labels:
           severity: critical
@@ -26,9 +30,10 @@ groups:
 
       - alert: ScheduledDbNodeWithoutLeader
         expr: |
-          scheduled_db_raft_has_leader == 0 unless time() - timestamp(up) > 90
+          scheduled_db_raft_has_leader == 0 unless time() - timestamp(scheduled_db_raft_is_leader) > 90
           and on (namespace, job, environment)
-          sum by (namespace, job, environment) (scheduled_db_raft_is_leader unless time() - timestamp(up) > 90) > 0
+          sum by (namespace, job, environment) (
+            scheduled_db_raft_is_leader unless time() - timestamp(scheduled_db_raft_is_leader) > 90) > 0
         for: 3m
         labels:
           severity: warning
@@ -67,7 +72,7 @@ groups:
           runbook: docs/alerts.md#scheduleddbfollowerlag
 
       - alert: ScheduledDbApplyLag
-        expr: scheduled_db_raft_apply_lag_entries > 1000 unless time() - timestamp(up) > 90
+        expr: scheduled_db_raft_apply_lag_entries > 1000 unless time() - timestamp(scheduled_db_raft_is_leader) > 90
         for: 5m
         labels:
           severity: warning
@@ -79,7 +84,8 @@ groups:
       - alert: ScheduledDbMemberSilent
         expr: |
           max by (namespace, job, environment, member) (
-            scheduled_db_raft_member_silence_seconds unless ignoring (member) time() - timestamp(up) > 90) > 180
+            scheduled_db_raft_member_silence_seconds
+            unless ignoring (member) time() - timestamp(scheduled_db_raft_is_leader) > 90) > 180
           unless on (namespace, job, environment)
           ALERTS{alertname=~"ScheduledDb(QuorumAtRisk|TargetDown|MemberMissing)"}
         for: 1m

@@ -3,7 +3,9 @@ groups:
   - name: scheduled-db-storage
     rules:
       - alert: ScheduledDbStorageFull
-        expr: scheduled_db_storage_full == 1 unless scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
+        expr: |
+          scheduled_db_storage_full == 1 unless scheduled_db_healthy == 0
+          unless time() - timestamp(scheduled_db_raft_is_leader) > 90
         for: 1m
         labels:
           severity: critical
@@ -26,7 +28,9 @@ groups:
           runbook: docs/alerts.md#scheduleddbstoragehold
 
       - alert: ScheduledDbNodeOutOfSpace
-        expr: scheduled_db_storage_full == 1 and scheduled_db_healthy == 0 unless time() - timestamp(up) > 90
+        expr: |
+          scheduled_db_storage_full == 1 and scheduled_db_healthy == 0
+          unless time() - timestamp(scheduled_db_raft_is_leader) > 90
         for: 1m
         labels:
           severity: critical
@@ -90,7 +94,7 @@ groups:
           runbook: docs/alerts.md#scheduleddbcapacityrefusals
 
       - alert: ScheduledDbDataQuarantined
-        expr: scheduled_db_quarantine_bytes > 0 unless time() - timestamp(up) > 90
+        expr: scheduled_db_quarantine_bytes > 0 unless time() - timestamp(scheduled_db_raft_is_leader) > 90
         for: 1m
         labels:
           severity: warning

@@ -29,6 +29,17 @@ tests:
       - expr: count by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
         eval_time: 17m
         exp_samples: []
+  - name: the new Prometheus fails to scrape the terminating leader, and so ends only its series "up"
+    interval: 15s
+    input_series:
+      - {series: 'up{job="scheduled-db",node="n1",instance="a"}', values: '1x8 0 stale'}
+      - {series: 'scheduled_db_raft_is_leader{job="scheduled-db",node="n1",instance="a"}', values: '1x8'}
+      - {series: 'up{job="scheduled-db",node="n2",instance="b"}', values: '1x70'}
+      - {series: 'scheduled_db_raft_is_leader{job="scheduled-db",node="n2",instance="b"}', values: '0x8 1x61'}
+    promql_expr_test:
+      - expr: count by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        eval_time: 17m
+        exp_samples: []
   - name: the last scrape saw the node shutting down, and its successor has no machine yet
     interval: 15s
     input_series:
