@@ -185,7 +185,9 @@ public final class Commands {
             new Notification.Place(text(), random.nextBoolean(), number(), number(), time());
         long index = 1L + random.nextInt(1_000);
         yield new NotificationCommand.SendNotifications(
-            maybe(() -> new Notification.Place(last.url(), last.alarm(), index, number(), time())),
+            maybe(() ->
+                new Notification.Place(
+                    last.address(), last.summarizable(), index, number(), time())),
             last,
             list(this::create, 3),
             random.nextBoolean());

@@ -99,7 +99,7 @@ class DeclarationMarkerTest {
     assertEquals(List.of(), simulation.outcomes("team/declared"));
     assertEquals(0, simulation.store().reader().counts().get(JobStatus.COMPLETED));
     passRetention();
-    assertTrue(put(declared).isMarker());
+    assertTrue(put(declared).isDeclarationMarker());
   }
 
   @ParameterizedTest
@@ -123,7 +123,7 @@ class DeclarationMarkerTest {
     simulation = Simulation.resumed(restored, held, now);
 
     assertEquals(marker, job("declared"));
-    assertTrue(put(declared).isMarker());
+    assertTrue(put(declared).isDeclarationMarker());
     simulation.advance(TWO_MINUTES);
     assertEquals(List.of(), simulation.outcomes("declared"));
   }
@@ -140,7 +140,7 @@ class DeclarationMarkerTest {
         assertThrows(ProblemException.class, () -> put(once("team/a", 9_000_000)))
             .problem()
             .code());
-    assertTrue(put(once("team/old", 5).asDeclaration()).isMarker());
+    assertTrue(put(once("team/old", 5).asDeclaration()).isDeclarationMarker());
     simulation.apply(new JobCommand.DeleteJob(new JobId("team/b")));
     assertEquals(DeclarationState.DECLARED, put(once("team/a", 9_000_000)).declaration());
     assertEquals(1, simulation.store().reader().counts().get(JobStatus.PENDING));
@@ -192,7 +192,7 @@ class DeclarationMarkerTest {
     simulation.format = LogFormat.NEWEST;
     passRetention();
     assertNull(job(generated));
-    assertTrue(Objects.requireNonNull(job("after")).isMarker());
+    assertTrue(Objects.requireNonNull(job("after")).isDeclarationMarker());
   }
 
   private void cancelSchedule(String id) {

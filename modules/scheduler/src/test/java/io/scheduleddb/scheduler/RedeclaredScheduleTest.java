@@ -85,9 +85,10 @@ class RedeclaredScheduleTest {
   @Test
   void aScheduleThatHasEndedIsStoredButAnImpossibleOneIsRejected() {
     assertThrows(ProblemException.class, () -> put(rule("YEARLY;BYMONTH=2;BYMONTHDAY=30")));
-    assertTrue(put(rule("DAILY;UNTIL=20200101")).isMarker());
+    assertTrue(put(rule("DAILY;UNTIL=20200101")).isDeclarationMarker());
     assertTrue(
-        put(rule("DAILY;COUNT=3").set(JobSchema.ANCHOR, Simulation.in(-900_000))).isMarker());
+        put(rule("DAILY;COUNT=3").set(JobSchema.ANCHOR, Simulation.in(-900_000)))
+            .isDeclarationMarker());
     assertEquals(JobStatus.PENDING, put(rule("DAILY")).status());
     assertThrows(ProblemException.class, () -> put(rule("DAILY;UNTIL=20200101")));
   }

@@ -91,12 +91,12 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   }
 
   @Override
-  public boolean removeIfWithoutHistory(Job job, boolean leavesMarker) {
+  public boolean removeIfWithoutHistory(Job job, boolean leavesDeclarationMarker) {
     if (table.hasHistory(job.number())) {
       return false;
     }
     history.attempts(job.number(), Integer.MAX_VALUE); // Only its inputs are left.
-    writer.purgeJob(job, leavesMarker);
+    writer.purgeJob(job, leavesDeclarationMarker);
     return true;
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /// stored values. Every query uses an index.
 ///
 /// A purge has a budget of rows. Each job (with its spec, labels and entries), outcome, attempt,
-/// deletion marker and idempotency key counts as one row. Attempts are deleted before their
+/// deleted job's row and idempotency key counts as one row. Attempts are deleted before their
 /// outcome, and history before its job, so running out of budget never leaves orphaned rows, or an
 /// execution that has attempts but no outcome and therefore looks open.
 final class Purge {
@@ -60,17 +60,18 @@ final class Purge {
     this.rows = rows;
   }
 
-  Purged run(Instant before, Instant keysBefore, int limit, Predicate<Job> leavesMarker) {
+  Purged run(
+      Instant before, Instant keysBefore, int limit, Predicate<Job> leavesDeclarationMarker) {
     int left = limit;
     jobs = 0;
-    left = finishedJobs(before, left, leavesMarker);
+    left = finishedJobs(before, left, leavesDeclarationMarker);
     left = deletedJobs(left);
     left = oldExecutions(before, left);
     left -= keys.purge(keysBefore, left);
     return new Purged(limit - left, jobs);
   }
 
-  private int finishedJobs(Instant before, int budget, Predicate<Job> leavesMarker) {
+  private int finishedJobs(Instant before, int budget, Predicate<Job> leavesDeclarationMarker) {
     int left = budget;
     for (long number : session.sql(FINISHED).instant(before).number(left).all(Row::number)) {
       left -= history(number, left);
@@ -78,7 +79,7 @@ final class Purge {
       if (job == null) {
         break;
       }
-      writer.purgeJob(job, leavesMarker.test(job));
+      writer.purgeJob(job, leavesDeclarationMarker.test(job));
       jobs++;
       left--;
     }

@@ -345,7 +345,8 @@ final class SqliteWriter implements JobStore.Writer {
   public void update(Job before, Job after) {
     jobs.update(before, after, zones.current());
     recent.updated(after);
-    if (before.status() != after.status() || before.isMarker() != after.isMarker()) {
+    if (before.status() != after.status()
+        || before.isDeclarationMarker() != after.isDeclarationMarker()) {
       counts.add(before, -1);
       counts.add(after, 1);
     }
@@ -369,8 +370,8 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   /// Removes a job that has no history, or reduces it to a marker.
-  void purgeJob(Job job, boolean leavesMarker) {
-    if (leavesMarker) {
+  void purgeJob(Job job, boolean leavesDeclarationMarker) {
+    if (leavesDeclarationMarker) {
       release(job);
       update(job, job.withDeclaration(DeclarationState.MARKER));
     } else {
@@ -554,7 +555,7 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public JobStore.Purged purge(
-      Instant before, Instant keysBefore, int limit, Predicate<Job> leavesMarker) {
-    return purge.run(before, keysBefore, limit, leavesMarker);
+      Instant before, Instant keysBefore, int limit, Predicate<Job> leavesDeclarationMarker) {
+    return purge.run(before, keysBefore, limit, leavesDeclarationMarker);
   }
 }

@@ -93,7 +93,7 @@ class PurgeTest {
     assertEquals(0, purge(at(20), 100));
     assertEquals(
         List.of(true),
-        store.reader().jobs(JobFilter.ALL, 0, 10).stream().map(Job::isMarker).toList());
+        store.reader().jobs(JobFilter.ALL, 0, 10).stream().map(Job::isDeclarationMarker).toList());
     assertEquals(0, store.reader().counts().get(JobStatus.COMPLETED));
   }
 

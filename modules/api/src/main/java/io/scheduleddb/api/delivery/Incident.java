@@ -40,7 +40,7 @@ public record Incident(
   }
 
   public String address() {
-    return latest.place().url();
+    return latest.place().address();
   }
 
   /// Returns whether only its end remains to be reported.
@@ -52,8 +52,8 @@ public record Incident(
   public boolean isQueuedBetween(Notification.Place first, Notification.Place last) {
     return phase == Phase.QUEUED
         && sent != null
-        && address().equals(last.url())
-        && sent.place().alarm() == last.alarm()
+        && address().equals(last.address())
+        && sent.place().summarizable() == last.summarizable()
         && !first.isBehind(sent.place())
         && !sent.place().isBehind(last);
   }

@@ -84,7 +84,7 @@ public record Notification(
   /// Returns a copy with another log index and time.
   public Notification logged(long index, Instant time) {
     return new Notification(
-        new Place(place.url, place.alarm, index, place.job, place.due),
+        new Place(place.address, place.summarizable, index, place.job, place.due),
         kind,
         outcome,
         failures,
@@ -94,7 +94,7 @@ public record Notification(
   /// Returns a copy for the recipient of another place.
   public Notification to(Place other) {
     return new Notification(
-        new Place(other.url, other.alarm, place.index, place.job, place.due),
+        new Place(other.address, other.summarizable, place.index, place.job, place.due),
         kind,
         outcome,
         failures,
@@ -140,16 +140,17 @@ public record Notification(
     }
   }
 
-  /// The key of a notification. Notifications for the same URL are sorted in log order.
+  /// The key of a notification. Notifications for the same address are sorted in log order.
   ///
-  /// @param url the text of the destination. If the destination comes from a namespace and not from
-  ///   the cluster's settings, the text is prefixed with that namespace and a slash, because
+  /// @param address the text of the destination. If the destination comes from a namespace and not
+  ///   from the cluster's settings, the text is prefixed with that namespace and a slash, because
   ///   secrets are resolved per namespace.
-  /// @param alarm whether notifications of its kind may be summarized when there are many
+  /// @param summarizable whether a digest may replace it when there are many. That holds for
+  ///   notifications from `on_failure`, except the alerts of recurring jobs.
   /// @param index the index of the log entry that caused it
   /// @param job the job's number
   /// @param due the scheduled time of the execution
-  public record Place(String url, boolean alarm, long index, long job, Instant due) {
+  public record Place(String address, boolean summarizable, long index, long job, Instant due) {
     private static final Comparator<Place> ORDER =
         Comparator.comparingLong(Place::index)
             .thenComparingLong(Place::job)
@@ -157,7 +158,7 @@ public record Notification(
 
     /// Returns the namespace that configured the recipient.
     public NamespaceName namespace() {
-      return hasNamespace() ? NamespaceName.of(url) : NamespaceName.DEFAULT;
+      return hasNamespace() ? NamespaceName.of(address) : NamespaceName.DEFAULT;
     }
 
     /// Returns the namespace of the job that delivers the notification. Anyone who can read that
@@ -178,13 +179,13 @@ public record Notification(
 
     /// Returns whether the notification comes from an `on_failure` rule.
     public boolean isAboutFailures() {
-      return alarm || opensAlerts();
+      return summarizable || opensAlerts();
     }
 
     /// Returns whether the notification opens or resolves the alert of a recurring job, which a
     /// digest can't do.
     public boolean isRecurringAlert() {
-      return !alarm && opensAlerts();
+      return !summarizable && opensAlerts();
     }
 
     private boolean opensAlerts() {
@@ -192,11 +193,11 @@ public record Notification(
     }
 
     private String destinationText() {
-      return hasNamespace() ? NamespaceName.local(url) : url;
+      return hasNamespace() ? NamespaceName.local(address) : address;
     }
 
     private boolean hasNamespace() {
-      return NamespaceName.isValid(url.substring(0, Math.max(0, url.indexOf('/'))));
+      return NamespaceName.isValid(address.substring(0, Math.max(0, address.indexOf('/'))));
     }
 
     /// Returns whether this notification comes after another one for the same recipient.

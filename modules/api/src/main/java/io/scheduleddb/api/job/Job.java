@@ -72,7 +72,7 @@ public record Job(
   }
 
   /// Returns whether only the marker of an ended declaration is left of the job.
-  public boolean isMarker() {
+  public boolean isDeclarationMarker() {
     return declaration == DeclarationState.MARKER;
   }
 

@@ -58,8 +58,8 @@ public sealed interface NotificationCommand extends Command {
 
     static void writeSend(ProtoWriter out, SendNotifications send) {
       Notification.Place last = send.last();
-      out.text(1, last.url());
-      out.flag(2, last.alarm());
+      out.text(1, last.address());
+      out.flag(2, last.summarizable());
       out.number(3, last.index());
       out.number(4, last.job());
       out.time(5, last.due());
@@ -74,13 +74,14 @@ public sealed interface NotificationCommand extends Command {
     }
 
     private static SendNotifications readSend(ProtoFields in) {
-      String url = in.text(1);
-      boolean alarm = in.flag(2);
+      String address = in.text(1);
+      boolean summarizable = in.flag(2);
       return new SendNotifications(
           in.has(8)
-              ? new Notification.Place(url, alarm, in.number(8), in.number(9), in.time(10))
+              ? new Notification.Place(
+                  address, summarizable, in.number(8), in.number(9), in.time(10))
               : null,
-          new Notification.Place(url, alarm, in.number(3), in.number(4), in.time(5)),
+          new Notification.Place(address, summarizable, in.number(3), in.number(4), in.time(5)),
           in.messages(6, JobCommand.Types::readCreate),
           in.flag(7));
     }

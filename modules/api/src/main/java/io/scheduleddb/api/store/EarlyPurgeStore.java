@@ -94,8 +94,8 @@ public interface EarlyPurgeStore {
 
     /// Removes a job unless it has any history left, and returns whether it did.
     ///
-    /// @param leavesMarker whether the job becomes a marker instead
-    boolean removeIfWithoutHistory(Job job, boolean leavesMarker);
+    /// @param leavesDeclarationMarker whether the job becomes a marker instead
+    boolean removeIfWithoutHistory(Job job, boolean leavesDeclarationMarker);
   }
 
   /// The result of [Reader#scan].

@@ -220,10 +220,12 @@ public interface JobStore extends AutoCloseable {
     /// - the history of deleted jobs
     /// - idempotency keys used before `keysBefore`
     ///
-    /// @param leavesMarker selects the jobs that become markers instead. Markers are never purged
-    Purged purge(Instant before, Instant keysBefore, int limit, Predicate<Job> leavesMarker);
+    /// @param leavesDeclarationMarker selects the jobs that become markers instead. Those are never
+    ///   purged
+    Purged purge(
+        Instant before, Instant keysBefore, int limit, Predicate<Job> leavesDeclarationMarker);
 
-    /// Purges without leaving markers.
+    /// Purges without leaving declaration markers.
     default Purged purge(Instant before, Instant keysBefore, int limit) {
       return purge(before, keysBefore, limit, _ -> false);
     }
@@ -393,7 +395,8 @@ public interface JobStore extends AutoCloseable {
     /// claim.
     @Nullable Long claimFence(SlotEntry entry);
 
-    /// Returns the number of jobs by status, without markers. Reads counters, so it is cheap.
+    /// Returns the number of jobs by status, without declaration markers. Reads counters, so it is
+    /// cheap.
     Map<JobStatus, Long> counts();
 
     /// Counts the entries in the slots from `from` to `to` (both inclusive), up to `limit`.

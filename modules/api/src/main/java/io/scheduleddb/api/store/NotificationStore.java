@@ -45,15 +45,14 @@ public interface NotificationStore {
     void defaults(JobNotifications notifications);
   }
 
-  /// A destination's URL, and whether the notifications for it are alarms, which may be summarized
-  /// when there are many.
-  record Recipient(String url, boolean alarm) {
+  /// The address of a destination, and whether a digest may replace the notifications for it.
+  record Recipient(String address, boolean summarizable) {
     /// Sorts before every recipient.
     public static final Recipient BEFORE_ALL = new Recipient("", false);
 
     /// Returns the recipient of a notification.
     public static Recipient of(Notification.Place place) {
-      return new Recipient(place.url(), place.alarm());
+      return new Recipient(place.address(), place.summarizable());
     }
   }
 

@@ -75,9 +75,9 @@ public final class NotificationSender implements LeaderTask {
   private Instant next = Instant.MIN;
 
   /// Identifies a recipient in memory. Every job can have its own, with an address of up to 15 KB.
-  private record Key(String addressHash, boolean alarm) {
+  private record Key(String addressHash, boolean summarizable) {
     static Key of(Recipient recipient) {
-      return new Key(Sha256.hex(recipient.url()), recipient.alarm());
+      return new Key(Sha256.hex(recipient.address()), recipient.summarizable());
     }
 
     static Key of(Notification.Place place) {
@@ -182,7 +182,8 @@ public final class NotificationSender implements LeaderTask {
   }
 
   private static Notification.Place place(Recipient recipient) {
-    return new Notification.Place(recipient.url(), recipient.alarm(), 0, 0, Instant.EPOCH);
+    return new Notification.Place(
+        recipient.address(), recipient.summarizable(), 0, 0, Instant.EPOCH);
   }
 
   private void endPass(Instant now) {
@@ -267,7 +268,7 @@ public final class NotificationSender implements LeaderTask {
     Key key = Key.of(recipient);
     Window open = windows.get(key);
     Window window = open == null || open.isOver(now) ? new Window(now, 0) : open;
-    int room = recipient.alarm() ? MAX_INDIVIDUAL - window.delivered : BATCH_SIZE;
+    int room = recipient.summarizable() ? MAX_INDIVIDUAL - window.delivered : BATCH_SIZE;
     if (room == 0) {
       return window.begun.plus(WINDOW);
     }
@@ -277,7 +278,7 @@ public final class NotificationSender implements LeaderTask {
     }
     boolean many = notifications.size() > room;
     boolean merged = notifications.getFirst().kind() == Notification.Kind.MERGED;
-    if (merged || (many && recipient.alarm() && window.delivered == 0 && open != null)) {
+    if (merged || (many && recipient.summarizable() && window.delivered == 0 && open != null)) {
       digest(notifications, now);
       windows.put(key, new Window(now, MAX_INDIVIDUAL));
     } else {

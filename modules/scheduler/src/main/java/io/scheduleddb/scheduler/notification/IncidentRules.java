@@ -240,7 +240,7 @@ public record IncidentRules(
   /// purged, so its incidents expire instead.
   private boolean isMoot(Job job, Notification latest) {
     return job.status() == JobStatus.CANCELLED
-        || (job.isMarker() && latest.at().plus(MAX_AGE).isBefore(now))
+        || (job.isDeclarationMarker() && latest.at().plus(MAX_AGE).isBefore(now))
         || (job.status().isFinal() && latest.kind() == Kind.OVERDUE);
   }
 

@@ -103,7 +103,7 @@ public record NotificationJobFactory(
   private boolean isReminder(Notification notification, Job job) {
     Instant latestOriginal = notification.at().minus(NotificationRule.MIN_REPEAT_INTERVAL);
     return job.spec().schedule().recurring()
-        && notification.place().alarm()
+        && notification.place().summarizable()
         && !notification.kind().endsTrouble()
         && reader.health().incidents(job.id()).stream()
             .anyMatch(each ->
@@ -198,7 +198,9 @@ public record NotificationJobFactory(
             && reader.health().incidents(message.job()).size() <= 1;
     // The key goes to the earliest due time, and unlike the clock, the log's time never decreases.
     Instant due =
-        ordered && overflow == null && !notification.place().alarm() ? notification.at() : now;
+        ordered && overflow == null && !notification.place().summarizable()
+            ? notification.at()
+            : now;
     JobSpec spec =
         new JobSpec(
             overflow != null ? overflow : new JobId(owner.qualify(message.id())),

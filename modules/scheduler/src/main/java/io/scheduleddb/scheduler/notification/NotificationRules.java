@@ -69,8 +69,8 @@ public record NotificationRules(
 
   /// Returns the place of a notification about an execution, or null if there is no recipient.
   ///
-  /// The alerts of recurring jobs aren't alarms, because a digest can't open or resolve the alert
-  /// of a single job.
+  /// The alerts of recurring jobs aren't summarizable, because a digest can't open or resolve the
+  /// alert of a single job.
   public Notification.@Nullable Place place(boolean failures, Job job, Instant due, long index) {
     return place(address(failures), failures, job, due, index);
   }
@@ -95,7 +95,7 @@ public record NotificationRules(
     return select(effective, failures);
   }
 
-  /// Returns the recipient in the form of `Notification.Place.url`, or null if there is none.
+  /// Returns the recipient in the form of `Notification.Place.address`, or null if there is none.
   public @Nullable String address(boolean failures) {
     NotificationRule rule = rule(failures);
     NotificationDestination destination =

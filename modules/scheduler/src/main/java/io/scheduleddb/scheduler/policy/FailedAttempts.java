@@ -22,7 +22,7 @@ public record FailedAttempts(Instant first, Instant last) {
       SlotEntry entry,
       NoteStore.Reader notes,
       BiFunction<Long, Instant, List<Attempt>> attempts) {
-    int count = entry.isFirst() ? 0 : ShutdownReturns.countedAttempt(notes, entry) - 1;
+    int count = entry.isFirst() ? 0 : RetryBudget.countedAttempt(notes, entry) - 1;
     List<Attempt> all = count <= 0 ? List.of() : attempts.apply(entry.job(), entry.due());
     Instant inherited = job.healthRecord().failingSince();
     if (all.isEmpty()) {
@@ -33,7 +33,7 @@ public record FailedAttempts(Instant first, Instant last) {
     }
     // The history doesn't show which attempts a shutdown has ended, so the earliest are left out.
     Instant first = all.get(Math.max(0, all.size() - count)).result().endedAt();
-    boolean hasProgress = ShutdownReturns.beforeBudget(notes, entry) > 0;
+    boolean hasProgress = RetryBudget.attemptsBefore(notes, entry) > 0;
     return new FailedAttempts(
         inherited == null || hasProgress || first.isBefore(inherited) ? first : inherited,
         all.getLast().result().endedAt());

@@ -263,7 +263,7 @@ public final class OverlapRules {
 
   /// Returns whether the execution has used up its first few attempts, which have short delays.
   private boolean hasUsedQuickAttempts(SlotEntry entry) {
-    return ShutdownReturns.countedAttempt(reader.notes(), entry) > RetryPolicy.SHORT.maxAttempts();
+    return RetryBudget.countedAttempt(reader.notes(), entry) > RetryPolicy.SHORT.maxAttempts();
   }
 
   /// Returns whether earlier executions wait for a worker whose absence counts as an outage.

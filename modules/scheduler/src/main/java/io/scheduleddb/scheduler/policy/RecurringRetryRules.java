@@ -49,7 +49,7 @@ record RecurringRetryRules(FollowingExecutions followers) {
   }
 
   private Successor waiting(SlotEntry entry) {
-    return new Successor.Waiting(ShutdownReturns.countedAttempt(followers.reader().notes(), entry));
+    return new Successor.Waiting(RetryBudget.countedAttempt(followers.reader().notes(), entry));
   }
 
   /// Returns the execution whose successor ends the retries of `entry`: itself, or an open

@@ -63,7 +63,7 @@ public record RetryDeadline(Instant at, Duration length, boolean isMaxAge) {
   /// A shutdown isn't a failure.
   private static Instant firstFailure(
       SlotEntry entry, NoteStore.Reader notes, List<Attempt> attempts, Instant failedAt) {
-    int before = ShutdownReturns.beforeBudget(notes, entry);
+    int before = RetryBudget.attemptsBefore(notes, entry);
     Instant resumed = StepRecords.stateOf(notes, entry).resumedAt;
     return attempts.stream()
         .filter(attempt -> attempt.number() > before)

@@ -174,7 +174,7 @@ public final class RetryRules {
     if (expiry == null || leases.isSuspended(entry)) {
       return null;
     }
-    if (entry.attempt() > ShutdownReturns.beforeBudget(notes, entry) + 1) {
+    if (entry.attempt() > RetryBudget.attemptsBefore(notes, entry) + 1) {
       return new StartDeadline(expiry, Outcome.FAILED, EXPIRED);
     }
     // The misfire rules cover every first attempt except one that a pause has delayed.

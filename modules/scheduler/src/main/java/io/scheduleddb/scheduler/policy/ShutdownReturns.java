@@ -1,7 +1,6 @@
 package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
-import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.lease.StoredLease;
@@ -20,21 +19,6 @@ public final class ShutdownReturns {
   public static int used(NoteStore.Reader notes, long job, Instant due, int attempt) {
     Integer count = attempt == 1 ? null : notes.note(job, due, ExecutionNote.SHUTDOWNS);
     return count == null ? 0 : count;
-  }
-
-  /// Returns the number of an entry's attempt among those that count toward the retry policy.
-  public static int countedAttempt(NoteStore.Reader notes, SlotEntry entry) {
-    return entry.attempt()
-        - beforeBudget(notes, entry)
-        - used(notes, entry.job(), entry.due(), entry.attempt());
-  }
-
-  /// Returns how many attempts preceded the entry's retry budget, which a redelivery or progress
-  /// renews.
-  public static int beforeBudget(NoteStore.Reader notes, SlotEntry entry) {
-    Integer progress =
-        entry.isFirst() ? null : notes.note(entry.job(), entry.due(), ExecutionNote.PROGRESS);
-    return Math.max(entry.cause().before(), progress == null ? 0 : progress);
   }
 
   /// Returns how many returns the execution of a lease has left.

@@ -47,7 +47,7 @@ public record ThrottledReceivers(JobStore.Reader reader) {
 
   /// Returns how many attempts of an execution count as failures, including the one with `result`.
   int failures(SlotEntry entry, Attempt.Result result) {
-    int made = ShutdownReturns.countedAttempt(reader.notes(), entry);
+    int made = RetryBudget.countedAttempt(reader.notes(), entry);
     List<Attempt.Result> earlier =
         made == 1
             ? List.of()
@@ -67,7 +67,7 @@ public record ThrottledReceivers(JobStore.Reader reader) {
 
   private static List<Attempt.Result> inBudget(
       List<Attempt> attempts, SlotEntry entry, NoteStore.Reader notes) {
-    int before = ShutdownReturns.beforeBudget(notes, entry);
+    int before = RetryBudget.attemptsBefore(notes, entry);
     return attempts.stream()
         .filter(attempt -> attempt.number() > before)
         .map(Attempt::result)

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// The job's pending due time is known, because another node computed it, but this node can't
 /// compute the due time after it. The execution therefore runs normally, and the command that
 /// advances the job sets the next due time to the current one. The state machine recognizes this
-/// marker, and the job is said to *stay*. The job is then paused with a reason, and a user resumes
+/// value, and the job is said to *stay*. The job is then paused with a reason, and a user resumes
 /// it once the leader knows the zone. Other jobs aren't affected.
 public final class UnknownZones {
   private static final String PAUSE_REASON = "the leader's time zone data does not include ";
@@ -45,7 +45,7 @@ public final class UnknownZones {
     }
   }
 
-  /// Returns whether `next` is the marker for a job that stays at `due`.
+  /// Returns whether `next` says that a job stays at `due`.
   public static boolean stays(Instant due, @Nullable Instant next) {
     return due.equals(next);
   }

@@ -25,7 +25,7 @@ record EndedDeclarations(DueTimes dueTimes, JobStore.Reader reader, Duration ret
     }
     return switch (spec.schedule()) {
       case Schedule.Once once ->
-          ((stored == null ? draft.isDeclaration() : stored.isMarker())
+          ((stored == null ? draft.isDeclaration() : stored.isDeclarationMarker())
                   && isPast(spec, once.due(), now))
               || (stored != null && wasPostponedFrom(once.due(), stored));
       case Schedule.After after ->

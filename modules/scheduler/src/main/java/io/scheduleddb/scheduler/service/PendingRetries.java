@@ -9,7 +9,7 @@ import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.scheduler.policy.ShutdownReturns;
+import io.scheduleddb.scheduler.policy.RetryBudget;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ final class PendingRetries {
     if (entry == null) {
       return null;
     }
-    int made = ShutdownReturns.countedAttempt(reader.notes(), entry) - 1;
+    int made = RetryBudget.countedAttempt(reader.notes(), entry) - 1;
     int limit = Math.max(job.spec().retry().maxAttempts(), made + 1);
     return new PendingRetry(backoffEnd(job, entry, reader), made, limit, entry.state() == HELD);
   }

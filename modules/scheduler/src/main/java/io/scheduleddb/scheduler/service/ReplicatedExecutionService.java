@@ -45,7 +45,7 @@ import io.scheduleddb.scheduler.coordination.ExecutionWaiters;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.ProgressRules;
-import io.scheduleddb.scheduler.policy.ShutdownReturns;
+import io.scheduleddb.scheduler.policy.RetryBudget;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.statemachine.ConflictForecast;
 import io.scheduleddb.scheduler.statemachine.RetryForecast;
@@ -190,8 +190,7 @@ public record ReplicatedExecutionService(
     }
     int limit =
         Math.max(
-            ShutdownReturns.beforeBudget(reader().notes(), entry)
-                + job.spec().retry().maxAttempts(),
+            RetryBudget.attemptsBefore(reader().notes(), entry) + job.spec().retry().maxAttempts(),
             entry.attempt());
     ProgressRules rules = rules();
     Open open =

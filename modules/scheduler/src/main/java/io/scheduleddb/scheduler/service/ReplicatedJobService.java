@@ -385,7 +385,7 @@ public final class ReplicatedJobService implements JobService {
     boolean needsRoom =
         replace.declaration() != DeclarationState.MARKER
             && (stored == null
-                || (stored.isMarker() && !replace.job().spec().isDueAs(stored.spec())));
+                || (stored.isDeclarationMarker() && !replace.job().spec().isDueAs(stored.spec())));
     Precondition pinned = stored == null ? expected : expected.pinnedTo(stored);
     if (stored != null && !replace.job().spec().isDueAs(stored.spec())) {
       pauseSettler.settle(replace.id(), pinned, from);

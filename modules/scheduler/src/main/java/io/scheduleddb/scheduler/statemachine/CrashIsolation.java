@@ -13,8 +13,8 @@ import io.scheduleddb.api.lease.LeaseRequest;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.log.ExecutionCommand.Verdict;
 import io.scheduleddb.api.log.LogFeature;
+import io.scheduleddb.scheduler.policy.RetryBudget;
 import io.scheduleddb.scheduler.policy.RetryRules;
-import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
 import java.time.Duration;
@@ -73,7 +73,7 @@ final class CrashIsolation {
       clear(lease, context);
       return verdict;
     }
-    int attempt = ShutdownReturns.countedAttempt(context.notes(), entry);
+    int attempt = RetryBudget.countedAttempt(context.notes(), entry);
     int crashes = 1 + Objects.requireNonNullElse(context.note(entry, ExecutionNote.CRASHES), 0);
     if (verdict instanceof Verdict.Retry(Instant at)) {
       Instant nextCrash = at.plus(Duration.between(lease.timing().leasedAt(), context.now()));

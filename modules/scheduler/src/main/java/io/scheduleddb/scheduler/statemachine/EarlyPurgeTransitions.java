@@ -146,7 +146,7 @@ public final class EarlyPurgeTransitions {
   }
 
   /// Returns whether a job stays as a marker when it is purged, early or after its retention.
-  static boolean leavesMarker(Job job, ApplyContext context) {
+  static boolean leavesDeclarationMarker(Job job, ApplyContext context) {
     return Declarations.needsMarker(job) && context.has(LogFeature.DECLARATION_MARKERS);
   }
 
@@ -160,7 +160,8 @@ public final class EarlyPurgeTransitions {
     store.removeExecution(job.number(), execution.due());
     boolean isOver = isOver(job, stage, context);
     IdOrigin origin = isOver ? origin(job, context) : IdOrigin.CALLER;
-    boolean isRemoved = isOver && store.removeIfWithoutHistory(job, leavesMarker(job, context));
+    boolean isRemoved =
+        isOver && store.removeIfWithoutHistory(job, leavesDeclarationMarker(job, context));
     switch (isRemoved ? origin : IdOrigin.CALLER) {
       case CALLER -> mark(job, execution, context);
       case LIBRARY -> markForRetries(job, through(execution, context), context);

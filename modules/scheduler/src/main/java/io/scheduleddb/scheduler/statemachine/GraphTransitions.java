@@ -86,7 +86,7 @@ final class GraphTransitions {
   /// Dependents of that job have its outcome, and must not wait or run again.
   private static boolean standsForPurgedJob(GraphNode node, ApplyContext context) {
     Job job = Objects.requireNonNull(context.writer().job(node.job()));
-    return !node.recurring() && job.isMarker() && Declarations.wasCreatedEnded(job);
+    return !node.recurring() && job.isDeclarationMarker() && Declarations.wasCreatedEnded(job);
   }
 
   /// Stores the edges of a job that has just been stored, and returns the job as it is afterward.
@@ -121,7 +121,7 @@ final class GraphTransitions {
           links.depth(),
           job.revision());
     }
-    if (names.isEmpty() || recurring || job.isMarker()) {
+    if (names.isEmpty() || recurring || job.isDeclarationMarker()) {
       return DependencyTransitions.refreshStatus(job, context);
     }
     new DependentRunTransitions(job, context).begin();

@@ -123,11 +123,11 @@ final class IncidentTransitions {
       NotificationCommand.SendNotifications send, List<Job> carriers, ApplyContext context) {
     HealthStore.Writer store = context.writer().health();
     Notification.Place last = send.last();
-    if (last.alarm()) {
+    if (last.summarizable()) {
       trackOneTimeJobs(last, context);
     }
     Notification.Place first =
-        new Notification.Place(last.url(), last.alarm(), 0, 0, Instant.EPOCH);
+        new Notification.Place(last.address(), last.summarizable(), 0, 0, Instant.EPOCH);
     List<Incident> page;
     do {
       // A linked incident is no longer queued, so the next page has others.

@@ -105,7 +105,7 @@ final class JobLimitPurge {
       PurgeStage stage, List<Recorded> executions, ApplyContext context) {
     Recorded last = executions.getLast();
     Job job = Objects.requireNonNull(context.writer().job(last.job()));
-    return !job.isMarker()
+    return !job.isDeclarationMarker()
         && !context.hasOpen(last.job())
         && !context.writer().earlyPurge().hasLaterOutcome(last.job(), last.due())
         && executions.stream()

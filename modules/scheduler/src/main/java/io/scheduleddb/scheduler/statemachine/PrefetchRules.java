@@ -11,8 +11,8 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.policy.RetryBudget;
 import io.scheduleddb.scheduler.policy.RetryRules;
-import io.scheduleddb.scheduler.policy.ShutdownReturns;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +66,7 @@ final class PrefetchRules {
   private static boolean canSpareAttempt(JobSpec spec, SlotEntry entry, ApplyContext context) {
     RetryPolicy policy = spec.retry();
     LeaseTerms terms = spec.target().lease();
-    int attempt = ShutdownReturns.countedAttempt(context.notes(), entry);
+    int attempt = RetryBudget.countedAttempt(context.notes(), entry);
     if (terms == null
         || spec.policies().delivery() == Guarantee.AT_MOST_ONCE
         || attempt >= policy.maxAttempts()

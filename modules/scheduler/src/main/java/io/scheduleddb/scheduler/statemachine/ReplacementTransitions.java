@@ -60,9 +60,10 @@ final class ReplacementTransitions {
       return repeated;
     }
     Job job = context.writer().job(request.id());
-    boolean createsMarker = job == null && request.declaration() == DeclarationState.MARKER;
+    boolean createsDeclarationMarker =
+        job == null && request.declaration() == DeclarationState.MARKER;
     Problem conflict =
-        createsMarker
+        createsDeclarationMarker
             ? null
             : UniqueJobs.replacementConflict(
                 job, request.job().spec(), UniqueJobs.holder(request.job().spec(), context));
@@ -142,7 +143,7 @@ final class ReplacementTransitions {
     }
     if (job != null) {
       Reply full =
-          job.isMarker()
+          job.isDeclarationMarker()
               ? NamespaceLimits.rejectionReason(spec.id().namespace(), 1, context)
               : null;
       return full != null ? full : reschedule(job, replace, context);

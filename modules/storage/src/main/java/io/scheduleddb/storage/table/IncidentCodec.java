@@ -37,7 +37,7 @@ final class IncidentCodec {
 
   private static void write(ProtoWriter out, Notification notification) {
     Notification.Place place = notification.place();
-    out.flag(1, place.alarm());
+    out.flag(1, place.summarizable());
     out.number(2, place.index());
     out.number(3, place.job());
     out.time(4, place.due());

@@ -52,7 +52,7 @@ public record IncidentTable(Session session) implements HealthStore.Writer {
     List<Incident> found = new ArrayList<>();
     session
         .sql(QUEUED)
-        .text(hash(last.url()))
+        .text(hash(last.address()))
         .number(first.index())
         .number(first.job())
         .number(last.index())

@@ -81,8 +81,8 @@ public final class NotificationTable implements NotificationStore.Reader, Notifi
 
   private static SqlStatement place(SqlStatement statement, Place place) {
     return statement
-        .text(place.url())
-        .flag(place.alarm())
+        .text(place.address())
+        .flag(place.summarizable())
         .number(place.index())
         .number(place.job())
         .instant(place.due());
@@ -97,8 +97,8 @@ public final class NotificationTable implements NotificationStore.Reader, Notifi
       last =
           session
               .sql(NEXT_RECIPIENT)
-              .text(last.url())
-              .flag(last.alarm())
+              .text(last.address())
+              .flag(last.summarizable())
               .first(row -> new NotificationStore.Recipient(row.text(), row.flag()));
       if (last != null) {
         found.add(last);
@@ -111,8 +111,8 @@ public final class NotificationTable implements NotificationStore.Reader, Notifi
   public List<Notification> notifications(NotificationStore.Recipient recipient, int limit) {
     return session
         .sql(NOTIFICATIONS)
-        .text(recipient.url())
-        .flag(recipient.alarm())
+        .text(recipient.address())
+        .flag(recipient.summarizable())
         .number(limit)
         .all(NotificationTable::readNotification);
   }
@@ -120,12 +120,16 @@ public final class NotificationTable implements NotificationStore.Reader, Notifi
   @Override
   public NotificationStore.Waiting waiting(NotificationStore.Recipient recipient) {
     Long count =
-        session.sql(COUNT).text(recipient.url()).flag(recipient.alarm()).first(Row::number);
+        session
+            .sql(COUNT)
+            .text(recipient.address())
+            .flag(recipient.summarizable())
+            .first(Row::number);
     Notification last =
         session
             .sql(LAST)
-            .text(recipient.url())
-            .flag(recipient.alarm())
+            .text(recipient.address())
+            .flag(recipient.summarizable())
             .first(NotificationTable::readNotification);
     return new NotificationStore.Waiting(
         Objects.requireNonNull(count).intValue(), Objects.requireNonNull(last).place());

@@ -82,7 +82,7 @@ public final class StatusCountTable {
 
   /// Changes the count of a job's status, unless the job is a marker.
   public void add(Job job, long jobs) {
-    if (job.isMarker()) {
+    if (job.isDeclarationMarker()) {
       return;
     }
     changes

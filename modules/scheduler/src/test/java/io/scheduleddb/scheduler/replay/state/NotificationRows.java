@@ -37,7 +37,10 @@ final class NotificationRows {
         rows.put(
             "notification %s %s %s %s"
                 .formatted(
-                    place.url(), place.alarm(), place.index(), Rows.key(place.job(), place.due())),
+                    place.address(),
+                    place.summarizable(),
+                    place.index(),
+                    Rows.key(place.job(), place.due())),
             new Fields()
                 .add("kind", notification.kind().text())
                 .add("outcome", notification.outcome(), Outcome::text)

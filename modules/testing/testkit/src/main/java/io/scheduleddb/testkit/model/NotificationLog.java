@@ -65,7 +65,9 @@ public final class NotificationLog {
       long job = Long.parseLong(name.group(2));
       sent =
           new SentNotification(
-              new Notification.Place(last.url(), last.alarm(), index, job, Instant.EPOCH), index);
+              new Notification.Place(
+                  last.address(), last.summarizable(), index, job, Instant.EPOCH),
+              index);
     } else {
       sent = new SentNotification(last, Objects.requireNonNull(send.first()).index());
     }

@@ -245,14 +245,14 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
   }
 
   @Override
-  public boolean removeIfWithoutHistory(Job job, boolean leavesMarker) {
+  public boolean removeIfWithoutHistory(Job job, boolean leavesDeclarationMarker) {
     boolean empty =
         Tables.of(job.number(), tables.history).isEmpty()
             && tables.attempts(job.number(), Instant.MIN, Instant.MAX).isEmpty();
     if (empty) {
       var _ =
           writer.dependencies().purge(job.number(), Instant.MIN, Instant.MAX, Integer.MAX_VALUE);
-      writer.purgeJob(job, leavesMarker);
+      writer.purgeJob(job, leavesDeclarationMarker);
     }
     return empty;
   }

@@ -57,7 +57,7 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
       }
       return store.committed(tables -> {
         of(tables, name)
-            .filter(job -> !job.isMarker())
+            .filter(job -> !job.isDeclarationMarker())
             .forEach(job -> counts.merge(job.status(), 1L, Long::sum));
         return counts;
       });
@@ -103,7 +103,7 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
 
   @Override
   public long jobs(NamespaceName name) {
-    return of(tables, name).filter(job -> !job.isMarker()).count();
+    return of(tables, name).filter(job -> !job.isDeclarationMarker()).count();
   }
 
   @Override

@@ -12,8 +12,8 @@ import java.util.NavigableMap;
 /// The notifications of one transaction.
 record MemoryNotifications(Tables tables, MemoryWriter writer) implements NotificationStore.Writer {
   static final Comparator<Place> ORDER =
-      Comparator.comparing(Place::url)
-          .thenComparing(Place::alarm)
+      Comparator.comparing(Place::address)
+          .thenComparing(Place::summarizable)
           .thenComparingLong(Place::index)
           .thenComparingLong(Place::job)
           .thenComparing(Place::due);
@@ -24,10 +24,11 @@ record MemoryNotifications(Tables tables, MemoryWriter writer) implements Notifi
     public List<NotificationStore.Recipient> recipients(
         NotificationStore.Recipient after, int limit) {
       Place last =
-          new Place(after.url(), after.alarm(), Long.MAX_VALUE, Long.MAX_VALUE, Instant.MAX);
+          new Place(
+              after.address(), after.summarizable(), Long.MAX_VALUE, Long.MAX_VALUE, Instant.MAX);
       return store.committed(tables ->
           tables.notifications.tailMap(last, false).keySet().stream()
-              .map(place -> new NotificationStore.Recipient(place.url(), place.alarm()))
+              .map(place -> new NotificationStore.Recipient(place.address(), place.summarizable()))
               .distinct()
               .limit(limit)
               .toList());
@@ -54,11 +55,17 @@ record MemoryNotifications(Tables tables, MemoryWriter writer) implements Notifi
       Tables tables, NotificationStore.Recipient recipient) {
     return upTo(
         tables,
-        new Place(recipient.url(), recipient.alarm(), Long.MAX_VALUE, Long.MAX_VALUE, Instant.MAX));
+        new Place(
+            recipient.address(),
+            recipient.summarizable(),
+            Long.MAX_VALUE,
+            Long.MAX_VALUE,
+            Instant.MAX));
   }
 
   private static NavigableMap<Place, Notification> upTo(Tables tables, Place last) {
-    Place first = new Place(last.url(), last.alarm(), Long.MIN_VALUE, Long.MIN_VALUE, Instant.MIN);
+    Place first =
+        new Place(last.address(), last.summarizable(), Long.MIN_VALUE, Long.MIN_VALUE, Instant.MIN);
     return tables.notifications.subMap(first, true, last, true);
   }
 

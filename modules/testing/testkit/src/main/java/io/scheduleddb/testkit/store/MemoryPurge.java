@@ -31,10 +31,12 @@ final class MemoryPurge {
     this.limit = limit;
   }
 
-  Purged run(Instant before, Instant keysBefore, Predicate<Job> leavesMarker) {
+  Purged run(Instant before, Instant keysBefore, Predicate<Job> leavesDeclarationMarker) {
     tables.jobs.values().stream()
-        .filter(
-            job -> job.status().isFinal() && !job.isMarker() && job.updatedAt().isBefore(before))
+        .filter(job ->
+            job.status().isFinal()
+                && !job.isDeclarationMarker()
+                && job.updatedAt().isBefore(before))
         .filter(job ->
             Tables.of(job.number(), tables.leases).values().stream()
                 .noneMatch(lease -> lease.phase().isOpen()))
@@ -45,7 +47,7 @@ final class MemoryPurge {
                         == null))
         .sorted(OLDEST)
         .toList()
-        .forEach(job -> finished(job, leavesMarker.test(job)));
+        .forEach(job -> finished(job, leavesDeclarationMarker.test(job)));
     for (long number : List.copyOf(tables.deleted.keySet())) {
       String prefix = ExecutionNote.CANCELLATION_PREFIX;
       if (writer.notes().range(number, Instant.EPOCH, prefix, prefix + '~', 1).isEmpty()) {
@@ -81,10 +83,10 @@ final class MemoryPurge {
         .forEach(this::execution);
   }
 
-  private void finished(Job job, boolean leavesMarker) {
+  private void finished(Job job, boolean leavesDeclarationMarker) {
     history(job.number());
     if (rows < limit) {
-      writer.purgeJob(job, leavesMarker);
+      writer.purgeJob(job, leavesDeclarationMarker);
       jobs++;
       rows++;
     }

@@ -396,7 +396,7 @@ final class MemoryReader implements JobStore.Reader {
     }
     store.committed(tables -> {
       tables.jobs.values().stream()
-          .filter(job -> !job.isMarker())
+          .filter(job -> !job.isDeclarationMarker())
           .forEach(job -> counts.merge(job.status(), 1L, Long::sum));
       return true;
     });

@@ -237,8 +237,8 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   /// Removes a job that has no history, or reduces it to a marker.
-  void purgeJob(Job job, boolean leavesMarker) {
-    if (leavesMarker) {
+  void purgeJob(Job job, boolean leavesDeclarationMarker) {
+    if (leavesDeclarationMarker) {
       release(job);
       update(job, job.withDeclaration(DeclarationState.MARKER));
     } else {
@@ -453,7 +453,7 @@ final class MemoryWriter implements JobStore.Writer {
 
   @Override
   public JobStore.Purged purge(
-      Instant before, Instant keysBefore, int limit, Predicate<Job> leavesMarker) {
-    return new MemoryPurge(tables(), this, limit).run(before, keysBefore, leavesMarker);
+      Instant before, Instant keysBefore, int limit, Predicate<Job> leavesDeclarationMarker) {
+    return new MemoryPurge(tables(), this, limit).run(before, keysBefore, leavesDeclarationMarker);
   }
 }

@@ -124,7 +124,7 @@ final class JobWarnings {
     Schedule schedule = job.spec().schedule();
     // A marker has no execution left to redeliver.
     boolean hasFailed =
-        !job.isMarker()
+        !job.isDeclarationMarker()
             && (job.status() != JobStatus.COMPLETED
                 || job.lastOutcome() == Outcome.FAILED
                 || job.lastOutcome() == Outcome.TIMEOUT);
