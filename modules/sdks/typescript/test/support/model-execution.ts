@@ -1,4 +1,4 @@
-// The server's side of one resumable execution, as docs/reference/steps-and-children.md specifies it, without children.
+// The server's side of one resumable execution, as modules/sdks/DESIGN.md specifies it, without children.
 import assert from 'node:assert/strict';
 import type * as Api from '../../src/api/schemas.js';
 import type { VirtualClock } from './virtual-clock.js';
