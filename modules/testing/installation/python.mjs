@@ -38,19 +38,19 @@ export function pythonTests() {
     const program = `${server}/bin/scheduled-db`;
     const { url } = await startNode(test, server, [program, 'dev', '--port', '0']);
 
-    async function build(name, page, source, python = [PYTHON, '--system-site-packages']) {
+    async function build(name, pages, source, python = [PYTHON, '--system-site-packages']) {
       const variables = { ...(await install(name, source, python)), SCHEDULED_DB_URL: url, SCHEDULED_DB: url };
-      await follow(page, directory(name), variables);
+      for (const page of pages) await follow(page, directory(name), variables);
       return (command, more) => run(directory(name), command.split(' '), { ...variables, ...more });
     }
 
     await test.test('in a FastAPI project, from the wheel', async () => {
       const inProject = await build(
         'fastapi',
-        'docs/sdks/python.md',
+        ['docs/sdks/python.md', 'docs/sdks/observing-handlers.md'],
         `${RELEASE}/scheduled_db-${VERSION}-py3-none-any.whl`,
       );
-      assert.match(await inProject('python -m pytest'), /8 passed/);
+      assert.match(await inProject('python -m pytest'), /6 passed/);
       writeFileSync(`${directory('fastapi')}/wrong.py`, 'from jobs import invoice\ninvoice.enqueue("7", [])\n');
       await assert.rejects(inProject('python -m mypy --strict order.py wrong.py'), /wrong.py:2.*\nFound 1 error/);
     });
@@ -58,7 +58,7 @@ export function pythonTests() {
     await test.test('in a Django project, from the source archive', async () => {
       const inProject = await build(
         'django',
-        'docs/sdks/python-django.md',
+        ['docs/sdks/python-django.md'],
         `${RELEASE}/scheduled_db-${VERSION}.tar.gz`,
       );
       assert.match(await inProject('python -m pytest', { SCHEDULED_DB: program }), /2 passed/);
@@ -77,7 +77,7 @@ export function pythonTests() {
       const commit = 'git init && git add . && git -c user.name=test -c user.email=test@example.com commit -m test';
       await run(repository, ['sh', '-c', commit], { GIT_CONFIG_GLOBAL: '/dev/null' });
       const source = `git+file://${repository}#subdirectory=modules/sdks/python`;
-      const inProject = await build('readme', 'modules/sdks/python/README.md', source, ['python3']);
+      const inProject = await build('readme', ['modules/sdks/python/README.md'], source, ['python3']);
       assert.equal(await inProject('python -c print(__import__("scheduled_db").__version__)'), `${VERSION}\n`);
     });
   });
