@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a duration in any of the server's notations, to check its range. It is more lenient than
- * the server about separators, so its result must not replace the text.
+ * Reads a duration in any of the server's notations. It is more lenient than the server about
+ * separators.
  */
 final class Durations {
   private static final int MAX_LENGTH = 64;

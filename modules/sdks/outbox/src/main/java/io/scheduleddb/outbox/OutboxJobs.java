@@ -8,7 +8,6 @@ import io.scheduleddb.client.PayloadCodec;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,18 +171,16 @@ final class OutboxJobs {
   }
 
   private static Duration delay(@Nullable Object value) {
-    try {
-      Duration delay = Duration.parse(String.valueOf(value));
-      if (!delay.isNegative() && delay.compareTo(ChronoUnit.MILLENNIA.getDuration()) <= 0) {
-        return delay;
-      }
-    } catch (DateTimeParseException e) {
-      // Reported below.
+    Duration delay = Durations.parse(value);
+    if (delay != null
+        && !delay.isNegative()
+        && delay.compareTo(ChronoUnit.MILLENNIA.getDuration()) <= 0) {
+      return delay;
     }
     throw new IllegalArgumentException(
         "invalid delay \""
             + value
-            + "\": expected an ISO 8601 duration from zero to 1000 years, such as PT1H");
+            + "\": expected a duration from zero to 1000 years, such as 1h or PT1H");
   }
 
   /**

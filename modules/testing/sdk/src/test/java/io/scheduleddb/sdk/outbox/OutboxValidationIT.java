@@ -2,6 +2,7 @@ package io.scheduleddb.sdk.outbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.ApiRequest;
@@ -60,6 +61,20 @@ class OutboxValidationIT extends OutboxTestBase {
 
   private static NewJob worker() {
     return NewJob.in(HOUR).queue("mail").handler("remind");
+  }
+
+  @Test
+  void aDelayCanHaveAnyOfTheServersNotations() throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    for (String delay : List.of("1h", "90 minutes", "1d 2h", "01:30:00", "P1W", "1500ms")) {
+      NewJob job = job(HOUR).set("delay", delay);
+      String id = outbox.create(connection, job);
+      commitAndFlush();
+      assertEquals(NODE.client().jobs().create(job).nextDue().orElseThrow(), nextDue(id), delay);
+    }
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> outbox.create(connection, job(HOUR).set("delay", "1M")));
   }
 
   @Test
