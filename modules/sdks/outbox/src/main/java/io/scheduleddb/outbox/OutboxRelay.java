@@ -43,6 +43,7 @@ final class OutboxRelay {
   private final Scope scope;
   private final boolean isForCancellations;
   private final RowOrder order = new RowOrder();
+  private final KeyRuns runs;
 
   /** The ID of the last row that was read. */
   private long lastId = Long.MIN_VALUE;
@@ -80,6 +81,7 @@ final class OutboxRelay {
     this.scope = scope;
     this.isForCancellations = isForCancellations;
     table = parts.table();
+    runs = new KeyRuns(parts, order);
   }
 
   /**
@@ -128,7 +130,9 @@ final class OutboxRelay {
         settled += repeat(parts, scope, true, () -> {}).settled;
         sinceNanos = System.nanoTime();
       }
+      long start = System.nanoTime();
       parts.confirmations().add(parts.transactions().run(this::sendRound));
+      runs.onRound(Duration.ofNanos(System.nanoTime() - start));
       if (settled > 0 && failure == null) {
         onProgress.run();
       }
@@ -141,7 +145,7 @@ final class OutboxRelay {
         && !scope.timeLeft().get().isNegative();
   }
 
-  /** Sends the next round, and returns the rows that it has deleted. */
+  /** Sends the next round, and returns the deleted rows that it has sent with their keys. */
   private List<OutboxRow> sendRound(Connection connection) throws SQLException {
     boolean isNewPage = order.isEmpty();
     if (isNewPage) {
@@ -162,11 +166,15 @@ final class OutboxRelay {
               .map(turn -> turn.row().id())
               .collect(Collectors.toSet());
       long start = System.nanoTime();
-      Map<Long, RuntimeException> failures =
-          new RowRequests(parts, locks, scope.timeLeft()).send(locked, overtaking);
+      RowRequests requests = new RowRequests(parts, locks, scope.timeLeft());
+      Map<Long, RuntimeException> failures = requests.send(locked, overtaking);
       Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
       parts.backoff().onRound((int) locked.stream().filter(row -> !row.cancels()).count(), elapsed);
       List<OutboxRow> deleted = settle(connection, round, locked, failures);
+      if (!order.isEmpty() && mayContinue()) {
+        List<Turn> heads = round.stream().filter(turn -> requests.hasCreated(turn.row())).toList();
+        settled += runs.send(connection, heads, new RowRequests(parts, locks, scope.timeLeft()));
+      }
       connection.commit();
       return deleted;
     }

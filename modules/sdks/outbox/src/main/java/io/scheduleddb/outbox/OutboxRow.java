@@ -49,6 +49,11 @@ record OutboxRow(
     return body != null && body.startsWith("\n");
   }
 
+  /** Returns whether this row creates a job, and no other row precedes or supersedes it. */
+  boolean isOnlyCreate() {
+    return line.first() == id && !cancels() && !replaces();
+  }
+
   boolean isCancelledLater() {
     return line.lastCancel() > id;
   }

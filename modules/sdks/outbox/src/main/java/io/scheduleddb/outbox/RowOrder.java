@@ -7,7 +7,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Divides the rows of one pass into rounds, whose rows can be sent concurrently.
@@ -42,6 +44,10 @@ final class RowOrder {
    * @param isOvertaking whether it ignores its concurrency key, and so must not create a job
    */
   record Turn(OutboxRow row, List<String> claims, List<String> awaited, boolean isOvertaking) {
+    List<String> keys() {
+      return claims.stream().filter(claim -> claim.startsWith(KEY)).toList();
+    }
+
     Turn overtaking() {
       List<String> others = awaited.stream().filter(claim -> !claim.startsWith(KEY)).toList();
       return new Turn(row, claims, others, true);
@@ -119,6 +125,41 @@ final class RowOrder {
     }
     waiting = later;
     return round;
+  }
+
+  /**
+   * Returns, for some rows of the last round, the consecutive rows of their concurrency key that
+   * wait for nothing else. They keep their turns unless the caller {@linkplain #remove removes}
+   * them.
+   *
+   * @param mayFollow tests a head and a later row
+   */
+  List<List<OutboxRow>> runs(
+      List<Turn> heads, BiPredicate<OutboxRow, OutboxRow> mayFollow, int maxRows) {
+    Map<String, OutboxRow> openHeads = new HashMap<>();
+    heads.forEach(head -> head.keys().forEach(key -> openHeads.put(key, head.row())));
+    Map<String, List<OutboxRow>> runs = new HashMap<>();
+    for (Turn turn : waiting) {
+      for (String key : turn.keys()) {
+        OutboxRow head = openHeads.get(key);
+        if (head != null
+            && turn.awaited().equals(List.of(jobClaim(turn.row().jobId()), key))
+            && !isBlocked(turn)
+            && runs.getOrDefault(key, List.of()).size() < maxRows
+            && mayFollow.test(head, turn.row())) {
+          runs.computeIfAbsent(key, unused -> new ArrayList<>()).add(turn.row());
+        } else {
+          openHeads.remove(key);
+        }
+      }
+    }
+    return List.copyOf(runs.values());
+  }
+
+  /** Removes rows that were settled before their turn. */
+  void remove(List<OutboxRow> rows) {
+    Set<Long> ids = rows.stream().map(OutboxRow::id).collect(Collectors.toSet());
+    waiting.removeIf(turn -> ids.contains(turn.row().id()));
   }
 
   /** After an overflow, only the table itself can tell that a row is the first of its job. */

@@ -2,6 +2,7 @@ package io.scheduleddb.outbox;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the rows of one round concurrently, which lets the client combine them into batches. */
+/** Sends rows concurrently, which lets the client combine them into batches. Sends only once. */
 final class RowRequests {
   private final RowSender sender;
   private final RowLocks locks;
@@ -47,7 +48,11 @@ final class RowRequests {
   Map<Long, RuntimeException> send(List<OutboxRow> rows, Set<Long> overtaking) throws SQLException {
     CompletableFuture<?>[] requests =
         rows.stream()
-            .map(row -> start(row, overtaking.contains(row.id())))
+            .map(row ->
+                start(() ->
+                    overtaking.contains(row.id()) && !row.cancels()
+                        ? sender.replaceExisting(row)
+                        : sender.send(row)))
             .toArray(CompletableFuture<?>[]::new);
     try {
       await(CompletableFuture.allOf(requests));
@@ -64,10 +69,31 @@ final class RowRequests {
     return failures;
   }
 
-  /** The client reports its failures through the future, so only the row can cause an exception. */
-  private CompletableFuture<?> start(OutboxRow row, boolean isOvertaking) {
+  boolean hasCreated(OutboxRow row) {
+    return sender.hasCreated(row);
+  }
+
+  /**
+   * Sends {@linkplain KeyRuns runs}, and returns the rows whose jobs they have created. The other
+   * rows must be sent again, which also reports any failure. No request outlasts this method.
+   */
+  List<OutboxRow> sendRuns(List<List<OutboxRow>> runs) throws SQLException {
+    List<CompletableFuture<?>> requests = new ArrayList<>();
     try {
-      return isOvertaking && !row.cancels() ? sender.replaceExisting(row) : sender.send(row);
+      for (List<OutboxRow> run : runs) {
+        requests.add(start(() -> sender.sendRun(run)));
+      }
+      await(CompletableFuture.allOf(requests.toArray(CompletableFuture<?>[]::new)));
+    } finally {
+      sender.abort();
+    }
+    return runs.stream().flatMap(List::stream).filter(sender::hasCreated).toList();
+  }
+
+  /** The client reports its failures through the future, so only the row can cause an exception. */
+  private static CompletableFuture<?> start(Supplier<CompletableFuture<?>> request) {
+    try {
+      return request.get();
     } catch (IllegalArgumentException e) {
       return CompletableFuture.failedFuture(e);
     } catch (RuntimeException e) {

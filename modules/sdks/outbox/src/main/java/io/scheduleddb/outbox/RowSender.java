@@ -7,6 +7,7 @@ import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobStatus;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
+import io.scheduleddb.client.PayloadCodec;
 import io.scheduleddb.client.RequestOption;
 import io.scheduleddb.client.ScheduledDbClient;
 import java.lang.System.Logger.Level;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -38,6 +40,7 @@ final class RowSender {
   private final AsyncJobs jobs;
   private final Deliveries deliveries;
   private final Set<Runnable> cancellations = ConcurrentHashMap.newKeySet();
+  private final Set<Long> createdRows = ConcurrentHashMap.newKeySet();
   private final RowLocks locks;
   private volatile boolean isAborted;
 
@@ -71,6 +74,36 @@ final class RowSender {
                 key(row),
                 trace(row.laterReplacement()))),
         problem -> problem.status() == 422 ? done() : store(row, job));
+  }
+
+  /** Creates all jobs of a {@linkplain KeyRuns run} or none. */
+  CompletableFuture<?> sendRun(List<OutboxRow> run) {
+    StringJoiner body = new StringJoiner(",", "[", "]");
+    for (OutboxRow row : run) {
+      JsonObject job = row.job();
+      if (!row.jobId().equals(job.value("id"))) {
+        throw new IllegalArgumentException("only the job's ID can identify a repeated row");
+      }
+      body.add(NewJob.fromJson(job).toJson(PayloadCodec.plain()).toString());
+    }
+    // The client's own method for batches would wait for room, and delay cancellations.
+    ApiRequest request =
+        ApiRequest.post("/jobs/batch").parameter("atomic", true).bodyJson(body.toString());
+    trace(run.get(0).body()).apply(request);
+    return tracked(() -> client.sendAsync(request.repeatable())).thenAccept(response -> {
+      List<JsonObject> results = response.json().objects("results");
+      for (int i = 0; i < results.size(); i++) {
+        if (results.get(i).integer("status").orElse(0L) == 201) {
+          deliveries.record(run.get(i), new Job(results.get(i)));
+          createdRows.add(run.get(i).id());
+        }
+      }
+    });
+  }
+
+  /** Returns whether this sender's request for a create has found no earlier job, and stored it. */
+  boolean hasCreated(OutboxRow row) {
+    return createdRows.contains(row.id());
   }
 
   /** Like {@link #send} for a replacement, but fails unless the job exists. */
@@ -169,6 +202,9 @@ final class RowSender {
         tracked(() -> jobs.create(job, key(row), trace(row.body())))
             .thenApply(stored -> {
               deliveries.record(row, stored);
+              if (stored.wasCreated()) {
+                createdRows.add(row.id());
+              }
               return stored;
             });
     return tolerating(
