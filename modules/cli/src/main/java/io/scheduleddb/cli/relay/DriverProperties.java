@@ -39,6 +39,10 @@ final class DriverProperties {
               + "|disable_server_side_cursors|server_side_binding"
               // SQLAlchemy's drivers
               + "|prepared_statement_cache_size|prepare_threshold|async_fallback|command_timeout"
+              // node-postgres and Postgres.js
+              + "|(statement|query|lock|idle|idle_in_transaction_session)_timeout|keepalive"
+              + "|(connectionTimeout|idleTimeout|keepAliveInitialDelay)Millis|max|min|max_lifetime"
+              + "|prepare|fetch_types"
               // Prisma and Supabase
               + "|connection_limit|pool_timeout|socket_timeout|statement_cache_size|pgbouncer"
               + "|max_(idle_)?connection_lifetime|uselibpqcompat|supa|workaround"

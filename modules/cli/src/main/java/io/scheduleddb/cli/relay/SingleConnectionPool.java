@@ -129,11 +129,22 @@ final class SingleConnectionPool extends PGSimpleDataSource implements Connectio
             "28000",
             e);
       }
+      if (foundNoPrimary(e)) {
+        throw new SQLException(
+            "the database is read-only or a standby; the relay needs a primary", e.getSQLState());
+      }
       throw isAboutASetting(e) ? new SQLException(e.getMessage(), "22023", e.getCause()) : e;
     } catch (NoClassDefFoundError e) {
       throw new SQLException(
           "Kerberos and SSPI are unsupported; use a password or a certificate", "28000", e);
     }
+  }
+
+  /// Only the message distinguishes this from an outage.
+  private boolean foundNoPrimary(SQLException e) {
+    return url.requiresPrimary()
+        && "08001".equals(e.getSQLState())
+        && String.valueOf(e.getMessage()).contains("targetServerType");
   }
 
   /// The driver gives an unreadable key the SQLSTATE of an outage.

@@ -49,6 +49,7 @@ class DatabaseUrlTest {
           postgresql://h/d?sslrootcert=system               | sslmode        | verify-full
           postgresql://h/d?sslrootcert=/ca&sslmode=require  | sslmode        | verify-ca
           postgis://h/d?conn_max_age=60&keepalives=1        | PGDBNAME       | d
+          postgres://h/d?statement_timeout=5&query_timeout=5 | PGDBNAME      | d
           postgresql+asyncpg://h/d?ssl=require              | sslmode        | require
           postgresql+psycopg2://u@/d?host=a:1&host=b:2      | PGHOST         | a,b
           postgresql+psycopg://u@/d?host=a,b&port=1,2       | PGPORT         | 1,2

@@ -41,6 +41,7 @@ class RelayConnectionsIT extends RelayTestBase {
         old.execute("SELECT pg_reload_conf()");
         Await.LONG.until(
             "the relay reports that it has no primary", () -> readiness(address) == 503);
+        assertTrue(relay(69, "status").contains("is read-only or a standby"));
 
         promoted.execute("SELECT pg_promote()");
         promoted.execute("ALTER SYSTEM SET synchronous_standby_names = ''");
