@@ -154,10 +154,10 @@ def test_the_approval_recipe_ends_after_one_late_answer(scheduled_db):
     @app.task
     def review() -> str:
         try:
-            current_job().wait_for_event("approved", timeout="1d")
+            approved = current_job().wait_for_event("approval", bool, timeout="1d")
         except TimeoutError:
             return "expired"
-        return "approved"
+        return "approved" if approved else "declined"
 
     in_time, late = review.enqueue(), review.enqueue()
     names["send_approval"].enqueue(in_time.id).result()
