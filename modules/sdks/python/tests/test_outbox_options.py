@@ -5,6 +5,7 @@ import os
 import random
 import re
 
+import pytest
 from support import SOURCES
 
 from scheduled_db import ApiError, App
@@ -12,6 +13,9 @@ from scheduled_db._outbox.rows import job_row
 from scheduled_db.testing import TestNode
 
 OPTIONS = json.loads((SOURCES.parents[2] / "testing/sdk/src/test/resources/job-options.json").read_text())
+OPTIONS["values"] |= OPTIONS["unknown_fields"]
+for name, values in OPTIONS["unknown_members"].items():
+    OPTIONS["values"][name] += values
 FIELDS = [field for field in OPTIONS["values"] if field != "id"]
 
 
@@ -62,6 +66,23 @@ def test_the_outbox_refuses_exactly_the_jobs_that_the_server_rejects(scheduled_d
     assert 500 < accepted < 3500
 
 
-def test_what_a_later_server_may_know_is_passed():
-    job = {"delay": "1h", "later": 1, "delivery": "later"}
-    assert as_sent(job) == job | {"id": "generated"}
+@pytest.mark.parametrize(
+    ("fields", "message"),
+    [
+        ({"delivery": "exactly_once"}, "delivery is 'exactly_once'; expected one of at_least_once, at_most_once"),
+        ({"retry": {"on": ["ConnectionError"]}}, "retry.on is 'ConnectionError'; expected .* connection_error"),
+        ({"retry": {"maxAttempts": 3}}, "'retry.maxAttempts'; expected one of max_attempts"),
+        ({"eta": 1}, "'eta'; expected one of after, "),
+        ({"status": "active"}, "unknown field 'status'"),
+    ],
+)
+def test_the_message_of_an_enqueue_names_what_is_allowed(fields, message):
+    with pytest.raises(ValueError, match=message):
+        job_row({"delay": "1h"} | fields, "a", "", "", replaces=False)
+
+
+def test_a_replacement_can_be_a_copy_of_a_job(scheduled_db):
+    app = App("mail")
+    app.request("PUT", "/jobs/generated", {"queue": "mail", "handler": "remind", "cron_expression": "@daily"})
+    copy = as_sent(app.request("GET", "/jobs/generated") | {"priority": 7})
+    assert app.request("PUT", "/jobs/generated", copy)["priority"] == 7

@@ -7,9 +7,18 @@ import { PACKAGE } from './support/openapi.js';
 
 type Fields = Record<string, unknown>;
 
-const OPTIONS: { jobs: Fields[]; any_field: unknown[]; needs_server: string[]; values: Record<string, unknown[]> } =
-  JSON.parse(readFileSync(`${PACKAGE}../../testing/sdk/src/test/resources/job-options.json`, 'utf8'));
-const FIELDS = Object.keys(OPTIONS.values).filter((field) => !['id', 'queue', 'handler', 'payload'].includes(field));
+type Values = Record<string, unknown[]>;
+
+const OPTIONS: {
+  jobs: Fields[];
+  any_field: unknown[];
+  needs_server: string[];
+  values: Values;
+  unknown_fields: Values;
+  unknown_members: Values;
+} = JSON.parse(readFileSync(`${PACKAGE}../../testing/sdk/src/test/resources/job-options.json`, 'utf8'));
+const VALUES = { ...OPTIONS.values, ...OPTIONS.unknown_fields };
+const FIELDS = Object.keys(VALUES).filter((field) => !['id', 'queue', 'handler', 'payload'].includes(field));
 const task = defineTask<unknown>({ name: 'remind', queue: 'mail' });
 
 let state = Number(process.env.SEED ?? 1);
@@ -24,7 +33,7 @@ function generate(): Fields & { id: string } {
   const retry: Fields = {};
   for (let changes = pick([1, 2, 3]); changes > 0; changes--) {
     const field = pick(FIELDS);
-    const own = OPTIONS.values[field] ?? [];
+    const own = [...(VALUES[field] ?? []), ...(OPTIONS.unknown_members[field] ?? [])];
     const value = pick(own.length === 0 || pick([0, 1, 2, 3, 4]) === 0 ? OPTIONS.any_field : own);
     if (field.startsWith('retry.')) {
       job.retry = Object.assign(retry, { [field.slice('retry.'.length)]: value });
@@ -77,10 +86,16 @@ it('refuses exactly the jobs that the dry run of a server rejects', async (t) =>
   assert.ok(accepted > 500 && accepted < 3500, `accepted: ${accepted}`);
 });
 
-it('names the option, and passes what a later server may know', () => {
+it('names the option, and what is allowed', () => {
   const enqueue = (options: Fields) => outbox.enqueue(task, 1, options);
   assert.throws(() => enqueue({ labels: { customer: 42 } }), /labels.customer is 42; expected a string/);
   assert.throws(() => enqueue({ retry: { maxAttempts: 3 } }), /expected retry.max_attempts/);
   assert.throws(() => enqueue({ on_failure: 'https://me:secret@example.com/' }), /is 'https:\/\/\.\.\.@example/);
-  assert.match(String(enqueue({ later: 1, delivery: 'later' }).values[0]), /"later":1,"delivery":"later"/);
+  assert.throws(() => enqueue({ delivery: 'exactly_once' }), /expected one of at_least_once, at_most_once/);
+  assert.throws(() => enqueue({ retry: { on: ['ConnectionError'] } }), /'ConnectionError'; .* connection_error/);
+  for (const option of ['maxAttempts', 'attempts', 'jobId', 'runAt', 'status']) {
+    assert.throws(() => enqueue({ [option]: 1 }), new RegExp(`${option} is not an option; expected one of after, `));
+  }
+  const copy = { id: 'a', status: 'active' };
+  assert.equal(outbox.replace(task, 1, copy).id, 'a');
 });

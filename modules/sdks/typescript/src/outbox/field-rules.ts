@@ -1,5 +1,5 @@
 // The server's limits for the single fields of a task's job. The rules must never refuse what the server accepts, so
-// they pass values that they can't judge, and the fields and keywords that a later server may know.
+// they pass values that they can't judge.
 
 import { inspect } from 'node:util';
 import { parseMillis } from './durations.js';
@@ -12,7 +12,8 @@ const NUMBER = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
 const JOB_ID = /^[\w.~:-]{1,128}$/;
 const NAME = /^[\w.~-]{1,128}$/;
 const LABEL_KEY = /^[\w./-]{1,63}$/;
-const CAUSE = /^\s*([a-z][a-z_-]*|[345](\d\d|\dx|xx)|[345]\d\d\s*(-|–|\.\.)\s*[345]\d\d)\s*$/i;
+const CAUSE =
+  /^\s*(default|timeout|unknown|(connection|dns|tls)([_-]error)?|lease[_-]expired|work[_-]failed|[345](\d\d|\dx|xx)|[345]\d\d\s*(-|–|\.\.)\s*[345]\d\d)\s*$/i;
 const CALENDAR_INTERVAL = /^\s*(P(?=.*[1-9])(\d+[YMWD])+(T[0.HMS]+)?|\d+ *(month|year)s?)\s*$/i;
 const DAYS_AND_HOURS = /^\s*P[^T]*[1-9][^T]*T.*[1-9]/i;
 /** Java also reads signs and decimal commas in ISO 8601. */
@@ -31,6 +32,11 @@ export function isObject(value: unknown): value is Record<string, unknown> {
 /** Returns NaN unless the value is a number, which may be quoted. */
 export function numberOf(value: unknown): number {
   return typeof value === 'number' || matches(NUMBER, value) ? Number(value) : NaN;
+}
+
+/** Ignores case and separators, as the server does. */
+export function keyword(value: unknown): string {
+  return String(value).trim().toLowerCase().replace(/[_-]/g, '');
 }
 
 function matches(pattern: RegExp, value: unknown): boolean {
@@ -80,7 +86,12 @@ const list = (max: number, expected: string, accepts: (value: unknown) => boolea
     (value) => Array.isArray(value) && value.length <= max && value.every(accepts),
   );
 
-const keyword = rule('one of its keywords', (value) => matches(/\S/, value));
+const choice = (...words: string[]) =>
+  rule(
+    `one of ${words.join(', ')}`,
+    (value) => typeof value !== 'object' && words.map(keyword).includes(keyword(value)),
+  );
+
 const object = rule('an object', isObject);
 const flag = rule('true or false', (value) => typeof value === 'boolean' || matches(/^(true|false)$/i, value));
 
@@ -107,12 +118,46 @@ const interval: Rule = (field, value) => {
   }
 };
 
-const causes: Rule = (field, value) =>
-  list(50, 'statuses from 300 to 599, classes or ranges of them, or errors such as "timeout"', (each) =>
-    matches(CAUSE, typeof each === 'number' ? String(each) : each),
-  )(field, Array.isArray(value) ? value : [value]);
+const cause = rule(
+  'a status from 300 to 599, a class or range of them, timeout, connection_error, dns_error, tls_error, unknown, lease_expired, work_failed or default',
+  (value) => {
+    const [first = '', last = first] = String(value).match(/\d{3}/g) ?? [];
+    return matches(CAUSE, typeof value === 'number' ? String(value) : value) && first <= last;
+  },
+);
+
+const causes: Rule = (field, value) => {
+  const given = Array.isArray(value) ? value : [value];
+  if (given.length > 50) {
+    throw invalid(field, value, 'at most 50 causes');
+  }
+  for (const each of given) {
+    cause(field, each);
+  }
+};
+
+function unknown(prefix: string, name: string, allowed: string[]): TypeError {
+  const near = allowed.find((each) => keyword(each) === keyword(name));
+  const expected = near ? prefix + near : `one of ${[...allowed].sort().join(', ')}`;
+  return new TypeError(`${prefix}${name.slice(0, 140)} is not an option; expected ${expected}`);
+}
+
+function checkNames(field: string, value: unknown, allowed: string[]): void {
+  object(field, value);
+  const name = Object.keys(value as object).find((each) => !allowed.includes(each));
+  if (name !== undefined) {
+    throw unknown(`${field}.`, name, allowed);
+  }
+}
+
+const exclusions: Rule = (field, value) =>
+  checkNames(field, value, ['time_zone', 'dates', 'yearly', 'weekdays', 'hours', 'periods', 'rules']);
 
 const notification: Rule = (field, value) => {
+  if (isObject(value)) {
+    const ofFailures = field === 'on_failure' ? ['after', 'include_output', 'overdue_after', 'repeat_interval'] : [];
+    checkNames(field, value, ['url', 'format', 'headers', 'routing_key', ...ofFailures]);
+  }
   if (isObject(value) && Object.keys(value).length > 0 && value.url == null) {
     return;
   }
@@ -154,8 +199,21 @@ const all = (fields: string, each: Rule) => fields.split(' ').map((field) => [fi
 /** A function instead of a constant, so that a bundler can drop the rules if the outbox is unused. */
 function allRules(): ReadonlyMap<string, Rule> {
   return new Map([
-    ...all('type cron_dialect after_outcome dst_gap dst_overlap exclude_policy misfire_policy', keyword),
-    ...all('overlap_policy triggered_runs unique_release worker_absence delivery', keyword),
+    // They are checked elsewhere.
+    ...all('id queue handler', () => {}),
+    ['type', choice('one_time', 'recurring')],
+    ['cron_dialect', choice('unix', 'quartz', 'spring')],
+    ['after_outcome', choice('completed', 'failed', 'any', 'upstream_failed')],
+    ['dst_gap', choice('run_after', 'skip')],
+    ['dst_overlap', choice('once', 'twice')],
+    ['exclude_policy', choice('skip', 'next_day', 'previous_day')],
+    ['misfire_policy', choice('fire_all', 'fire_last', 'skip')],
+    ['overlap_policy', choice('skip', 'allow', 'queue', 'replace')],
+    ['triggered_runs', choice('wait', 'skip')],
+    ['unique_release', choice('finished', 'started', 'failed')],
+    ['worker_absence', choice('wait', 'misfire')],
+    ['delivery', choice('at_least_once', 'at_most_once')],
+    ['retry.jitter', choice('full', 'none', 'true', 'false')],
     ...all('manual hold_key retry.until_next_execution retry.after_shutdown', flag),
     ...all('timestamp anchor start_date last_date', time),
     ...all('cron_expression concurrency_key unique_key', word(256)),
@@ -174,7 +232,7 @@ function allRules(): ReadonlyMap<string, Rule> {
     ['interval', interval],
     ['after', list(1000, 'job IDs', (each) => matches(JOB_ID, each))],
     ['exclude_calendars', list(16, 'names of calendars', (each) => matches(NAME, each))],
-    ['exclude', object],
+    ['exclude', exclusions],
     ['labels', labels],
     ['priority', integer(0, 9)],
     ['max_occurrences', integer(1, 2 ** 53)],
@@ -189,7 +247,6 @@ function allRules(): ReadonlyMap<string, Rule> {
     ['retry.initial_backoff', duration('0s', '24h')],
     ['retry.max_backoff', duration('0s', '30d')],
     ['retry.multiplier', rule('a number from 1 to 100', (value) => numberOf(value) >= 1 && numberOf(value) <= 100)],
-    ['retry.jitter', rule('"full" or "none"', (value) => typeof value === 'boolean' || matches(/\S/, value))],
     ['retry.on', causes],
   ]);
 }
@@ -200,13 +257,14 @@ let rules: ReadonlyMap<string, Rule> | undefined;
 export function checkFields(fields: object, prefix = ''): void {
   rules ??= allRules();
   for (const [name, value] of Object.entries(fields)) {
-    // No later server will have a field that differs from a known one only in its style.
-    const usual = prefix + name.replace(/(?<=[a-z\d])(?=[A-Z])|-/g, '_').toLowerCase();
-    if (usual !== prefix + name && rules.has(usual)) {
-      throw new TypeError(`${prefix}${name} is not an option; expected ${usual}`);
+    const check = name.includes('.') ? undefined : rules.get(prefix + name);
+    if (!check) {
+      const options = [...rules].filter(([field, each]) => field.startsWith(prefix) && each !== callField);
+      const names = options.map(([field]) => field.slice(prefix.length)).filter((each) => !each.includes('.'));
+      throw unknown(prefix, name, names);
     }
     if (value !== null) {
-      rules.get(usual)?.(usual, value);
+      check(prefix + name, value);
     }
   }
 }

@@ -6,7 +6,7 @@ import type { JobRequest } from '../api/schemas.js';
 import { encodeRequest } from '../json/json.js';
 import { checkCron } from './cron-check.js';
 import { parseMillis } from './durations.js';
-import { checkFields, invalid, isObject, numberOf } from './field-rules.js';
+import { checkFields, invalid, isObject, keyword, numberOf } from './field-rules.js';
 
 type Fields = Record<string, unknown>;
 
@@ -14,9 +14,12 @@ const MAX_PAYLOAD_BYTES = 262_144;
 const MAX_PAYLOAD_LEVELS = 31;
 const SCHEDULES = ['timestamp', 'delay', 'cron_expression', 'interval', 'fixed_delay', 'rrule', 'after', 'manual'];
 const ABSENT = /^(manual="?false"?|timeout="PT0S"|webhook_headers=\{\}|exclude_calendars=\[\])$/i;
+/** A replacement ignores these, so that it can be a changed copy of a job. */
+const READ_ONLY =
+  /^(namespace|cron_normalized|next|jitter_offset|status|next_due|last_outcome|consecutive_failures|health|retrying|next_attempt_at|sleeping|waiting_for|resumes_at|sleep_ended|dropped_times|attempts_made|child_key|attempts_limit|created_at|updated_at|revision|paused|paused_until|resume_policy|reason|duplicate)$/;
 const LOCAL_TIME = /^\s*\d{4}-\d\d-\d\d([T ][\d:.]+)?\s*$/;
 
-export function checkJob({ payload, ...options }: JobRequest): void {
+export function checkJob({ payload, ...options }: JobRequest, replaces: boolean): void {
   checkPayload(encodeRequest(payload, true));
   const given = withoutDefaults(JSON.parse(encodeRequest(options)));
   const job = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null));
@@ -24,10 +27,11 @@ export function checkJob({ payload, ...options }: JobRequest): void {
   if (['unico', 'recurrente'].includes(keyword(job.type))) {
     return;
   }
-  checkFields(given);
+  checkFields(Object.fromEntries(Object.entries(given).filter(([field]) => !(replaces && READ_ONLY.test(field)))));
   const schedule = scheduleOf(job);
   checkTimes(job);
   checkSchedule(job, schedule);
+  checkJitter(job);
   checkExclusions(job, schedule);
   checkUnique(job, schedule);
   checkRetry(job);
@@ -60,11 +64,6 @@ function withoutDefaults(job: Fields): Fields {
   return Object.fromEntries(
     Object.entries(job).filter(([field, value]) => !ABSENT.test(`${field}=${JSON.stringify(value)}`)),
   );
-}
-
-/** Ignores case and separators, as the server does. */
-function keyword(value: unknown): string {
-  return String(value).trim().toLowerCase().replace(/[_-]/g, '');
 }
 
 function forbid(job: Fields, fields: string[], expected: string): void {
@@ -130,6 +129,13 @@ function checkSchedule(job: Fields, schedule: string): void {
   }
   if (typeof job.cron_expression === 'string') {
     checkCron(job.cron_expression, keyword(job.cron_dialect ?? 'unix'));
+  }
+}
+
+function checkJitter(job: Fields): void {
+  const hasEveryGap = !['last_date', 'max_occurrences', 'exclude', 'exclude_calendars'].some((field) => field in job);
+  if (hasEveryGap && Number(parseMillis(job.jitter)) >= Number(parseMillis(job.interval))) {
+    throw invalid('jitter', job.jitter, `less than the interval, ${job.interval}`);
   }
 }
 

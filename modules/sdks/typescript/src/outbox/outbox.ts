@@ -66,7 +66,7 @@ export const outbox = {
   ): OutboxStatement {
     const request = jobOf(task, payload, options);
     const id = checkedId(request.id);
-    const values = valuesOf(request, request.max_delay != null || request.overlap_policy === 'queue');
+    const values = valuesOf(request, true);
     rememberRow(id, { mayBeDuplicate: false });
     return { text: `SELECT ${REPLACE_FUNCTION}(${ARGUMENTS}) AS id`, values, id };
   },
@@ -112,7 +112,8 @@ function checkedId(id: unknown): string {
 }
 
 /** Returns the values for `ARGUMENTS`. An error in SQL would abort the transaction, so this checks the job. */
-function valuesOf(job: JobRequest, isDebounced: boolean): (string | null)[] {
+function valuesOf(job: JobRequest, replaces: boolean): (string | null)[] {
+  const isDebounced = replaces && (job.max_delay != null || job.overlap_policy === 'queue');
   const { delay, ...withoutDelay } = job;
   if (job.max_delay != null && !(isDebounced && delay != null)) {
     throw new TypeError(`max_delay is ${inspect(job.max_delay)}; it is allowed only in outbox.replace, with delay`);
@@ -130,6 +131,6 @@ function valuesOf(job: JobRequest, isDebounced: boolean): (string | null)[] {
   if (bytes > MAX_JOB_BYTES) {
     throw new RangeError(`The job has ${bytes} bytes; expected at most ${MAX_JOB_BYTES}`);
   }
-  checkJob(job);
+  checkJob(job, replaces);
   return [json, keepsDelay ? null : seconds, currentSpan()?.traceparent ?? null];
 }

@@ -1,13 +1,13 @@
 """The server's limits for single fields.
 
-The rules must never refuse what the server accepts, so they pass values that they can't judge, and the fields and
-keywords that a later server may know.
+The rules must never refuse what the server accepts, so they pass values that they can't judge.
 """
 
+import difflib
 import math
 import re
 import reprlib
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Iterable
 from datetime import date
 from typing import Any
 
@@ -21,7 +21,10 @@ _END_SECONDS = 253_402_300_800
 _NUMBER = r"[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?"
 _JOB_NAME = r"[\w.~:-]{1,128}"
 _NAME = r"[\w.~-]{1,128}"
-_CAUSE = r"\s*([a-z][a-z_-]*|[345](\d\d|\dx|xx)|[345]\d\d\s*(-|\u2013|\.\.)\s*[345]\d\d)\s*"
+_CAUSE = (
+    r"\s*(default|timeout|unknown|(connection|dns|tls)([_-]error)?|lease[_-]expired|work[_-]failed"
+    r"|[345](\d\d|\dx|xx)|[345]\d\d\s*(-|\u2013|\.\.)\s*[345]\d\d)\s*"
+)
 _CALENDAR_INTERVAL = r"\s*(P(?=.*[1-9])(\d+[YMWD])+(T[0.HMS]+)?|\d+ *(month|year)s?)\s*"
 _DAYS_AND_HOURS = r"\s*P[^T]*[1-9][^T]*T.*[1-9].*"
 # Java also reads signs and decimal commas in ISO 8601.
@@ -32,6 +35,10 @@ _HEADER_NAME = (
     r"|traceparent|tracestate)$|proxy-|webhook-|scheduled-)[\w!#$%&'*+.^`|~-]{1,128}"
 )
 _HEADER_VALUE = r"(?![ \t])[\t -~\x80-\xff]{0,4096}(?<![ \t])"
+_DESTINATION = ("url", "format", "headers", "routing_key")
+_FAILURE_RULE = ("after", "include_output", "overdue_after", "repeat_interval")
+_EXCLUSIONS = ("time_zone", "dates", "yearly", "weekdays", "hours", "periods", "rules")
+_OAUTH = ("token_url", "client_id", "client_secret", "client_auth", "scope", "audience", "resource", "origin")
 _SHORTENED = reprlib.Repr()
 _SHORTENED.maxstring = 140
 
@@ -49,12 +56,21 @@ def number_of(value: Any) -> float:
     return float(str(value)) if matches(_NUMBER, str(value)) else math.nan
 
 
+def keyword(value: object) -> str:
+    """Ignore case and separators, as the server does."""
+    return str(value).strip().lower().replace("_", "").replace("-", "")
+
+
 def _rule(expected: str, accepts: Callable[[Any], bool]) -> Rule:
     def check(field: str, value: Any) -> None:
         if not accepts(value):
             raise invalid(field, value, expected)
 
     return check
+
+
+def _choice(*words: str) -> Rule:
+    return _rule(f"one of {', '.join(words)}", lambda value: keyword(value) in map(keyword, words))
 
 
 def _is_text(value: object, limit: int) -> bool:
@@ -117,10 +133,25 @@ def _interval(field: str, value: object) -> None:
 
 
 def _causes(field: str, value: object) -> None:
-    causes = [str(each) if type(each) is int else each for each in (value if isinstance(value, list) else [value])]
-    _names(50, "statuses from 300 to 599, classes or ranges of them, or errors such as 'timeout'", _CAUSE)(
-        field, causes
-    )
+    causes = value if isinstance(value, list) else [value]
+    if len(causes) > 50:
+        raise invalid(field, value, "at most 50 causes")
+    for each in causes:
+        statuses = re.findall(r"\d{3}", str(each))
+        if not matches(_CAUSE, str(each)) or statuses != sorted(statuses):
+            raise invalid(
+                field,
+                each,
+                "a status from 300 to 599, a class or range of them, "
+                "timeout, connection_error, dns_error, tls_error, unknown, lease_expired, work_failed or default",
+            )
+
+
+def _check_names(prefix: str, names: Iterable[str], allowed: Collection[str]) -> None:
+    for name in names:
+        if name not in allowed:
+            expected = difflib.get_close_matches(name.lower(), allowed, cutoff=0.75) or sorted(allowed)
+            raise ValueError(f"unknown field {_SHORTENED.repr(prefix + name)}; expected one of {', '.join(expected)}")
 
 
 def _url(field: str, value: object) -> None:
@@ -135,6 +166,8 @@ def _url(field: str, value: object) -> None:
 
 
 def _notification(field: str, value: object) -> None:
+    if isinstance(value, dict):
+        _check_names(f"{field}.", value, _DESTINATION + (_FAILURE_RULE if field == "on_failure" else ()))
     url = value.get("url") if value and isinstance(value, dict) else value
     if url is not None and str(url).strip() != "none":
         _url(field, url)
@@ -165,7 +198,9 @@ def _headers(field: str, value: object) -> None:
 
 
 def _oauth(field: str, value: object) -> None:
-    _url(f"{field}.token_url", _entries(field, value, 100).get("token_url"))
+    client = _entries(field, value, 100)
+    _check_names(f"{field}.", client, _OAUTH)
+    _url(f"{field}.token_url", client.get("token_url"))
 
 
 def _retry(field: str, value: object) -> None:
@@ -174,10 +209,23 @@ def _retry(field: str, value: object) -> None:
     check_fields(value, f"{field}.")
 
 
-_KEYWORD = _rule("one of its keywords", lambda value: matches(r".*\S.*", value))
 _GROUPS: dict[str, Rule] = {
-    "type cron_dialect after_outcome dst_gap dst_overlap exclude_policy misfire_policy overlap_policy": _KEYWORD,
-    "triggered_runs unique_release worker_absence delivery webhook_body completion": _KEYWORD,
+    "id payload": lambda _field, _value: None,  # They are checked elsewhere.
+    "type": _choice("one_time", "recurring"),
+    "cron_dialect": _choice("unix", "quartz", "spring"),
+    "after_outcome": _choice("completed", "failed", "any", "upstream_failed"),
+    "dst_gap": _choice("run_after", "skip"),
+    "dst_overlap": _choice("once", "twice"),
+    "exclude_policy": _choice("skip", "next_day", "previous_day"),
+    "misfire_policy": _choice("fire_all", "fire_last", "skip"),
+    "overlap_policy": _choice("skip", "allow", "queue", "replace"),
+    "triggered_runs": _choice("wait", "skip"),
+    "unique_release": _choice("finished", "started", "failed"),
+    "worker_absence": _choice("wait", "misfire"),
+    "delivery": _choice("at_least_once", "at_most_once"),
+    "webhook_body": _choice("envelope", "raw"),
+    "completion": _choice("response", "callback"),
+    "retry.jitter": _choice("full", "none", "true", "false"),
     "manual hold_key retry.until_next_execution retry.after_shutdown": _rule(
         "True or False", lambda value: matches("true|false", str(value))
     ),
@@ -193,7 +241,7 @@ _GROUPS: dict[str, Rule] = {
     "interval": _interval,
     "after": _names(1000, "job IDs", _JOB_NAME),
     "exclude_calendars": _names(16, "names of calendars", _NAME),
-    "exclude": _rule("a dict", lambda value: isinstance(value, dict)),
+    "exclude": lambda field, value: _check_names(f"{field}.", _entries(field, value, 100), _EXCLUSIONS),
     "oauth2": _oauth,
     "labels": _labels,
     "priority": _integer(0, 9),
@@ -222,19 +270,18 @@ _GROUPS: dict[str, Rule] = {
     "retry.initial_backoff": _duration("0s", "24h"),
     "retry.max_backoff": _duration("0s", "30d"),
     "retry.multiplier": _rule("a number from 1 to 100", lambda value: 1 <= number_of(value) <= 100),
-    "retry.jitter": _rule("'full' or 'none'", lambda value: isinstance(value, bool) or matches(r".*\S.*", value)),
     "retry.on": _causes,
 }
 _RULES = {field: rule for fields, rule in _GROUPS.items() for field in fields.split()}
+_NAMES = {
+    "": {field for field in _RULES if "." not in field},
+    "retry.": {field.removeprefix("retry.") for field in _RULES if "." in field},
+}
 
 
 def check_fields(fields: Json, prefix: str = "") -> None:
     """Raise a ValueError for the first invalid field of a JSON object."""
+    _check_names(prefix, fields, _NAMES[prefix])
     for name, value in fields.items():
-        field = prefix + name
-        # No later server will have a field that differs from a known one only in its style.
-        usual = re.sub(r"(?<=[a-z\d])(?=[A-Z])|-", "_", field).lower()
-        if usual in _RULES and usual != field:
-            raise ValueError(f"unknown field {field!r}; expected {usual}")
-        if usual in _RULES and value is not None:
-            _RULES[field](field, value)
+        if value is not None:
+            _RULES[prefix + name](prefix + name, value)

@@ -10,30 +10,37 @@ from .._options import RECURRENCES
 from .._wire import Json, dumps
 from .cron_check import check_cron
 from .delays import parse_seconds
-from .field_rules import check_fields, invalid, matches, number_of
+from .field_rules import check_fields, invalid, keyword, matches, number_of
 
 _MAX_PAYLOAD_BYTES = 1 << 18
 _MAX_PAYLOAD_LEVELS = 31
 _SCHEDULES = ("timestamp", "delay", "after", *RECURRENCES)
 _NEED_A_URL = ("webhook_method", "webhook_headers", "webhook_body", "payload_base64", "oauth2")
 _OTHER_CALL_FIELDS = ("webhook_url", "signing_secret", "oidc_audience", "timeout", "completion")
+# A replacement ignores these, so that it can be a changed copy of a job.
+_READ_ONLY = (
+    "namespace|cron_normalized|next|jitter_offset|status|next_due|last_outcome|consecutive_failures|health"
+    "|retrying|next_attempt_at|sleeping|waiting_for|resumes_at|sleep_ended|dropped_times|attempts_made|child_key"
+    "|attempts_limit|created_at|updated_at|revision|paused|paused_until|resume_policy|reason|duplicate"
+)
 
 
-def check_job(fields: Json) -> None:
+def check_job(fields: Json, *, replaces: bool) -> None:
     """Raise a ValueError that names the invalid field."""
     _check_payload(dumps(fields.get("payload")))
     job = _with_effect(json.loads(dumps(fields | {"payload": None})))
     # The types of the original API make the server ignore some invalid fields.
-    if _keyword(job.get("type")) in ("unico", "recurrente"):
+    if keyword(job.get("type")) in ("unico", "recurrente"):
         return
-    check_fields(job)
+    check_fields({name: value for name, value in job.items() if not (replaces and matches(_READ_ONLY, name))})
     schedule = _schedule_of(job)
     _check_times(job)
     _check_schedule(job, schedule)
+    _check_jitter(job)
     _check_exclusions(job, schedule)
     _check_unique(job, schedule)
     _check_target(job, fields.get("payload") is not None)
-    _check_retry(job.get("retry", {}), _keyword(job.get("delivery")))
+    _check_retry(job.get("retry", {}), keyword(job.get("delivery")))
 
 
 def _check_payload(text: bytes) -> None:
@@ -58,11 +65,6 @@ def _with_effect(job: Json) -> Json:
     return {name: value for name, value in job.items() if value is not None and value != absent.get(name)}
 
 
-def _keyword(value: object) -> str:
-    """Ignore case and separators, as the server does."""
-    return str(value).strip().lower().replace("_", "").replace("-", "")
-
-
 def _forbid(job: Json, reason: str, *names: str) -> None:
     for name in names:
         if name in job:
@@ -71,7 +73,7 @@ def _forbid(job: Json, reason: str, *names: str) -> None:
 
 def _schedule_of(job: Json) -> str:
     """Return the field that has the job's schedule. A delay counts as a timestamp."""
-    kind = _keyword(job.get("type"))
+    kind = keyword(job.get("type"))
     others = {"delay"} if "after" in job else set()
     if kind == "recurring" and "cron_expression" in job:
         others.add("timestamp")  # It is the first execution.
@@ -108,14 +110,20 @@ def _check_schedule(job: Json, schedule: str) -> None:
     if schedule == "after" and not 0 < len(job["after"]) == len(set(job["after"]) - {job.get("id")}):
         raise invalid("after", job["after"], "the IDs of one or more other jobs, each listed once")
     if schedule == "cron_expression":
-        check_cron(job[schedule], _keyword(job.get("cron_dialect", "unix")))
+        check_cron(job[schedule], keyword(job.get("cron_dialect", "unix")))
+
+
+def _check_jitter(job: Json) -> None:
+    has_every_gap = job.keys().isdisjoint(("last_date", "max_occurrences", "exclude", "exclude_calendars"))
+    if has_every_gap and parse_seconds(job.get("jitter")) >= parse_seconds(job.get("interval")):
+        raise invalid("jitter", job["jitter"], f"less than the interval, {job['interval']}")
 
 
 def _check_exclusions(job: Json, schedule: str) -> None:
     if schedule in ("cron_expression", "interval", "rrule"):
         return
     names = ["exclude_calendars"]
-    if _keyword(job.get("exclude_policy")) in ("nextday", "previousday"):
+    if keyword(job.get("exclude_policy")) in ("nextday", "previousday"):
         names.append("exclude_policy")
     if any(each and isinstance(each, list) for each in job.get("exclude", {}).values()):
         names.append("exclude")
@@ -123,7 +131,7 @@ def _check_exclusions(job: Json, schedule: str) -> None:
 
 
 def _check_unique(job: Json, schedule: str) -> None:
-    release = _keyword(job.get("unique_release"))
+    release = keyword(job.get("unique_release"))
     if "unique_key" not in job:
         _forbid(job, "requires unique_key", "unique_for", *([] if release == "finished" else ["unique_release"]))
     if release == "started":
@@ -139,9 +147,9 @@ def _check_target(job: Json, has_payload: bool) -> None:
             raise ValueError("handler requires queue")
         return
     _forbid(job, "requires handler", "hold_key")
-    if _keyword(job.get("worker_absence")) == "misfire":
+    if keyword(job.get("worker_absence")) == "misfire":
         raise ValueError("worker_absence: misfire requires handler")
-    completion = _keyword(job.get("completion", "response"))
+    completion = keyword(job.get("completion", "response"))
     if "webhook_url" not in job:
         _forbid(job, "requires webhook_url or handler", "queue")
         _forbid(job, "requires webhook_url", *_NEED_A_URL, *(["completion"] if completion == "callback" else []))
@@ -149,14 +157,14 @@ def _check_target(job: Json, has_payload: bool) -> None:
         _forbid(job, "requires handler or completion: callback", "work_timeout", "heartbeat_timeout")
     if "oauth2" in job:
         _forbid(job, "can't be combined with oauth2", "oidc_audience")
-    if has_payload or _keyword(job.get("webhook_body")) == "envelope":
+    if has_payload or keyword(job.get("webhook_body")) == "envelope":
         _forbid(job, "can't be combined with payload or with webhook_body: envelope", "payload_base64")
     if (has_payload or "payload_base64" in job) and matches("GET|HEAD", job.get("webhook_method")):
         raise invalid("webhook_method", job["webhook_method"], "a method that can have a payload")
 
 
 def _check_retry(retry: Json, delivery: str) -> None:
-    after_shutdown = _keyword(retry.get("after_shutdown"))
+    after_shutdown = keyword(retry.get("after_shutdown"))
     if after_shutdown == "true" and delivery == "atmostonce":
         raise invalid("retry.after_shutdown", True, "False with delivery: at_most_once")
     if after_shutdown == "false" and number_of(retry.get("max_attempts")) > 1:

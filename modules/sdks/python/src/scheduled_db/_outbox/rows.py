@@ -36,7 +36,7 @@ def job_row(fields: Json, job_id: str, description: str, traceparent: str, *, re
     body = dumps(job)
     if len(body) > _MAX_JOB_BYTES:
         raise ValueError(f"the job has {len(body)} bytes as JSON; the limit is {_MAX_JOB_BYTES}")
-    check_job(job if delay is None else job | {"delay": "0s"})
+    check_job(job if delay is None else job | {"delay": "0s"}, replaces=replaces)
     arguments = {"job": body.decode(), "delay": delay, "trace": traceparent, "generated_id": not fields.get("id")}
     return Row("replace" if replaces else "enqueue", job_id, description, arguments)
 

@@ -13,11 +13,12 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The server's limits for single fields. The rules must never reject what the server accepts, so
- * they pass values that they can't judge, and the fields and keywords that a later server may know.
+ * they pass values that they can't judge, and the fields that a later server may know.
  */
 final class FieldRules {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._~-]{1,128}");
@@ -40,7 +41,8 @@ final class FieldRules {
   private static final Pattern DAYS_AND_HOURS = Pattern.compile("(?i)\\s*P.*[1-9].*T.*[1-9].*");
   private static final Pattern CAUSE =
       Pattern.compile(
-          "(?i)\\s*([a-z][a-z_-]*|[345](\\d\\d|\\dx|xx)|[345]\\d\\d\\s*(-|–|\\.\\.)\\s*[345]\\d\\d)\\s*");
+          "(?i)\\s*(default|timeout|unknown|(connection|dns|tls)([_-]error)?|lease[_-]expired|work[_-]failed"
+              + "|[345](\\d\\d|\\dx|xx)|[345]\\d\\d\\s*(-|–|\\.\\.)\\s*[345]\\d\\d)\\s*");
   private static final int MAX_SHOWN_CHARACTERS = 140;
 
   private final String field;
@@ -68,6 +70,11 @@ final class FieldRules {
     } catch (NumberFormatException e) {
       return null;
     }
+  }
+
+  /** Ignores case and separators, as the server does. */
+  static String keyword(@Nullable Object value) {
+    return String.valueOf(value).strip().toLowerCase(Locale.ROOT).replaceAll("[_-]", "");
   }
 
   static IllegalArgumentException invalid(String field, @Nullable Object value, String expected) {
@@ -117,27 +124,23 @@ final class FieldRules {
       case "cron_expression", "concurrency_key", "unique_key" -> word(256);
       case "rrule", "oidc_audience" -> word(1024);
       case "description" -> text(1024);
-      case "type",
-          "cron_dialect",
-          "after_outcome",
-          "dst_gap",
-          "dst_overlap",
-          "exclude_policy",
-          "misfire_policy",
-          "overlap_policy",
-          "triggered_runs",
-          "unique_release",
-          "webhook_body",
-          "worker_absence",
-          "completion",
-          "delivery" ->
-          word(1024);
+      case "type" -> choice("one_time", "recurring");
+      case "cron_dialect" -> choice("unix", "quartz", "spring");
+      case "after_outcome" -> choice("completed", "failed", "any", "upstream_failed");
+      case "dst_gap" -> choice("run_after", "skip");
+      case "dst_overlap" -> choice("once", "twice");
+      case "exclude_policy" -> choice("skip", "next_day", "previous_day");
+      case "misfire_policy" -> choice("fire_all", "fire_last", "skip");
+      case "overlap_policy" -> choice("skip", "allow", "queue", "replace");
+      case "triggered_runs" -> choice("wait", "skip");
+      case "unique_release" -> choice("finished", "started", "failed");
+      case "worker_absence" -> choice("wait", "misfire");
+      case "delivery" -> choice("at_least_once", "at_most_once");
+      case "webhook_body" -> choice("envelope", "raw");
+      case "completion" -> choice("response", "callback");
+      case "retry.jitter" -> choice("full", "none", "true", "false");
       case "manual", "hold_key", "retry.until_next_execution", "retry.after_shutdown" ->
           require(value instanceof Boolean || matches(BOOLEAN), "true or false");
-      case "retry.jitter" ->
-          require(
-              value instanceof Boolean || (value instanceof String text && !text.isBlank()),
-              "full or none");
       case "priority" -> integer(0, 9);
       case "max_occurrences" -> integer(1, 1L << 53);
       case "pause_after_failures" -> integer(1, 1000);
@@ -183,6 +186,12 @@ final class FieldRules {
     return value instanceof String text && pattern.matcher(text).matches();
   }
 
+  private void choice(String... words) {
+    require(
+        Stream.of(words).map(FieldRules::keyword).anyMatch(keyword(value)::equals),
+        "one of " + String.join(", ", words));
+  }
+
   private void name() {
     if (List.of("id", "after", "handler").contains(field)) {
       require(matches(ID), "1 to 128 characters from A-Z a-z 0-9 . _ ~ - :");
@@ -202,16 +211,20 @@ final class FieldRules {
   }
 
   private void causes() {
-    Consumer<FieldRules> rule =
-        each ->
-            each.require(
-                !(each.value instanceof Boolean) && CAUSE.matcher(each.value.toString()).matches(),
-                "a status from 300 to 599, a class or range of them, or an error such as timeout");
     if (value instanceof List) {
-      list(50, rule);
+      list(50, FieldRules::cause);
     } else {
-      rule.accept(this);
+      cause();
     }
+  }
+
+  private void cause() {
+    String digits = value.toString().replaceAll("\\D", "");
+    require(
+        CAUSE.matcher(value.toString()).matches()
+            && (digits.length() < 6 || digits.substring(0, 3).compareTo(digits.substring(3)) <= 0),
+        "a status from 300 to 599, a class or range of them, timeout, connection_error, dns_error,"
+            + " tls_error, unknown, lease_expired, work_failed or default");
   }
 
   private void word(int max) {

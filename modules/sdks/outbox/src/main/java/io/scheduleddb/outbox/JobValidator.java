@@ -1,5 +1,7 @@
 package io.scheduleddb.outbox;
 
+import static io.scheduleddb.outbox.FieldRules.keyword;
+
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.PayloadCodec;
@@ -11,7 +13,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -74,6 +75,7 @@ final class JobValidator {
     JobValidator validator = new JobValidator(job);
     String schedule = validator.schedule();
     validator.checkSchedule(schedule);
+    validator.checkJitter();
     validator.checkExclusions(schedule);
     validator.checkUnique(schedule);
     validator.checkTarget();
@@ -160,6 +162,19 @@ final class JobValidator {
     }
     if (fields.get("rrule") instanceof String rule && !rule.matches("(?is).*FREQ.*")) {
       throw FieldRules.invalid("rrule", rule, "a recurrence rule such as FREQ=DAILY");
+    }
+  }
+
+  private void checkJitter() {
+    if (fields.get("jitter") instanceof String text
+        && fields.get("interval") instanceof String interval
+        && List.of("last_date", "max_occurrences", "exclude", "exclude_calendars").stream()
+            .noneMatch(this::has)) {
+      Duration jitter = Durations.parse(text);
+      Duration gap = Durations.parse(interval);
+      if (jitter != null && gap != null && jitter.compareTo(gap) >= 0) {
+        throw FieldRules.invalid("jitter", text, "less than the interval, " + interval);
+      }
     }
   }
 
@@ -253,11 +268,6 @@ final class JobValidator {
   private static boolean exceedsOne(@Nullable Object value) {
     BigDecimal number = FieldRules.numberOf(value);
     return number != null && number.compareTo(BigDecimal.ONE) > 0;
-  }
-
-  /** Ignores case and separators, as the server does. */
-  private static String keyword(@Nullable Object value) {
-    return String.valueOf(value).strip().toLowerCase(Locale.ROOT).replaceAll("[_-]", "");
   }
 
   private boolean is(String field, String keyword) {

@@ -73,8 +73,11 @@ class GeneratedOptionsIT extends OutboxTestBase {
   }
 
   @Test
-  void passesWhatALaterServerMayKnow() throws SQLException {
-    assertNull(localProblem(job(HOUR).set("later", 1).set("delivery", "later")));
+  void passesAnUnknownFieldButNoUnknownKeyword() throws SQLException {
+    assertNull(localProblem(job(HOUR).set("later", 1)));
+    assertEquals(
+        "invalid delivery \"exactly_once\": expected one of at_least_once, at_most_once",
+        localProblem(job(HOUR).set("delivery", "exactly_once")));
   }
 
   private boolean needsServer(String problemAndJob) {
