@@ -90,15 +90,16 @@ final class RowSender {
     ApiRequest request =
         ApiRequest.post("/jobs/batch").parameter("atomic", true).bodyJson(body.toString());
     trace(run.get(0).body()).apply(request);
-    return tracked(() -> client.sendAsync(request.repeatable())).thenAccept(response -> {
-      List<JsonObject> results = response.json().objects("results");
-      for (int i = 0; i < results.size(); i++) {
-        if (results.get(i).integer("status").orElse(0L) == 201) {
-          deliveries.record(run.get(i), new Job(results.get(i)));
-          createdRows.add(run.get(i).id());
-        }
-      }
-    });
+    return tracked(() -> client.sendAsync(request.repeatable()))
+        .thenAccept(response -> {
+          List<JsonObject> results = response.json().objects("results");
+          for (int i = 0; i < results.size(); i++) {
+            if (results.get(i).integer("status").orElse(0L) == 201) {
+              deliveries.record(run.get(i), new Job(results.get(i)));
+              createdRows.add(run.get(i).id());
+            }
+          }
+        });
   }
 
   /** Returns whether this sender's request for a create has found no earlier job, and stored it. */
