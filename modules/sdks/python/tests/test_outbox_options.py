@@ -86,3 +86,8 @@ def test_a_replacement_can_be_a_copy_of_a_job(scheduled_db):
     app.request("PUT", "/jobs/generated", {"queue": "mail", "handler": "remind", "cron_expression": "@daily"})
     copy = as_sent(app.request("GET", "/jobs/generated") | {"priority": 7})
     assert app.request("PUT", "/jobs/generated", copy)["priority"] == 7
+
+
+def test_an_enqueue_warns_that_it_does_not_debounce(caplog):
+    job_row({"delay": "1h", "max_delay": "2h"}, "a", "", "", replaces=False)
+    assert "enqueue ignores max_delay" in caplog.text

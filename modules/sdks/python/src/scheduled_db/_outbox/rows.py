@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Literal
 
+from .._logs import warn_once
 from .._options import RECURRENCES, checked_name
 from .._wire import Json, dumps, route
 from .delays import delay_seconds
@@ -55,6 +56,7 @@ def _take_delay(job: Json, replaces: bool) -> float | None:
         raise ValueError(f"max_delay is {job['max_delay']!r}; expected at least the delay, {job['delay']}")
     if "after" in job or (replaces and ("max_delay" in job or job.get("overlap_policy") == "queue")):
         return None
-    job.pop("max_delay", None)  # It limits only replacements.
+    if job.pop("max_delay", None) is not None:
+        warn_once("With the outbox, enqueue ignores max_delay. To debounce a job, use jobs.put for every request")
     del job["delay"]
     return delay
