@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
  * refused. After a refusal, the rows keep their turns, and the cause is found when it is sent
  * alone.
  *
- * <p>Such a batch can't carry the rows' idempotency keys, so it must not repeat a row that was sent
- * with its key. A run therefore only follows a <em>head</em>, a row of the same round whose own
- * request has created its job. No sender gets past a row before that has happened. The head stays
- * locked, and is deleted together with the run.
+ * <p>Such a batch can't carry the rows' idempotency keys, so the jobs' IDs identify repeated rows:
+ * the cluster has either the job or its purge marker. A run only follows a <em>head</em>, a row of
+ * the same round whose own create has succeeded. No sender gets past a row before that has
+ * happened. The head stays locked, and is deleted together with the run.
  */
 final class KeyRuns {
   /** Shorter runs are cheaper as further rounds, which all keys share. */

@@ -102,7 +102,7 @@ final class RowSender {
         });
   }
 
-  /** Returns whether this sender's request for a create has found no earlier job, and stored it. */
+  /** Returns whether this sender's request for a create was answered with 201. */
   boolean hasCreated(OutboxRow row) {
     return createdRows.contains(row.id());
   }

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.client.ApiException;
+import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.Job;
 import io.scheduleddb.client.JobFilter;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.junit.ReceivedCall;
 import io.scheduleddb.sdk.TestDatabase;
+import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -129,17 +131,25 @@ class KeyBacklogIT extends OutboxTestBase {
   }
 
   @Test
-  void rowsThatWereSentWithTheirKeysAreResentWithThem() throws Exception {
+  void rowsWhoseJobsWerePurgedAreResentWithoutRunningAgain() throws Exception {
     connect(TestDatabase.POSTGRESQL);
+    NODE.client().send(ApiRequest.put("/queues/q").field("keep_completed", "1m"));
     String columns = "job_id, operation, body, row_key, written";
     jdbc.execute("CREATE TABLE sent AS SELECT * FROM scheduled_db_outbox");
     for (int i = 0; i < 12; i++) {
-      write(1);
+      // The first job stays, so that its repeated create succeeds and a run can follow it.
+      written.add(outbox.create(connection, i == 0 ? keyed() : keyed().queue("q")));
       connection.commit();
       jdbc.execute("INSERT INTO sent SELECT * FROM scheduled_db_outbox");
       outbox.flush();
     }
-    NODE.client().jobs().delete(written.remove(5));
+    assertEquals(written, calledJobs());
+    Await.LONG.until(
+        "the other jobs are purged",
+        () -> {
+          NODE.advance(Duration.ofMinutes(1));
+          return jobs().size() == 1;
+        });
     jdbc.execute(
         "INSERT INTO scheduled_db_outbox (%s) SELECT %<s FROM sent ORDER BY id".formatted(columns));
     jdbc.execute("DROP TABLE sent");
