@@ -6,9 +6,9 @@ import random
 import re
 
 import pytest
-from support import SOURCES
+from support import SOURCES, until
 
-from scheduled_db import ApiError, App
+from scheduled_db import ApiError, App, _logs
 from scheduled_db._outbox.rows import job_row
 from scheduled_db.testing import TestNode
 
@@ -90,4 +90,5 @@ def test_a_replacement_can_be_a_copy_of_a_job(scheduled_db):
 
 def test_an_enqueue_warns_that_it_does_not_debounce(caplog):
     job_row({"delay": "1h", "max_delay": "2h"}, "a", "", "", replaces=False)
+    until(_logs.flush)
     assert "enqueue ignores max_delay" in caplog.text
