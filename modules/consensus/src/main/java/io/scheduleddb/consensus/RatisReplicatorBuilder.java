@@ -95,7 +95,9 @@ public final class RatisReplicatorBuilder {
     LogExtent log = LogVerifier.check(options.segments(), stateMachine.applied(), installed);
     DirectorySync.prepare(options.raftDirectory());
     requireSpace(options.raftDirectory());
-    return new RatisReplicator(this, log);
+    LocalReplica replica = new LocalReplica(this, log);
+    replica.start();
+    return new RatisReplicator(this, replica);
   }
 
   private static void requireSpace(Path directory) {
