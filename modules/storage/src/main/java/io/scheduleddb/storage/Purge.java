@@ -18,20 +18,16 @@ import java.util.function.Predicate;
 /// outcome, and history before its job, so running out of budget never leaves orphaned rows, or an
 /// execution that has attempts but no outcome and therefore looks open.
 final class Purge {
-  /// A finished job is kept while it has an open lease or an open resumable execution, which can
-  /// outlast the retention.
   private static final String FINISHED =
       """
-      SELECT number FROM job INDEXED BY job_finished
-      WHERE status >= 10 AND declaration IS NOT 2 AND updated_at < ?
-        AND NOT EXISTS (SELECT 1 FROM slot_entry INDEXED BY lease_by_kind
-          WHERE lease_kind IN (0, 1) AND slot_entry.job = number)
-        AND NOT EXISTS (SELECT 1 FROM slot_entry e CROSS JOIN execution_input i USING (job, due)
-          WHERE e.job = number AND i.name = '!steps')
-      ORDER BY updated_at, number LIMIT ?\
+      SELECT updated_at, number FROM job INDEXED BY job_finished
+      WHERE status >= 10 AND declaration IS NOT 2 AND updated_at < ?1
+        AND (updated_at, number) > (?2, ?3)
+      ORDER BY updated_at, number LIMIT ?4\
       """;
 
-  /// See `ExecutionNote.CANCELLATION_PREFIX`.
+  /// Selects the deleted jobs, except those whose descendants are still being cancelled. That
+  /// operation reads the job's records; see `ExecutionNote.CANCELLATION_PREFIX`.
   private static final String DELETED =
       """
       SELECT number FROM deleted_job
@@ -61,29 +57,55 @@ final class Purge {
   }
 
   Purged run(
-      Instant before, Instant keysBefore, int limit, Predicate<Job> leavesDeclarationMarker) {
+      Instant before,
+      Instant keysBefore,
+      int limit,
+      Predicate<Job> isPinned,
+      Predicate<Job> leavesDeclarationMarker) {
     int left = limit;
     jobs = 0;
-    left = finishedJobs(before, left, leavesDeclarationMarker);
+    left = finishedJobs(before, left, isPinned, leavesDeclarationMarker);
     left = deletedJobs(left);
     left = oldExecutions(before, left);
     left -= keys.purge(keysBefore, left);
     return new Purged(limit - left, jobs);
   }
 
-  private int finishedJobs(Instant before, int budget, Predicate<Job> leavesDeclarationMarker) {
+  /// Pinned jobs cost no budget, because they would otherwise block the purge of all later ones.
+  private int finishedJobs(
+      Instant before, int budget, Predicate<Job> isPinned, Predicate<Job> leavesDeclarationMarker) {
     int left = budget;
-    for (long number : session.sql(FINISHED).instant(before).number(left).all(Row::number)) {
-      left -= history(number, left);
-      Job job = left == 0 ? null : writer.job(number);
-      if (job == null) {
-        break;
+    List<Finished> page = finished(before, new Finished(Long.MIN_VALUE, 0), left);
+    while (!page.isEmpty()) {
+      for (Finished each : page) {
+        Job job = left == 0 ? null : writer.job(each.number);
+        if (job != null && !isPinned.test(job)) {
+          left -= finishedJob(job, left, leavesDeclarationMarker);
+        }
       }
-      writer.purgeJob(job, leavesDeclarationMarker.test(job));
-      jobs++;
-      left--;
+      page = left == 0 ? List.of() : finished(before, page.getLast(), left);
     }
     return left;
+  }
+
+  private List<Finished> finished(Instant before, Finished after, int limit) {
+    return session
+        .sql(FINISHED)
+        .instant(before)
+        .number(after.updatedAtMillis)
+        .number(after.number)
+        .number(limit)
+        .all(row -> new Finished(row.number(), row.number()));
+  }
+
+  private int finishedJob(Job job, int budget, Predicate<Job> leavesDeclarationMarker) {
+    int deleted = history(job.number(), budget);
+    if (deleted == budget) {
+      return deleted;
+    }
+    writer.purgeJob(job, leavesDeclarationMarker.test(job));
+    jobs++;
+    return deleted + 1;
   }
 
   private int deletedJobs(int budget) {
@@ -120,6 +142,8 @@ final class Purge {
     }
     return left;
   }
+
+  private record Finished(long updatedAtMillis, long number) {}
 
   private record ExecutionKey(long job, Instant due) {}
 }

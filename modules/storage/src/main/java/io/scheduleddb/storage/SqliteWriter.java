@@ -555,7 +555,11 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public JobStore.Purged purge(
-      Instant before, Instant keysBefore, int limit, Predicate<Job> leavesDeclarationMarker) {
-    return purge.run(before, keysBefore, limit, leavesDeclarationMarker);
+      Instant before,
+      Instant keysBefore,
+      int limit,
+      Predicate<Job> isPinned,
+      Predicate<Job> leavesDeclarationMarker) {
+    return purge.run(before, keysBefore, limit, isPinned, leavesDeclarationMarker);
   }
 }

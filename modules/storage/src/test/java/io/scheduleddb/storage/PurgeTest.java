@@ -80,11 +80,26 @@ class PurgeTest {
   }
 
   @Test
+  void pinnedJobsStayAndDoNotBlockLaterOnes() {
+    write(writer -> {
+      for (int number = 1; number <= 10; number++) {
+        finish(writer, once(number), 10);
+      }
+    });
+    assertEquals(
+        new JobStore.Purged(4, 1),
+        store.write(
+            writer -> writer.purge(at(20), at(20), 4, job -> job.number() < 10, _ -> false)));
+    assertNull(store.reader().job(10));
+    assertEquals(9, store.reader().counts().get(JobStatus.COMPLETED));
+  }
+
+  @Test
   void aMarkerIsPurgedOnceAndStaysUncountedAfterARepair() {
     write(writer -> finish(writer, once(1), 10));
     assertEquals(
         new JobStore.Purged(4, 1),
-        store.write(writer -> writer.purge(at(20), at(20), 100, _ -> true)));
+        store.write(writer -> writer.purge(at(20), at(20), 100, _ -> false, _ -> true)));
     store.close();
     assertEquals(
         List.of(), StoreRepair.discardDamaged(StorageOptions.of(directory.resolve("a.db"))));

@@ -220,14 +220,19 @@ public interface JobStore extends AutoCloseable {
     /// - the history of deleted jobs
     /// - idempotency keys used before `keysBefore`
     ///
+    /// @param isPinned selects the finished jobs that stay
     /// @param leavesDeclarationMarker selects the jobs that become markers instead. Those are never
     ///   purged
     Purged purge(
-        Instant before, Instant keysBefore, int limit, Predicate<Job> leavesDeclarationMarker);
+        Instant before,
+        Instant keysBefore,
+        int limit,
+        Predicate<Job> isPinned,
+        Predicate<Job> leavesDeclarationMarker);
 
     /// Purges without leaving declaration markers.
     default Purged purge(Instant before, Instant keysBefore, int limit) {
-      return purge(before, keysBefore, limit, _ -> false);
+      return purge(before, keysBefore, limit, _ -> false, _ -> false);
     }
   }
 

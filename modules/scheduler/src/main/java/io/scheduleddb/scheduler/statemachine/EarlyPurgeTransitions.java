@@ -9,20 +9,18 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.PurgeStage;
-import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.RecordUsageStore;
+import io.scheduleddb.scheduler.statemachine.PurgePins.Purge;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Purges history early, and ensures that purging never causes a repeated call.
@@ -61,84 +59,40 @@ public final class EarlyPurgeTransitions {
     return switch (stage) {
       case EARLIER_OUTPUT -> OutputPurge.earlier(job.number(), due, context) > 0;
       case SUCCESSES, CANCELLATIONS -> {
-        boolean isPurgeable = isRemovable(stage, job, execution, context);
+        Outcome outcome = selectedOutcome(stage, execution, context);
+        boolean isPurgeable =
+            outcome != null && !new PurgePins(context).keeps(Purge.EARLY, job, due, outcome);
         if (isPurgeable) {
           remove(job, execution, stage, context);
         }
         yield isPurgeable;
       }
       case LAST_LOGS ->
-          isUnchanged(stage, execution, context)
+          selectedOutcome(stage, execution, context) != null
               && OutputPurge.last(ExecutionNote::log, job.number(), due, context) > 0;
       case LAST_TRACES ->
-          isUnchanged(stage, execution, context)
+          selectedOutcome(stage, execution, context) != null
               && OutputPurge.last(ExecutionNote::stackTrace, job.number(), due, context) > 0;
     };
   }
 
-  /// Returns whether a stage that removes executions would remove this one.
-  static boolean isRemovable(
-      PurgeStage stage, Job job, HistoryCommand.Recorded execution, ApplyContext context) {
-    Instant due = execution.due();
-    return isUnchanged(stage, execution, context)
-        && (stage == PurgeStage.SUCCESSES
-            ? hasPassed(job, due, context) && !LateSignals.arePossible(job, due, context)
-            : isUnneeded(job, due, context))
-        && isIdle(job, due, context);
-  }
-
-  /// Returns false if an execution was redelivered after the leader selected it.
-  private static boolean isUnchanged(
+  /// Returns the outcome of a selected execution. Returns null if the stage doesn't apply to it, or
+  /// if the execution was redelivered after its selection.
+  static @Nullable Outcome selectedOutcome(
       PurgeStage stage, HistoryCommand.Recorded execution, ApplyContext context) {
     Outcome outcome = context.writer().outcome(execution.job(), execution.due());
-    return outcome != null
-        && stage.appliesTo(outcome)
-        && execution
-            .at()
-            .equals(context.writer().redeliveries().recordedAt(execution.job(), execution.due()));
-  }
-
-  /// Returns whether the job and the clock have advanced past a scheduled time. Until then, only
-  /// the recorded outcome prevents a second run at that time.
-  static boolean hasPassed(Job job, Instant due, ApplyContext context) {
-    Instant next = job.status().isFinal() ? null : job.nextDue();
-    return (next == null || due.isBefore(next)) && due.isBefore(context.now());
-  }
-
-  /// Returns whether nothing is in progress for an execution. A job is also kept during its
-  /// `unique_for`, because duplicates return it.
-  private static boolean isIdle(Job job, Instant due, ApplyContext context) {
-    return !Uniqueness.isInWindow(job, context.now())
-        && context.entry(job, due) == null
-        && Stream.ofNullable(context.steps(job.number(), due))
-            .noneMatch(records -> StepOperations.needRecords(records, context));
-  }
-
-  /// Returns whether a cancelled or skipped execution is only of historical interest. It isn't if a
-  /// redelivery would continue it, or would repeat it together with its parent or its graph.
-  ///
-  /// A purge mark can't stand for a time in the future. Until that time, the execution therefore
-  /// stays if a caller could repeat the job's definition and so undo the cancellation.
-  static boolean isUnneeded(Job job, Instant due, ApplyContext context) {
-    boolean isOneTime = !job.spec().schedule().recurring();
-    if (isOneTime && (job.status() == JobStatus.FAILED || job.status() == JobStatus.TIMEOUT)) {
-      return false;
-    }
-    return (hasPassed(job, due, context)
-            || (isOver(job, PurgeStage.CANCELLATIONS, context)
-                && origin(job, context) != IdOrigin.CALLER))
-        && !(job.spec().schedule() instanceof Schedule.After)
-        && !hasDependents(job, context)
-        && Stream.of(ExecutionNote.STEPS, ExecutionNote.CHECKPOINT, ExecutionNote.ABANDONED)
-            .allMatch(note -> context.notes().note(job.number(), due, note) == null);
-  }
-
-  static boolean hasDependents(Job job, ApplyContext context) {
-    return !context.dependencies().dependents(job.number(), 0, 1).isEmpty();
+    boolean isUnchanged =
+        outcome != null
+            && stage.appliesTo(outcome)
+            && execution
+                .at()
+                .equals(
+                    context.writer().redeliveries().recordedAt(execution.job(), execution.due()));
+    return isUnchanged ? outcome : null;
   }
 
   /// Returns whether a job goes with its last execution.
-  private static boolean isOver(Job job, PurgeStage stage, ApplyContext context) {
+  static boolean isOver(Job job, PurgeStage stage, ApplyContext context) {
     return (job.status() == JobStatus.COMPLETED
             || (job.status() == JobStatus.CANCELLED && stage == PurgeStage.CANCELLATIONS))
         && !job.spec().schedule().recurring()
@@ -150,7 +104,7 @@ public final class EarlyPurgeTransitions {
     return Declarations.needsMarker(job) && context.has(LogFeature.DECLARATION_MARKERS);
   }
 
-  private static IdOrigin origin(Job job, ApplyContext context) {
+  static IdOrigin origin(Job job, ApplyContext context) {
     return IdOrigin.of(context.writer().fingerprint(job.number()));
   }
 

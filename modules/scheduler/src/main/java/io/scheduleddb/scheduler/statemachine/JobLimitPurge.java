@@ -4,12 +4,14 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.HistoryCommand.MakeRoom;
 import io.scheduleddb.api.log.HistoryCommand.Recorded;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.statemachine.PurgePins.Purge;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Duration;
@@ -91,24 +93,25 @@ final class JobLimitPurge {
             .collect(Collectors.groupingBy(Recorded::job, TreeMap::new, Collectors.toList()));
     Instant before = context.now().minus(MIN_AGE);
     byJob.values().removeIf(all -> !all.stream().allMatch(each -> each.at().isBefore(before)));
-    if (!byJob.isEmpty()) {
-      byJob.keySet().removeAll(store.notifyingJobs());
-    }
+    PurgePins pins = new PurgePins(context);
     return byJob.values().stream()
-        .filter(executions -> removesJob(stage, executions, context))
+        .filter(executions -> removesJob(stage, executions, pins, context))
         .limit(limit)
         .map(executions -> new Selected(stage, executions))
         .toList();
   }
 
   private static boolean removesJob(
-      PurgeStage stage, List<Recorded> executions, ApplyContext context) {
+      PurgeStage stage, List<Recorded> executions, PurgePins pins, ApplyContext context) {
     Recorded last = executions.getLast();
     Job job = Objects.requireNonNull(context.writer().job(last.job()));
     return !job.isDeclarationMarker()
         && !context.hasOpen(last.job())
         && !context.writer().earlyPurge().hasLaterOutcome(last.job(), last.due())
         && executions.stream()
-            .allMatch(each -> EarlyPurgeTransitions.isRemovable(stage, job, each, context));
+            .allMatch(each -> {
+              Outcome outcome = EarlyPurgeTransitions.selectedOutcome(stage, each, context);
+              return outcome != null && !pins.keeps(Purge.JOB_LIMIT, job, each.due(), outcome);
+            });
   }
 }

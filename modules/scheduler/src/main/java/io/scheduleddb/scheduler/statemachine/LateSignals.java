@@ -18,21 +18,15 @@ import java.util.List;
 final class LateSignals {
   private LateSignals() {}
 
-  /// Returns whether a predecessor hasn't ended, or was skipped. A redelivery further upstream can
-  /// skip it again.
-  static boolean arePossible(Job job, Instant due, ApplyContext context) {
-    List<PredecessorResult> results = results(job, due, context);
-    return isIncomplete(job, results)
-        || results.stream().anyMatch(each -> each.outcome() == Outcome.SKIPPED);
+  /// Returns whether a predecessor was skipped. A redelivery further upstream can skip it again.
+  static boolean canRepeat(Job job, Instant due, ApplyContext context) {
+    return results(job, due, context).stream().anyMatch(each -> each.outcome() == Outcome.SKIPPED);
   }
 
-  /// Returns whether a predecessor hasn't ended.
+  /// Returns whether a predecessor hasn't ended. A triggered execution waits for none, and is
+  /// recognized by having no results.
   static boolean areExpected(Job job, Instant due, ApplyContext context) {
-    return isIncomplete(job, results(job, due, context));
-  }
-
-  /// A triggered execution has no results.
-  private static boolean isIncomplete(Job job, List<PredecessorResult> results) {
+    List<PredecessorResult> results = results(job, due, context);
     return !results.isEmpty() && results.size() < job.spec().schedule().predecessors().size();
   }
 

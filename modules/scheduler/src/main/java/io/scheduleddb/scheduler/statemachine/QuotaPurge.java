@@ -3,13 +3,12 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.NamespaceStore;
+import io.scheduleddb.scheduler.statemachine.PurgePins.Purge;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,22 +104,11 @@ final class QuotaPurge {
     return rows + purgeOutput(namespace, kept, limit - rows, context);
   }
 
-  /// A skipped predecessor keeps nothing here, because that would stop the purge of its dependent
-  /// permanently. The failure whose redelivery could skip it again is older, and so goes first.
   private static boolean mustStay(Job job, Instant due, ApplyContext context) {
-    if (LateSignals.areExpected(job, due, context)) {
-      return true;
-    }
-    if (context.writer().earlyPurge().hasLaterOutcome(job.number(), due)) {
-      return !EarlyPurgeTransitions.hasPassed(job, due, context);
-    }
-    Outcome outcome = Objects.requireNonNull(context.writer().outcome(job.number(), due));
-    if (outcome == Outcome.COMPLETED) {
-      return !EarlyPurgeTransitions.hasPassed(job, due, context)
-          || EarlyPurgeTransitions.hasDependents(job, context);
-    }
-    return !PurgeStage.CANCELLATIONS.appliesTo(outcome)
-        || !EarlyPurgeTransitions.isUnneeded(job, due, context);
+    boolean isLast = !context.writer().earlyPurge().hasLaterOutcome(job.number(), due);
+    Purge purge = isLast ? Purge.QUOTA_LAST : Purge.QUOTA_EARLIER;
+    return new PurgePins(context)
+        .keeps(purge, job, due, context.writer().outcome(job.number(), due));
   }
 
   /// Purges the output of executions that stay, with their last stack traces at the end.

@@ -31,20 +31,17 @@ final class MemoryPurge {
     this.limit = limit;
   }
 
-  Purged run(Instant before, Instant keysBefore, Predicate<Job> leavesDeclarationMarker) {
+  Purged run(
+      Instant before,
+      Instant keysBefore,
+      Predicate<Job> isPinned,
+      Predicate<Job> leavesDeclarationMarker) {
     tables.jobs.values().stream()
         .filter(job ->
             job.status().isFinal()
                 && !job.isDeclarationMarker()
                 && job.updatedAt().isBefore(before))
-        .filter(job ->
-            Tables.of(job.number(), tables.leases).values().stream()
-                .noneMatch(lease -> lease.phase().isOpen()))
-        .filter(job ->
-            writer.entries(job.number()).stream()
-                .allMatch(entry ->
-                    tables.dependencies.text(entry.job(), entry.due(), ExecutionNote.STEPS)
-                        == null))
+        .filter(isPinned.negate())
         .sorted(OLDEST)
         .toList()
         .forEach(job -> finished(job, leavesDeclarationMarker.test(job)));

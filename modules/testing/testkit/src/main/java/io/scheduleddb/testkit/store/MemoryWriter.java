@@ -453,7 +453,12 @@ final class MemoryWriter implements JobStore.Writer {
 
   @Override
   public JobStore.Purged purge(
-      Instant before, Instant keysBefore, int limit, Predicate<Job> leavesDeclarationMarker) {
-    return new MemoryPurge(tables(), this, limit).run(before, keysBefore, leavesDeclarationMarker);
+      Instant before,
+      Instant keysBefore,
+      int limit,
+      Predicate<Job> isPinned,
+      Predicate<Job> leavesDeclarationMarker) {
+    return new MemoryPurge(tables(), this, limit)
+        .run(before, keysBefore, isPinned, leavesDeclarationMarker);
   }
 }
