@@ -63,4 +63,9 @@ record DependencyReader(SqliteJobStore store) implements DependencyStore.Reader 
     return store.<@Nullable OutcomeSignal>ask(
         session -> new DependentRunTable(session).firstSignal());
   }
+
+  @Override
+  public boolean hasSignals(long graph, Instant due) {
+    return store.ask(session -> new DependentRunTable(session).hasSignals(graph, due));
+  }
 }

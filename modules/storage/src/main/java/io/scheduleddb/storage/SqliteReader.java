@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ContentFilter;
 import io.scheduleddb.api.job.Job;
@@ -43,6 +44,7 @@ import io.scheduleddb.storage.table.GrantTable;
 import io.scheduleddb.storage.table.HistoryTable;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import io.scheduleddb.storage.table.JobTable;
+import io.scheduleddb.storage.table.QueueTicketTable;
 import io.scheduleddb.storage.table.RecordUsageTable;
 import io.scheduleddb.storage.table.RedeliveryTable;
 import io.scheduleddb.storage.table.SlotTable;
@@ -264,6 +266,27 @@ record SqliteReader(SqliteJobStore store) implements JobStore.Reader {
   public boolean hasOpenExecutionsBefore(long job, Instant due, int count) {
     // Several statements run only near the limit, where an entry more or less doesn't matter.
     return store.ask(session -> new SlotTable(session).hasOpenExecutions(job, due, count));
+  }
+
+  @Override
+  public boolean hasOpenExecutions(long job, int count) {
+    return store.query(session -> new SlotTable(session).hasOpenExecutions(job, null, count));
+  }
+
+  @Override
+  public int countRedeliveries(long job, int limit) {
+    return store.ask(session -> RedeliveryTable.count(session, job, limit));
+  }
+
+  @Override
+  public @Nullable QueueTicket ticket(long job, Instant due) {
+    return store.<@Nullable QueueTicket>ask(
+        session -> new QueueTicketTable(session).ticket(job, due));
+  }
+
+  @Override
+  public @Nullable Grant grant(long slot) {
+    return store.<@Nullable Grant>ask(session -> new GrantTable(session).grant(slot));
   }
 
   @Override

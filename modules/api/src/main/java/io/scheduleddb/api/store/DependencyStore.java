@@ -49,6 +49,9 @@ public interface DependencyStore {
 
     /// Returns the signal that was raised first, or null if there is none.
     @Nullable OutcomeSignal firstSignal();
+
+    /// Returns whether a run has signals that haven't been processed yet.
+    boolean hasSignals(long graph, Instant due);
   }
 
   interface Writer extends Reader {
@@ -101,7 +104,5 @@ public interface DependencyStore {
 
     /// Returns the stored signal that has the identity of `signal`, or null.
     @Nullable OutcomeSignal current(OutcomeSignal signal);
-
-    boolean hasSignals(long graph, Instant due);
   }
 }

@@ -19,14 +19,17 @@ import org.jspecify.annotations.Nullable;
 /// purged.
 public interface EarlyPurgeStore {
 
+  /// The reads that the writer and the readers have in common.
+  interface View {
+    /// Returns the time up to which executions of a job were purged early; null if none were.
+    @Nullable Instant purgedThrough(JobId id);
+  }
+
   /// Read operations. Thread-safe.
-  interface Reader {
+  interface Reader extends View {
     /// Returns whether the cluster was already using log format 18 or later when it stored its
     /// first job.
     boolean isNewCluster();
-
-    /// Returns the time up to which executions of a job were purged early; null if none were.
-    @Nullable Instant purgedThrough(JobId id);
 
     /// Examines up to `limit` executions across all namespaces, oldest first, and returns those of
     /// `namespace` from which `stage` can remove something. Skips jobs that have an unsent
@@ -58,13 +61,10 @@ public interface EarlyPurgeStore {
   }
 
   /// Write operations, valid only inside [JobStore#write].
-  interface Writer {
+  interface Writer extends View {
     /// Makes [Reader#isNewCluster] true, unless a job or a namespace has ever been stored. Returns
     /// whether none has.
     boolean markNewIfUnused();
-
-    /// As [Reader#purgedThrough].
-    @Nullable Instant purgedThrough(JobId id);
 
     /// Sets the purge mark of a job.
     void mark(JobId id, Instant through);

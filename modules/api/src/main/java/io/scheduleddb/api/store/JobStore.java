@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -67,8 +68,74 @@ public interface JobStore extends AutoCloseable {
   @Override
   void close();
 
+  /// The reads that the writer and the readers have in common. A rule that takes a view gives the
+  /// same answer inside a transaction and on the committed state. A reader's calls are separate
+  /// transactions, so such a rule must tolerate a row that disappears between two of them.
+  interface View extends OpenExecutions.Source {
+    @Nullable Job job(JobId id);
+
+    @Nullable Job job(long number);
+
+    /// Returns the fingerprint that was passed to [Writer#insert].
+    @Nullable String fingerprint(long number);
+
+    /// Returns what an idempotency key was used for, or null if it is unused.
+    @Nullable KeyUse idempotencyKey(String key);
+
+    /// Returns all pending attempts of a job, ordered by scheduled time.
+    List<SlotEntry> entries(long job);
+
+    /// Returns the job's pending retry that starts first, or null if it has none.
+    @Nullable SlotEntry nextRetry(long job);
+
+    /// Returns the outcome of an execution, or null if it has none yet.
+    @Nullable Outcome outcome(long job, Instant due);
+
+    /// Returns the recorded attempts of an execution, in order.
+    default List<Attempt> attempts(long job, Instant due) {
+      return lastAttempts(job, due, Integer.MAX_VALUE);
+    }
+
+    /// Returns up to `limit` of the latest attempts of an execution, in order.
+    List<Attempt> lastAttempts(long job, Instant due, int limit);
+
+    /// Returns whether deliveries are paused.
+    DeliveryState deliveryState();
+
+    WriteBudget writeBudget();
+
+    StorageHold storageHold();
+
+    /// Returns the pending attempt of an execution, or null.
+    @Nullable SlotEntry entry(long job, Instant due);
+
+    /// Returns whether a job has at least `count` open executions, without reading them.
+    /// Redeliveries and backfills don't count.
+    boolean hasOpenExecutions(long job, int count);
+
+    @Nullable Grant grant(long slot);
+
+    boolean isClaimed(SlotEntry entry);
+
+    /// Returns the ticket of an execution, or null if it isn't queued.
+    @Nullable QueueTicket ticket(long job, Instant due);
+
+    /// Counts a job's open redeliveries and backfills, up to `limit`.
+    int countRedeliveries(long job, int limit);
+
+    EarlyPurgeStore.View earlyPurge();
+
+    UniqueKeyStore.Reader uniqueKeys();
+
+    LeaseStore.View leases();
+
+    DependencyStore.Reader dependencies();
+
+    NoteStore.Reader notes();
+  }
+
   /// Write operations, valid only inside [JobStore#write].
-  interface Writer extends OpenExecutions.Source {
+  interface Writer extends View {
     CalendarStore.Writer calendars();
 
     ApiKeyStore.Writer apiKeys();
@@ -81,8 +148,10 @@ public interface JobStore extends AutoCloseable {
 
     HealthStore.Writer health();
 
+    @Override
     EarlyPurgeStore.Writer earlyPurge();
 
+    @Override
     UniqueKeyStore.Writer uniqueKeys();
 
     RecordUsageStore.Writer recordUsage();
@@ -91,14 +160,7 @@ public interface JobStore extends AutoCloseable {
 
     PastSpecStore.Writer pastSpecs();
 
-    /// Returns whether deliveries are paused.
-    DeliveryState deliveryState();
-
     void put(DeliveryState state);
-
-    WriteBudget writeBudget();
-
-    StorageHold storageHold();
 
     void put(WriteBudget budget, StorageHold hold);
 
@@ -113,15 +175,8 @@ public interface JobStore extends AutoCloseable {
     /// increase within a namespace, and the number ranges of different namespaces don't interleave.
     long nextNumber(NamespaceName namespace);
 
-    @Nullable Job job(JobId id);
-
-    @Nullable Job job(long number);
-
     /// Stores a new job under its number. `fingerprint` may be null.
     void insert(Job job, @Nullable String fingerprint);
-
-    /// Returns the fingerprint that was passed to [#insert].
-    @Nullable String fingerprint(long number);
 
     /// Updates a job's state, but not its spec. `before` is the currently stored job.
     void update(Job before, Job after);
@@ -138,22 +193,7 @@ public interface JobStore extends AutoCloseable {
     /// Removes an entry, and returns false if it didn't exist.
     boolean remove(SlotEntry entry);
 
-    /// Returns the pending attempt of an execution, or null.
-    @Nullable SlotEntry entry(long job, Instant due);
-
-    /// Returns all pending attempts of a job, ordered by scheduled time.
-    List<SlotEntry> entries(long job);
-
-    /// Returns whether a job has at least `count` open executions, without reading them.
-    /// Redeliveries and backfills don't count.
-    boolean hasOpenExecutions(long job, int count);
-
-    /// Returns the job's pending retry that starts first, or null if it has none.
-    @Nullable SlotEntry nextRetry(long job);
-
     boolean hasEntries(long slot);
-
-    @Nullable Grant grant(long slot);
 
     /// Stores a grant, replacing the slot's previous one.
     void put(Grant grant);
@@ -164,8 +204,6 @@ public interface JobStore extends AutoCloseable {
     /// Stores a claim for an attempt in a granted slot, unless the attempt has one. The claim is
     /// kept for as long as the slot has a grant.
     void claim(SlotEntry entry, long fence);
-
-    boolean isClaimed(SlotEntry entry);
 
     /// Removes the grants of an epoch. Grants that have an `uncertainUntil` are kept, but lose
     /// their owners.
@@ -184,34 +222,33 @@ public interface JobStore extends AutoCloseable {
     /// Records the outcome and origin of the execution that `entry` belongs or belonged to.
     boolean record(SlotEntry entry, Outcome outcome, Instant recordedAt, @Nullable String reason);
 
-    /// Returns the outcome of an execution, or null if it has none yet.
-    @Nullable Outcome outcome(long job, Instant due);
-
     /// Returns the operations on redelivered and backfilled executions.
     RedeliveryStore redeliveries();
 
-    /// Returns what an idempotency key was used for, or null if it is unused.
-    @Nullable KeyUse idempotencyKey(String key);
+    @Override
+    default int countRedeliveries(long job, int limit) {
+      return redeliveries().count(job, limit);
+    }
 
     void putIdempotencyKey(String key, KeyUse use, Instant usedAt);
 
     QueueStore.Writer queues();
 
+    @Override
+    default @Nullable QueueTicket ticket(long job, Instant due) {
+      return queues().ticket(job, due);
+    }
+
+    @Override
     LeaseStore.Writer leases();
 
+    @Override
     DependencyStore.Writer dependencies();
 
+    @Override
     NoteStore.Writer notes();
 
     StepOperationStore stepOperations();
-
-    /// Returns the recorded attempts of an execution, in order.
-    default List<Attempt> attempts(long job, Instant due) {
-      return lastAttempts(job, due, Integer.MAX_VALUE);
-    }
-
-    /// Returns up to `limit` of the latest attempts of an execution, in order.
-    List<Attempt> lastAttempts(long job, Instant due, int limit);
 
     /// Removes up to `limit` rows in total, and fewer only if nothing is left to purge:
     ///
@@ -237,7 +274,7 @@ public interface JobStore extends AutoCloseable {
   }
 
   /// Read operations. Thread-safe.
-  interface Reader extends OpenExecutions.Source {
+  interface Reader extends View {
     CalendarStore.Reader calendars();
 
     ApiKeyStore.Reader apiKeys();
@@ -250,9 +287,8 @@ public interface JobStore extends AutoCloseable {
 
     HealthStore.Reader health();
 
+    @Override
     EarlyPurgeStore.Reader earlyPurge();
-
-    UniqueKeyStore.Reader uniqueKeys();
 
     RecordUsageStore.Reader recordUsage();
 
@@ -262,14 +298,12 @@ public interface JobStore extends AutoCloseable {
 
     OpenExecutionStore openExecutions();
 
+    @Override
+    default @Nullable SlotEntry entry(long job, Instant due) {
+      return openExecutions().entry(job, due);
+    }
+
     NamespaceStore.Reader namespaces();
-
-    @Nullable Job job(JobId id);
-
-    @Nullable Job job(long number);
-
-    /// Returns what an idempotency key was used for, or null if it is unused.
-    @Nullable KeyUse idempotencyKey(String key);
 
     /// Returns up to `limit` jobs after job number `after` (0 for the first page), in creation
     /// order.
@@ -313,14 +347,6 @@ public interface JobStore extends AutoCloseable {
     /// includes every execution that has an outcome or an attempt, or is a redelivery or backfill.
     List<Execution> executions(long job, @Nullable Instant before, int limit);
 
-    /// Returns the attempts of an execution so far, in order.
-    default List<Attempt> attempts(long job, Instant due) {
-      return lastAttempts(job, due, Integer.MAX_VALUE);
-    }
-
-    /// Returns up to `limit` of the latest attempts of an execution, in order.
-    List<Attempt> lastAttempts(long job, Instant due, int limit);
-
     /// Like [#executions(long, Instant, int)], but loads only as many executions as fit in
     /// `maxBytes` and returns the scheduled times of the rest.
     default PartialPage<Execution, Instant> executions(
@@ -352,21 +378,12 @@ public interface JobStore extends AutoCloseable {
     /// entries, but at least one.
     List<DueJob> due(long slot, @Nullable SlotEntry after, int limit, long maxBytes);
 
-    /// Returns all pending attempts of a job, ordered by scheduled time.
-    List<SlotEntry> entries(long job);
-
-    /// Returns the outcome of an execution, or null if it has none yet.
-    @Nullable Outcome outcome(long job, Instant due);
-
     /// Returns whether an execution of the job before `due` still has an entry. Redeliveries and
     /// backfills ([SlotEntry.Origin#isRedeliveryOrBackfill]) don't count.
     boolean hasOpenExecutionBefore(long job, Instant due);
 
     /// Like [#hasOpenExecutionBefore], for at least `count` executions.
     boolean hasOpenExecutionsBefore(long job, Instant due, int count);
-
-    /// See [Writer#fingerprint].
-    @Nullable String fingerprint(long number);
 
     /// Returns whether a redelivery or backfill must wait at `now`. It waits for any scheduled or
     /// triggered execution that is due, and for any earlier redelivery or backfill that isn't
@@ -375,30 +392,22 @@ public interface JobStore extends AutoCloseable {
 
     QueueStore.Reader queues();
 
+    @Override
     LeaseStore.Reader leases();
-
-    DependencyStore.Reader dependencies();
-
-    NoteStore.Reader notes();
 
     /// Returns up to `limit` non-empty slots from `from` to `to` (both inclusive), in order.
     List<SlotLoad> slots(long from, long to, int limit);
-
-    /// Returns whether deliveries are paused.
-    DeliveryState deliveryState();
-
-    WriteBudget writeBudget();
-
-    StorageHold storageHold();
-
-    /// Returns the job's pending retry that starts first, or null if it has none.
-    @Nullable SlotEntry nextRetry(long job);
 
     List<Grant> grants();
 
     /// Returns the fence of the grant under which an attempt was claimed, or null if it has no
     /// claim.
     @Nullable Long claimFence(SlotEntry entry);
+
+    @Override
+    default boolean isClaimed(SlotEntry entry) {
+      return claimFence(entry) != null;
+    }
 
     /// Returns the number of jobs by status, without declaration markers. Reads counters, so it is
     /// cheap.

@@ -62,6 +62,10 @@ public final class RedeliveryTable implements RedeliveryStore {
 
   @Override
   public int count(long job, int limit) {
+    return count(session, job, limit);
+  }
+
+  public static int count(Session session, long job, int limit) {
     Integer count = session.sql(COUNT).number(job).number(limit).first(Row::code);
     return count == null ? 0 : count;
   }

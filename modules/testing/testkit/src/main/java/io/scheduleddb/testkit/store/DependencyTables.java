@@ -150,6 +150,11 @@ final class DependencyTables implements DependencyStore.Reader, NoteStore.Reader
   }
 
   @Override
+  public boolean hasSignals(long graph, Instant due) {
+    return signals.keySet().stream().anyMatch(key -> key.graph() == graph && key.due().equals(due));
+  }
+
+  @Override
   public SequencedMap<String, String> range(
       long job, Instant due, String after, String before, int limit) {
     SequencedMap<String, String> notes = new LinkedHashMap<>();

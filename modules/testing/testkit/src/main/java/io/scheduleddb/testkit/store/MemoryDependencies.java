@@ -191,8 +191,7 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
 
   @Override
   public boolean hasSignals(long graph, Instant due) {
-    return rows().signals.keySet().stream()
-        .anyMatch(key -> key.graph() == graph && key.due().equals(due));
+    return rows().hasSignals(graph, due);
   }
 
   @Override

@@ -58,4 +58,9 @@ record MemoryDependencyReader(MemoryJobStore store) implements DependencyStore.R
   public @Nullable OutcomeSignal firstSignal() {
     return store.<@Nullable OutcomeSignal>committed(tables -> tables.dependencies.firstSignal());
   }
+
+  @Override
+  public boolean hasSignals(long graph, Instant due) {
+    return store.committed(tables -> tables.dependencies.hasSignals(graph, due));
+  }
 }

@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.HistoryEntry;
+import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -319,6 +320,28 @@ final class MemoryReader implements JobStore.Reader {
             .filter(entry -> !isRedeliveryOrBackfill(entry) && entry.due().isBefore(due))
             .count()
         >= count;
+  }
+
+  @Override
+  public boolean hasOpenExecutions(long job, int count) {
+    return hasOpenExecutionsBefore(job, Instant.MAX, count);
+  }
+
+  @Override
+  public int countRedeliveries(long job, int limit) {
+    return (int)
+        entries(job).stream().filter(MemoryReader::isRedeliveryOrBackfill).limit(limit).count();
+  }
+
+  @Override
+  public @Nullable QueueTicket ticket(long job, Instant due) {
+    return store.<@Nullable QueueTicket>committed(
+        tables -> tables.tickets.get(new ExecutionKey(job, due)));
+  }
+
+  @Override
+  public @Nullable Grant grant(long slot) {
+    return store.<@Nullable Grant>committed(tables -> tables.grants.get(slot));
   }
 
   @Override
