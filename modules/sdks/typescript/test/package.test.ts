@@ -1,7 +1,8 @@
 // Installs the packed SDK in a new project outside the checkout, and runs the manual's examples there.
 
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,6 +11,7 @@ import { promisify } from 'node:util';
 import { TestNode } from '../src/testing.js';
 import { PACKAGE } from './support/openapi.js';
 
+const TSC = `${PACKAGE}../../../node_modules/.bin/tsc`;
 const read = (name: string) => readFileSync(`${PACKAGE}../../../docs/${name}.md`, 'utf8');
 const page = read('sdks/typescript');
 const blocks = (language: string, text = page) =>
@@ -35,6 +37,7 @@ describe('the package', () => {
     assert.deepEqual(readdirSync(join(project, 'node_modules')), ['.package-lock.json', 'scheduled-db']);
     symlinkSync(`${PACKAGE}../../../node_modules/@opentelemetry`, join(project, 'node_modules/@opentelemetry'));
     symlinkSync(`${PACKAGE}../../../node_modules/zod`, join(project, 'node_modules/zod'));
+    symlinkSync(`${PACKAGE}../../../node_modules/@types`, join(project, 'node_modules/@types'));
   });
   after(() => rmSync(project, { recursive: true }));
 
@@ -48,9 +51,23 @@ describe('the package', () => {
     assert.equal((await node.client.jobs.list().toArray())[0]?.status, 'completed');
   });
 
-  it('runs the example of a test', async () => {
-    write('report.test.mjs', blocks('js')[1] ?? '');
-    assert.match(await run('node', '--test-reporter=tap', 'report.test.mjs'), /^# pass 1$/m);
+  it("runs the guide's worker, producer and test", async (t) => {
+    const files = blocks('ts').map((code) => {
+      const name = /^\/\/ (\S+)\n/.exec(code)?.[1] ?? assert.fail(code);
+      write(name, code);
+      return name;
+    });
+    await run(TSC, '--strict', '--module', 'nodenext', '--types', 'node', '--outDir', 'shop', ...files);
+    assert.match(await run('node', '--test-reporter=tap', 'shop/invoice.test.js'), /^# pass 1$/m);
+
+    const node = await TestNode.start();
+    t.after(() => node.stop());
+    const options = { cwd: project, env: { ...env, SCHEDULED_DB_URL: node.url } };
+    const worker = spawn('node', ['shop/worker.js'], { ...options, stdio: 'inherit' });
+    t.after(() => worker.kill('SIGKILL'));
+    assert.equal((await promisify(execFile)('node', ['shop/order.js'], options)).stdout, '2000\n');
+    worker.kill();
+    assert.deepEqual(await once(worker, 'exit'), [0, null]);
   });
 
   it("runs the OpenTelemetry recipe, which continues the job's trace", async (t) => {
@@ -92,11 +109,11 @@ describe('the package', () => {
   });
 
   it('has types with which the examples compile in strict mode', async () => {
-    symlinkSync(`${PACKAGE}../../../node_modules/@types`, join(project, 'node_modules/@types'));
-    const guides = ['sdks/observing-handlers', 'guides/resumable-jobs', 'guides/resumable-patterns'].map(read);
-    blocks('ts', page + guides.join('')).forEach((code, index) => write(`example-${index}.ts`, code));
+    const sdks = ['sdks/typescript-reference', 'sdks/observing-handlers', 'sdks/relay'];
+    const guides = [...sdks, 'guides/resumable-jobs', 'guides/resumable-patterns'].map(read);
+    blocks('ts', guides.join('')).forEach((code, index) => write(`example-${index}.ts`, code));
     const compilerOptions = { strict: true, module: 'nodenext', types: ['node'], checkJs: true, noEmit: true };
-    write('tsconfig.json', JSON.stringify({ compilerOptions }));
-    await run(`${PACKAGE}../../../node_modules/.bin/tsc`);
+    write('tsconfig.json', JSON.stringify({ compilerOptions, exclude: ['node_modules', 'shop'] }));
+    await run(TSC);
   });
 });
