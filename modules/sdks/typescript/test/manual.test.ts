@@ -48,12 +48,22 @@ describe('the manual', { skip: missingTools('curl', 'python3') }, () => {
     });
   }
 
+  it('shows the real output of the migrated task', async (t) => {
+    const shell = await ManualShell.start(node.url);
+    t.after(() => shell.stop());
+    for (const { commands } of recipes('docs/getting-started/migrating.md')) await shell.run(commands);
+    await shell.run('node report.mjs', () => node.advance('100ms'));
+    assert.equal(shell.printed, 'Wrote march.pdf\n');
+  });
+
   for (const page of REAL_TIME_PAGES) {
     it(`shows the real output in ${page}`, async (t) => {
       const shell = await ManualShell.start(node.url);
       t.after(() => shell.stop());
       const tick = () => node.advance('100ms');
       for (const { commands, shown } of recipes(page)) {
+        // TutorialIT follows the tutorial in these languages.
+        if (/^# (Python|Java)\n/.test(commands)) continue;
         await shell.run(commands, tick, () => matches(shown, shell.printed));
         // An advance waits for running handlers, as a reader does before the next step.
         await tick();
