@@ -23,7 +23,7 @@ start_load
 generation=$(field "statefulset/$SET" .metadata.generation)
 sync_chart autoscaling.enabled=true 2>&1 | grep 'field is immutable' || fail "the guard didn't stop the sync"
 ! kubectl apply --filename rendered.yaml --dry-run=server || fail "the guard didn't fail the dry run"
-documented helm.md 'set-last-applied'
+documented helm.md 'autoscaling-guard'
 sync_chart autoscaling.enabled=true,autoscaling.maxReplicas=3
 expect "the autoscaler's minimum" "$(field "hpa/$SET-hpa" .spec.minReplicas)" 3
 # Any change to the replicas or to the pod template, however brief, would have raised it.

@@ -66,4 +66,5 @@ result "losing the volumes paged after $(($(date +%s) - started)) s"
 confirm_next
 documented backups.md 'ARCHIVE'
 expect_restored 3
-await 360 "the alert to resolve" prints 0 prometheus 'count(ALERTS{alertname="ScheduledDbClusterEmpty"}) or vector(0)'
+await 60 "the alert to resolve" prints 0 prometheus 'count(ALERTS{alertname="ScheduledDbClusterEmpty"}) or vector(0)'
+! grep -v 'ScheduledDbTest\|ScheduledDbClusterEmpty' slack.log || fail "the loss has raised another alert"

@@ -97,7 +97,7 @@ class OverlaysTest {
   }
 
   @Test
-  void theBasePodMatchesTheReadme() {
+  void theBasePodHasItsSpecifiedResources() {
     Manifest set = base().database().manifest();
     Manifest container = base().database().containers().getFirst();
     assertEquals(3, set.number("spec.replicas"));

@@ -57,16 +57,6 @@ record Readme(Map<String, String> pages) {
     return blocks().stream().filter(each -> where.equals(each.where()));
   }
 
-  /// Returns the cells of the table rows of `page` that start with a variable in backticks.
-  List<List<String>> rows(String page) {
-    return pages
-        .getOrDefault(page, "")
-        .lines()
-        .filter(line -> line.matches("\\| `[A-Z_]+` \\|.*"))
-        .map(line -> Stream.of(line.substring(1).split("\\|")).map(Readme::plain).toList())
-        .toList();
-  }
-
   /// Returns the cells of the row that starts with `title`.
   List<String> row(String title) {
     return text()

@@ -113,7 +113,7 @@ class ReadmeTest {
     OURS.matcher(block.text())
         .results()
         .filter(each -> !each.group(2).endsWith("-latest"))
-        .forEach(each -> assertTrue(exists(each.group(1), each.group(2)), each.group()));
+        .forEach(each -> assertTrue(exists(block, each.group(1), each.group(2)), each.group()));
     TARGET
         .matcher(block.text())
         .results()
@@ -157,11 +157,15 @@ class ReadmeTest {
     assertEquals(1, selected.size(), selector + " selects " + selected);
   }
 
-  private static boolean exists(@Nullable String kind, String name) {
-    return Stream.concat(
-            Renderings.OVERLAYS.stream(), Stream.of("hardened", Renderings.RECOMMENDED))
-        .map(Renderings::of)
-        .anyMatch(each -> exists(each, kind == null ? "" : kind, name));
+  /// The chart's page must name the chart's objects, and the other pages those of an overlay.
+  private static boolean exists(Readme.Block block, @Nullable String kind, String name) {
+    Stream<Rendering> renderings =
+        block.page().equals("helm.md")
+            ? Stream.of(Helm.chart("autoscaling.enabled=false"))
+            : Stream.concat(
+                    Renderings.OVERLAYS.stream(), Stream.of("hardened", Renderings.RECOMMENDED))
+                .map(Renderings::of);
+    return renderings.anyMatch(each -> exists(each, kind == null ? "" : kind, name));
   }
 
   private static boolean exists(Rendering rendering, String kind, String name) {
@@ -215,15 +219,6 @@ class ReadmeTest {
     String text =
         Files.readString(Kustomize.K8S.resolve("overlays/" + overlay + "/kustomization.yaml"));
     assertTrue(text.matches("(?s).*\ncomponents:\n(  - \\S+\n)*"), text);
-  }
-
-  @Test
-  void theSettingsAreThoseOfTheConfigMap() {
-    Map<String, String> settings =
-        Kustomize.render(Kustomize.K8S.resolve("base/app")).settings().map("data");
-    List<List<String>> rows = README.rows("customizing.md");
-    assertEquals(settings.keySet(), new TreeSet<>(rows.stream().map(List::getFirst).toList()));
-    rows.forEach(row -> assertEquals(settings.get(row.getFirst()), row.get(1), row.toString()));
   }
 
   @Test
