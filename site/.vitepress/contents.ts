@@ -1,4 +1,4 @@
-// Derives the sidebar and llms.txt from the manual's index, in which each section is a list of links.
+// Derives the sidebar and llms.txt from the manual's index, whose sections and groups are lists of links.
 
 import { dirname, join } from 'node:path/posix';
 import type { DefaultTheme } from 'vitepress';
@@ -11,18 +11,35 @@ interface Entry {
   subpages: string[];
 }
 
-interface Section {
+interface Group {
   title: string;
   entries: Entry[];
 }
 
-/** Reads the sections. An entry's subpages are its further links and, for a README, the other pages in its directory. */
+/** Its own entries come before those of its groups. */
+export interface Section extends Group {
+  groups: Group[];
+}
+
+/**
+ * Reads the sections that have lists. An entry's subpages are its further links and, for a README, the other pages in its
+ * directory.
+ */
 export function readContents(files: string[]): Section[] {
   const [, ...sections] = read('docs/README.md').split(/^## /m);
-  return sections.map((section) => ({
-    title: section.slice(0, section.indexOf('\n')),
-    entries: (section.replace(/\n +/g, ' ').match(/^- .*/gm) ?? []).map((line) => parseEntry(line, files)),
-  }));
+  return sections.map((section) => parseSection(section, files)).filter((section) => entriesOf(section).length > 0);
+}
+
+function parseSection(text: string, files: string[]): Section {
+  const [own = '', ...groups] = text.split(/^### /m);
+  return { ...parseGroup(own, files), groups: groups.map((group) => parseGroup(group, files)) };
+}
+
+function parseGroup(text: string, files: string[]): Group {
+  return {
+    title: text.slice(0, text.indexOf('\n')),
+    entries: (text.replace(/\n +/g, ' ').match(/^- .*/gm) ?? []).map((line) => parseEntry(line, files)),
+  };
 }
 
 function parseEntry(line: string, files: string[]): Entry {
@@ -34,24 +51,33 @@ function parseEntry(line: string, files: string[]): Entry {
   return { text, page, description: /\): ([^[]*)$/.exec(line)?.[1], subpages };
 }
 
+const entriesOf = (section: Section) => [section, ...section.groups].flatMap(({ entries }) => entries);
+
+export const pagesOf = (section: Section) => entriesOf(section).flatMap(({ page, subpages }) => [page, ...subpages]);
+
+/** Only the first section, which is the path for new users, is open. */
 export function sidebar(sections: Section[]): DefaultTheme.SidebarItem[] {
-  const item = (page: string, text = titleOf(page)) => ({ text, link: `/${sitePath(page)}` });
-  return sections.map(({ title, entries }, index) => ({
-    text: title,
-    collapsed: index > 0,
-    items: entries.map(({ text, page, subpages }) => ({
-      ...item(page, text),
-      ...(subpages.length > 0 && { collapsed: subpages.length > 3, items: subpages.map((each) => item(each)) }),
-    })),
-  }));
+  return sections.map(({ title, entries, groups }, index) => {
+    const folding = index > 0 && { collapsed: true };
+    const nested = groups.map((group) => ({ text: group.title, ...folding, items: group.entries.map(sidebarItem) }));
+    return { text: title, ...folding, items: [...entries.map(sidebarItem), ...nested] };
+  });
+}
+
+function sidebarItem({ text, page, subpages }: Entry): DefaultTheme.SidebarItem {
+  const item = (file: string, label = titleOf(file)) => ({ text: label, link: `/${sitePath(file)}` });
+  return {
+    ...item(page, text),
+    ...(subpages.length > 0 && { collapsed: true, items: subpages.map((each) => item(each)) }),
+  };
 }
 
 /** Returns an index of the Markdown pages for language models. `siteUrl` ends with a slash. */
 export function llmsText(sections: Section[], summary: string, siteUrl: string): string {
   const item = (page: string, text = titleOf(page)) => `- [${text}](${siteUrl}${page})`;
-  const lines = sections.flatMap(({ title, entries }) => [
-    `\n## ${title}\n`,
-    ...entries.flatMap(({ text, page, description, subpages }) => [
+  const lines = sections.flatMap((section) => [
+    `\n## ${section.title}\n`,
+    ...entriesOf(section).flatMap(({ text, page, description, subpages }) => [
       item(page, text) + (description ? `: ${description}` : ''),
       ...subpages.map((each) => item(each)),
     ]),

@@ -3,6 +3,7 @@
 import { dirname, join } from 'node:path/posix';
 import { renderMermaidSVG } from 'beautiful-mermaid';
 import type { MarkdownEnv, MarkdownOptions, MarkdownRenderer } from 'vitepress';
+import { addLanguageTabs } from './language-tabs';
 import { isFile, isPage, sitePath } from './pages';
 
 /** Links to source files lead to `sourceUrl`. Without it, they lead to a copy, and those to directories become text. */
@@ -17,6 +18,7 @@ export function markdownOptions(sourceUrl: string | undefined): MarkdownOptions 
     config(markdown) {
       resolveLinks(markdown, sourceUrl);
       drawDiagrams(markdown);
+      addLanguageTabs(markdown);
       disableTemplates(markdown);
     },
   };

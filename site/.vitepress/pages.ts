@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 export const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
 const CODE_BLOCK = /^ *```.*?^ *```$/gms;
+const COMMENT = /^ *<!--.*?-->\n?/gms;
 const RELATIVE_LINK = /]\((?![a-z]+:)([^)#\s]+)[^)\s]*\)/g;
 
 export const read = (path: string) => readFileSync(join(ROOT, path), 'utf8');
@@ -32,12 +33,17 @@ export function findFiles(): string[] {
   return [...files];
 }
 
+/** Removes the comments for generators and tests, which would be shown as text. Those in code blocks stay. */
+function withoutComments(page: string): string {
+  return page.replace(new RegExp(`(${CODE_BLOCK.source})|${COMMENT.source}`, 'gms'), '$1');
+}
+
 /** Writes the generator's input. It publishes the originals in `public` unchanged, and llms.txt links to them. */
 export function stage(files: string[], directory: string): void {
   for (const file of files) {
     cpSync(join(ROOT, file), join(directory, 'public', file));
     if (!isPage(file)) continue;
     mkdirSync(join(directory, dirname(file)), { recursive: true });
-    writeFileSync(join(directory, sitePath(file)), read(file).replace(/^<!-- Generated .*-->$/m, ''));
+    writeFileSync(join(directory, sitePath(file)), withoutComments(read(file)));
   }
 }

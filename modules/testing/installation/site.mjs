@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { before, it } from 'node:test';
+import { runInNewContext } from 'node:vm';
 import { directory, RELEASE, ROOT, read, run, staged, VERSION } from './support.mjs';
 
 const ORIGIN = 'http://manual.example';
 const captures = (text, pattern) => [...text.matchAll(pattern)].map((match) => match[1]);
+const htmlPath = (link) => link.replace('README', 'index').replace('.md', '.html');
 const list = (root, suffix) => readdirSync(root, { recursive: true }).filter((file) => file.endsWith(suffix));
 
 export function siteTests() {
@@ -32,8 +34,7 @@ export function siteTests() {
 
   it('has every page at its path in the repository, also as Markdown', () => {
     for (const page of list(`${ROOT}/docs`, '.md')) {
-      const html = page.replace('README', 'index').replace(/md$/, 'html');
-      assert.ok(existsSync(`${site}/docs/${page}`) && existsSync(`${site}/docs/${html}`), page);
+      assert.ok(existsSync(`${site}/docs/${page}`) && existsSync(`${site}/docs/${htmlPath(page)}`), page);
     }
   });
 
@@ -48,6 +49,20 @@ export function siteTests() {
     for (const page of listed) {
       assert.ok(sidebar.includes(`href="/docs/${page}.html"`), `${page} is in no list of docs/README.md`);
       assert.ok(read(`${site}/llms.txt`).includes(`](/docs/${page}.md)`), page);
+    }
+  });
+
+  it('leads from each removed page and heading to one that exists', () => {
+    for (const [old, replacement] of Object.entries(JSON.parse(read(`${ROOT}/site/moved-pages.json`)))) {
+      const [page, anchor] = htmlPath(old).split('#');
+      const html = read(`${site}/${page}`);
+      const script = captures(html, /<script id="redirects">(.*?)<\/script>/gs).join('');
+      let followed;
+      runInNewContext(script, { location: { hash: anchor ? `#${anchor}` : '', replace: (link) => (followed = link) } });
+      const { pathname, hash } = new URL(followed ?? '', `${ORIGIN}/${page}`);
+      assert.equal(pathname + hash, `/${htmlPath(replacement)}`, old);
+      assert.ok(read(site + pathname).includes(hash && ` id="${hash.slice(1)}"`), `${replacement} doesn't exist`);
+      assert.ok(!anchor || !html.includes(` id="${anchor}"`), `${old} still exists`);
     }
   });
 }
