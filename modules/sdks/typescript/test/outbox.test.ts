@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { type ChildProcessWithoutNullStreams, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
 import { after, before, describe, it } from 'node:test';
 import { trace } from '@opentelemetry/api';
@@ -9,6 +10,7 @@ import pg from 'pg';
 import { z } from 'zod';
 import { defineTask, NotFoundError, type OutboxStatement, outbox, ScheduledDb, ValidationError } from '../src/index.js';
 import { TestNode } from '../src/testing.js';
+import { PACKAGE } from './support/openapi.js';
 import { missingPostgres, startPostgres } from './support/postgres.js';
 import { serve } from './support/servers.js';
 import { until } from './support/until.js';
@@ -122,6 +124,28 @@ describe('the outbox with node-postgres and the relay', { skip: missingPostgres 
     assert.equal(kept.text, dropped.text);
     assert.equal((await db.jobs.get(kept.id)).priority, 7);
     assert.equal(await db.jobs.find(dropped.id), undefined);
+  });
+
+  it("runs the manual's examples in TypeScript and SQL", async () => {
+    const examples = (page: string, language: string) =>
+      readFileSync(`${PACKAGE}../../../docs/${page}.md`, 'utf8')
+        .split('```')
+        .flatMap((block) => (block.startsWith(`${language}\n`) ? block.slice(language.length) : []))
+        .join('');
+    const sdk = new URL('../src/index.js', import.meta.url);
+    const program = `${examples('sdks/relay', 'ts').replace("'scheduled-db'", `'${sdk}'`)}await sql.end();`;
+    await sql.query('CREATE TABLE orders (id integer)');
+
+    const env = { ...process.env, DATABASE_URL: postgres.url };
+    execFileSync('node', ['--input-type=module', '--eval', program], { cwd: PACKAGE, env });
+    await sql.query(examples('sdks/relay', 'sql'));
+    await sql.query(`${examples('reference/relay', 'sql')} INSERT INTO orders VALUES (8)`);
+    await commit();
+
+    const jobs = await db.jobs.list({ queue: 'shop' }).toArray();
+    assert.equal(jobs.filter(({ status }) => status !== 'cancelled').length, 2);
+    assert.equal((await db.jobs.get('remind-7')).status, 'cancelled');
+    assert.equal((await db.jobs.get('remind-8')).payload, 8);
   });
 
   it('reads each notation of a delay as the server does', async () => {

@@ -109,9 +109,10 @@ describe('the package', () => {
   });
 
   it('has types with which the examples compile in strict mode', async () => {
-    const sdks = ['sdks/typescript-reference', 'sdks/observing-handlers', 'sdks/relay'];
+    const sdks = ['sdks/typescript-reference', 'sdks/observing-handlers'];
     const guides = [...sdks, 'guides/resumable-jobs', 'guides/resumable-patterns'].map(read);
     blocks('ts', guides.join('')).forEach((code, index) => write(`example-${index}.ts`, code));
+    write('relay.ts', blocks('ts', read('sdks/relay')).join(''));
     const compilerOptions = { strict: true, module: 'nodenext', types: ['node'], checkJs: true, noEmit: true };
     write('tsconfig.json', JSON.stringify({ compilerOptions, exclude: ['node_modules', 'shop'] }));
     await run(TSC);

@@ -3,6 +3,7 @@
 import os
 import re
 from contextlib import contextmanager
+from unittest.mock import Mock
 
 import pytest
 from asgiref.sync import async_to_sync
@@ -169,6 +170,14 @@ def test_the_approval_recipe_ends_after_one_late_answer(scheduled_db):
         answer.result()
     [execution] = app.executions.list(job=answer.id)
     assert len(app.executions.get(execution["execution_id"])["attempts"]) == 1
+
+
+def test_the_guide_writes_a_job_a_replacement_and_a_cancellation():
+    guide = (SOURCES.parents[3] / "docs/sdks/relay.md").read_text()
+    examples = "".join(re.findall(r"```python\n(.*?)```", guide, re.DOTALL))
+    exec(examples, {"app": app, "transaction": transaction, "Order": Mock(), "__name__": "guide"})
+    rows = query(DEFAULT, "SELECT operation, job_id = 'remind-7' FROM scheduled_db_outbox ORDER BY id")
+    assert rows == [("create", False), ("replace", True), ("cancel", True)]
 
 
 def test_another_database_is_refused_at_startup(settings):
