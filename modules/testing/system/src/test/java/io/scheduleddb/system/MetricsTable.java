@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /// from `docs/reference/metrics.md` or from a node, so that the two can be compared.
 final class MetricsTable {
   private static final Pattern ROW =
-      Pattern.compile("\\| `([a-z_]+)` \\| (counter|gauge|histogram) \\|[^|]*\\|([^|]*)\\|.*");
+      Pattern.compile("\\| ((?:`[a-z_]+` )+)\\| (counter|gauge|histogram) \\|([^|]*)\\|.*");
   private static final Pattern BUCKETS = Pattern.compile("\\| ((?:`[a-z_]+` )+)\\| ([0-9. ]+) \\|");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
   private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (\\S+)");
@@ -34,7 +34,7 @@ final class MetricsTable {
       Matcher row = ROW.matcher(line);
       Matcher buckets = BUCKETS.matcher(line);
       if (row.matches()) {
-        table.add(row.group(1), row.group(2), row.group(3));
+        codes(row.group(1)).forEach(name -> table.add(name, row.group(2), row.group(3)));
       } else if (buckets.matches()) {
         codes(buckets.group(1)).forEach(name -> table.bound(name, buckets.group(2)));
       }
