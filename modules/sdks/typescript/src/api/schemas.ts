@@ -192,12 +192,7 @@ export interface JobRequest {
   id?: string;
   /** A display name, which lists show and searches match. It doesn't have to be unique */
   name?: string;
-  /**
-   * Inferred from the other fields, and required only if both `timestamp` and `cron_expression` are set. `unico` and
-   * `recurrente` are accepted aliases of `one_time` and `recurring`. With an alias, empty strings count as omitted,
-   * times without an offset (`2030-01-01 09:00:00`) are in UTC, and a one-time job's `cron_expression` and `last_date`
-   * are ignored
-   */
+  /** Inferred from the other fields, and required only if both `timestamp` and `cron_expression` are set */
   type?: 'one_time' | 'recurring' | 'unico' | 'recurrente';
   /**
    * The scheduled time of a one-time job. With `cron_expression` and `type: recurring`, it is the time of the first
@@ -1390,9 +1385,9 @@ export interface OAuth2Credentials {
 /**
  * If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9 s and
  * so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its next
- * scheduled time. A job whose retries hold its `concurrency_key`, or that has a `fixed_delay`, gets five attempts
- * within seconds. With `give_up_after`, any job keeps trying for that long. Without it, if you choose the attempts or
- * the backoffs, the other fields take the defaults listed here
+ * scheduled time. A job whose retries hold its `concurrency_key`, or that has a `fixed_delay`, gets the short policy:
+ * five attempts within 15 seconds. With `give_up_after`, any job keeps trying for that long. Without it, if you choose
+ * the attempts or the backoffs, the other fields come from the short policy
  */
 export interface RetryRequest {
   /**
@@ -1400,13 +1395,16 @@ export interface RetryRequest {
    * long. Range: 1 s to 365 days
    */
   give_up_after?: string;
-  /** The maximum number of attempts, including the first. Default: `5` */
+  /**
+   * The maximum number of attempts, including the first. Without `give_up_after`, setting it selects the backoffs of
+   * the short policy, so five attempts last only 15 seconds. Default: `14`, or `5` in the short policy
+   */
   max_attempts?: number;
   /** The delay before the first retry. At most 24 h. Default: `1s` */
   initial_backoff?: string;
-  /** The factor by which the backoff grows after each retry. Default: `2` */
+  /** The factor by which the backoff grows after each retry. Default: `3`, or `2` in the short policy */
   multiplier?: number;
-  /** The maximum delay between attempts. At most 30 days. Default: `5m` */
+  /** The maximum delay between attempts. At most 30 days. Default: `24h`, or `5m` in the short policy */
   max_backoff?: string;
   /**
    * `full` or `true`: wait a random time up to the backoff, and at least half of it if retries stop at the next

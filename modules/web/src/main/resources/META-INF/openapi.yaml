@@ -3621,15 +3621,7 @@ components:
             The job's ID, generated if omitted. Creating an identical job with the same ID again
             succeeds; a different job with that ID is rejected
         name: {type: string, maxLength: 200, description: 'A display name, which lists show and searches match. It doesn''t have to be unique'}
-        type:
-          type: string
-          enum: [one_time, recurring, unico, recurrente]
-          description: |
-            Inferred from the other fields, and required only if both `timestamp` and
-            `cron_expression` are set. `unico` and `recurrente` are accepted aliases of `one_time`
-            and `recurring`. With an alias, empty strings count
-            as omitted, times without an offset (`2030-01-01 09:00:00`) are in UTC, and a one-time
-            job's `cron_expression` and `last_date` are ignored
+        type: {type: string, enum: [one_time, recurring, unico, recurrente], description: 'Inferred from the other fields, and required only if both `timestamp` and `cron_expression` are set'}
         timestamp:
           type: string
           format: date-time
@@ -3978,17 +3970,17 @@ components:
       description: |
         If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9
         s and so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its
-        next scheduled time. A job whose retries hold its `concurrency_key`, or that has a `fixed_delay`, gets five
-        attempts within seconds. With `give_up_after`, any job keeps trying for that long. Without it, if you choose the
-        attempts or the backoffs, the other fields take the defaults listed here
+        next scheduled time. A job whose retries hold its `concurrency_key`, or that has a `fixed_delay`, gets the short
+        policy: five attempts within 15 seconds. With `give_up_after`, any job keeps trying for that long. Without it, if
+        you choose the attempts or the backoffs, the other fields come from the short policy
       type: object
       additionalProperties: false
       properties:
         give_up_after: {type: string, description: 'How long to keep trying after the first failure. The attempts and backoffs that you omit are chosen to last that long. Range: 1 s to 365 days'}
-        max_attempts: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The maximum number of attempts, including the first. Default: `5`'}
+        max_attempts: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The maximum number of attempts, including the first. Without `give_up_after`, setting it selects the backoffs of the short policy, so five attempts last only 15 seconds. Default: `14`, or `5` in the short policy'}
         initial_backoff: {type: string, description: 'The delay before the first retry. At most 24 h. Default: `1s`'}
-        multiplier: {type: number, format: double, minimum: 1, maximum: 100, description: 'The factor by which the backoff grows after each retry. Default: `2`'}
-        max_backoff: {type: string, description: 'The maximum delay between attempts. At most 30 days. Default: `5m`'}
+        multiplier: {type: number, format: double, minimum: 1, maximum: 100, description: 'The factor by which the backoff grows after each retry. Default: `3`, or `2` in the short policy'}
+        max_backoff: {type: string, description: 'The maximum delay between attempts. At most 30 days. Default: `24h`, or `5m` in the short policy'}
         jitter:
           type: string
           enum: [full, none]

@@ -111,11 +111,8 @@ public final class JobSchema {
           row("type", new FieldType.Flag("recurring", "one_time"))
               .from(spec -> spec.schedule().recurring()),
           """
-          Inferred from the other fields, and required only if both `timestamp` and
-          `cron_expression` are set. `unico` and `recurrente` are accepted aliases of `one_time`
-          and `recurring`. With an alias, empty strings count
-          as omitted, times without an offset (`2030-01-01 09:00:00`) are in UTC, and a one-time
-          job's `cron_expression` and `last_date` are ignored\
+          Inferred from the other fields, and required only if both `timestamp` and \
+          `cron_expression` are set\
           """);
 
   public static final JobField<Instant> TIMESTAMP =
@@ -650,7 +647,10 @@ public final class JobSchema {
               .from(spec -> (long) spec.retry().maxAttempts())
               .required(RETRY, 1, 1)
               .standard("5"),
-          "The maximum number of attempts, including the first");
+          """
+          The maximum number of attempts, including the first. Without `give_up_after`, setting it \
+          selects the backoffs of the short policy, so five attempts last only 15 seconds\
+          """);
 
   public static final JobField<Duration> INITIAL_BACKOFF =
       add(

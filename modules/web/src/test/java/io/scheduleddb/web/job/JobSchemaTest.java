@@ -59,7 +59,7 @@ class JobSchemaTest {
                     .formatted(
                         field,
                         value(field),
-                        field.standard().isEmpty() ? "" : "`" + field.standard() + "`",
+                        OpenApiFields.defaultValue(field),
                         field.text().replace("\n", " ").replace("|", "\\|")))
             .collect(joining());
     String head = "|---|---|---|---|\n";

@@ -3,6 +3,7 @@ package io.scheduleddb.web.job;
 import static java.util.stream.Collectors.joining;
 
 import io.scheduleddb.api.job.HeaderCheck;
+import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.schema.FieldType;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
@@ -49,9 +50,24 @@ final class OpenApiFields {
     String text = field.text() + rules(field.type());
     // The default goes in the description. As `default`, generated clients would send it even for
     // jobs that don't allow the field.
-    String standard = field.standard().isEmpty() ? "" : ". Default: `" + field.standard() + "`";
+    String standard = field.standard().isEmpty() ? "" : ". Default: " + defaultValue(field);
     members.put("description", described(text + standard));
     return members;
+  }
+
+  /// Describes a field's default. For a retry field, the schema has the value of the short policy,
+  /// which a job without `retry` normally doesn't get.
+  static String defaultValue(JobField<?> field) {
+    String usual =
+        Map.<JobField<?>, String>of(
+                JobSchema.MAX_ATTEMPTS, String.valueOf(RetryPolicy.DEFAULT.maxAttempts()),
+                JobSchema.MULTIPLIER, String.valueOf((int) RetryPolicy.DEFAULT.multiplier()),
+                JobSchema.MAX_BACKOFF, RetryPolicy.DEFAULT.maxBackoff().toHours() + "h")
+            .get(field);
+    if (usual != null) {
+      return "`%s`, or `%s` in the short policy".formatted(usual, field.standard());
+    }
+    return field.standard().isEmpty() ? "" : "`" + field.standard() + "`";
   }
 
   private static Map<String, String> requestType(JobField<?> field) {
