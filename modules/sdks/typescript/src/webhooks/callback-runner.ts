@@ -4,7 +4,8 @@ import { MAX_TIMEOUT_MS } from '../http/transport.js';
 import { decode } from '../json/json.js';
 import type { LeaseReporter } from '../reporting/lease-reporter.js';
 import type { Handler } from '../tasks/leased-job.js';
-import { Attempt, type JobFacts, STILL_RUNNING } from '../worker/attempt.js';
+import { Attempt, STILL_RUNNING } from '../worker/attempt.js';
+import type { JobFacts } from '../worker/attempt-context.js';
 import { errorListener, type HandlerOptions, middlewareOf, stopTimeoutOf } from '../worker/handler-options.js';
 import type { WebhookCall } from './webhook-call.js';
 

@@ -1,6 +1,6 @@
 import type * as Api from '../api/schemas.js';
 import { guardResult } from '../json/results.js';
-import type { JobFacts } from './attempt.js';
+import type { JobFacts } from './attempt-context.js';
 
 /** Returns the fields of a lease as a handler sees them. */
 export function factsOf(lease: Api.GrantedLease): JobFacts {

@@ -5,7 +5,8 @@ import type { LeasedJob } from '../../src/index.js';
 import { HandlerState } from '../../src/replay/handler-state.js';
 import type { LeaseOrigin } from '../../src/replay/step-host.js';
 import type { LeaseReporter } from '../../src/reporting/lease-reporter.js';
-import { Attempt, type JobFacts } from '../../src/worker/attempt.js';
+import { Attempt } from '../../src/worker/attempt.js';
+import type { JobFacts } from '../../src/worker/attempt-context.js';
 import { HOUR, ModelExecution } from './model-execution.js';
 import { VirtualClock } from './virtual-clock.js';
 
