@@ -65,6 +65,16 @@ export function pythonTests() {
       assert.match(await inProject('python manage.py test'), /Ran 1 test/);
     });
 
+    await test.test("in the project's README, from the clone", async () => {
+      const page = read(`${ROOT}/README.md`);
+      const variables = await install('hello', `${ROOT}/modules/sdks/python`, [PYTHON]);
+      writeFileSync(`${directory('hello')}/hello.py`, /^```python\n(.*?)^```/ms.exec(page)[1]);
+      const [, commands, shown] = /^# Python\n[^\n]*pip install[^\n]*\n(.*?)^```.*?^```text\n(.*?)^```/ms.exec(page);
+      const shell = ['sh', '-c', `${commands}wait $!`];
+      const printed = await run(directory('hello'), shell, { ...variables, SCHEDULED_DB_URL: url });
+      assert.ok(printed.includes(shown), printed);
+    });
+
     await test.test("from a git URL, with the system's Python and no other package", async () => {
       // A new repository, so that uncommitted changes are tested too.
       const repository = directory('python-git');
