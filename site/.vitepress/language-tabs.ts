@@ -6,7 +6,13 @@ import { LANGUAGES } from './languages';
 type Token = ReturnType<MarkdownRenderer['parse']>[number];
 
 const ORDER = [...LANGUAGES.keys()];
-const rank = (token: Token | undefined) => (token?.type === 'fence' ? ORDER.indexOf(token.info) : -1);
+const rank = (token: Token | undefined) => (token?.type === 'fence' ? ORDER.indexOf(languageOf(token)) : -1);
+
+/** A shell block belongs to a language if it begins with a comment that names it, such as `# Python`. */
+function languageOf({ info, content }: Token): string {
+  const named = info === 'sh' ? /^# (\w+)/.exec(content)?.[1] : undefined;
+  return ORDER.find((language) => LANGUAGES.get(language) === named) ?? info;
+}
 
 export function addLanguageTabs(markdown: MarkdownRenderer): void {
   markdown.core.ruler.push('language-tabs', (state) => {
@@ -30,19 +36,20 @@ function group(tokens: Token[]): Token[][] {
 }
 
 function tabs(blocks: Token[], id: string, html: (content: string) => Token): Token[] {
-  const missing = ORDER.filter((language) => !blocks.some(({ info }) => info === language));
-  // An example that lacks the reader's language shows its first one.
-  const shownFor = ({ info }: Token, index: number) => [info, ...(index === 0 ? missing : [])].join(' ');
-  const buttons = blocks.map(
-    (block, index) =>
-      `<button type="button" role="tab" id="${id}-${block.info}-tab" aria-controls="${id}-${block.info}" ` +
-      `value="${block.info}" data-shown-for="${shownFor(block, index)}">${LANGUAGES.get(block.info)}</button>`,
+  const missing = ORDER.filter((language) => !blocks.map(languageOf).includes(language));
+  const examples = blocks.map((block, index) => {
+    const language = languageOf(block);
+    // An example that lacks the reader's language shows its first one.
+    const shownFor = [language, ...(index === 0 ? missing : [])].join(' ');
+    return { block, language, panel: `${id}-${language}`, shownFor };
+  });
+  const buttons = examples.map(
+    ({ language, panel, shownFor }) =>
+      `<button type="button" role="tab" id="${panel}-tab" aria-controls="${panel}" value="${language}" ` +
+      `data-shown-for="${shownFor}">${LANGUAGES.get(language)}</button>`,
   );
-  const panels = blocks.flatMap((block, index) => [
-    html(
-      `<div role="tabpanel" id="${id}-${block.info}" aria-labelledby="${id}-${block.info}-tab" ` +
-        `data-shown-for="${shownFor(block, index)}">`,
-    ),
+  const panels = examples.flatMap(({ block, panel, shownFor }) => [
+    html(`<div role="tabpanel" id="${panel}" aria-labelledby="${panel}-tab" data-shown-for="${shownFor}">`),
     block,
     html('</div>'),
   ]);
