@@ -65,6 +65,12 @@ record DependencyReader(SqliteJobStore store) implements DependencyStore.Reader 
   }
 
   @Override
+  public @Nullable OutcomeSignal current(OutcomeSignal signal) {
+    return store.<@Nullable OutcomeSignal>ask(
+        session -> new DependentRunTable(session).current(signal));
+  }
+
+  @Override
   public boolean hasSignals(long graph, Instant due) {
     return store.ask(session -> new DependentRunTable(session).hasSignals(graph, due));
   }

@@ -50,6 +50,9 @@ public interface DependencyStore {
     /// Returns the signal that was raised first, or null if there is none.
     @Nullable OutcomeSignal firstSignal();
 
+    /// Returns the stored signal that has the identity of `signal`, or null.
+    @Nullable OutcomeSignal current(OutcomeSignal signal);
+
     /// Returns whether a run has signals that haven't been processed yet.
     boolean hasSignals(long graph, Instant due);
   }
@@ -101,8 +104,5 @@ public interface DependencyStore {
     void put(OutcomeSignal signal);
 
     void remove(OutcomeSignal signal);
-
-    /// Returns the stored signal that has the identity of `signal`, or null.
-    @Nullable OutcomeSignal current(OutcomeSignal signal);
   }
 }

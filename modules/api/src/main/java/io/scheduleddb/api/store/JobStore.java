@@ -17,6 +17,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.WriteBudget;
+import io.scheduleddb.api.step.StepOperation;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -122,6 +123,10 @@ public interface JobStore extends AutoCloseable {
 
     /// Counts a job's open redeliveries and backfills, up to `limit`.
     int countRedeliveries(long job, int limit);
+
+    default boolean isPending(StepOperation.Key key) {
+      return dependencies().current(key.asSignal()) != null;
+    }
 
     EarlyPurgeStore.View earlyPurge();
 

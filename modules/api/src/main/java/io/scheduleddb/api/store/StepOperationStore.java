@@ -11,8 +11,6 @@ public interface StepOperationStore {
 
   void remove(StepOperation.Key key);
 
-  boolean isPending(StepOperation.Key key);
-
   /// Returns the lowest number above `after` of a job whose [ParentLink#LABEL] is `parent`, or
   /// null.
   @Nullable Long nextChild(String parent, long after);

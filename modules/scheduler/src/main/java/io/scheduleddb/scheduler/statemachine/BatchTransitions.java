@@ -12,6 +12,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.policy.DependencyRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -29,18 +30,29 @@ import org.jspecify.annotations.Nullable;
 final class BatchTransitions {
   private BatchTransitions() {}
 
-  static Reply create(JobCommand.CreateJobs create, ApplyContext context) {
+  /// A batch that only a quota can still refuse.
+  ///
+  /// @param repeats for each job, the reply that names a stored job instead, or null
+  /// @param added the specs of the new jobs by position
+  /// @param linked their resolved specs, as in [#resolve]
+  record Plan(
+      List<@Nullable Reply> repeats, Map<Integer, JobSpec> added, Map<Integer, JobSpec> linked) {}
+
+  /// Checks a batch.
+  ///
+  /// @throws ProblemException if it is refused
+  static Plan plan(JobCommand.CreateJobs create, ReadContext context) {
     IdempotencyKey key = create.key();
     Reply.Refused reused =
         key == null ? null : IdempotencyTransitions.rejectionReason(key, context);
     if (reused != null) {
-      return reused;
+      throw new ProblemException(reused.problem());
     }
     List<@Nullable Reply> repeats = new ArrayList<>();
     create.jobs().forEach(job -> repeats.add(NewJobs.repeatedRequestReply(job, context)));
     Problem rejectionReason = rejectionReason(create.jobs(), repeats);
     if (rejectionReason != null) {
-      return new Reply.Refused(rejectionReason);
+      throw new ProblemException(rejectionReason);
     }
     Map<Integer, JobSpec> added = new LinkedHashMap<>();
     Set<String> uniqueKeys = new HashSet<>();
@@ -50,16 +62,23 @@ final class BatchTransitions {
         added.put(i, create.jobs().get(i).spec());
       }
     }
-    Map<Integer, JobSpec> linked;
+    return new Plan(repeats, added, resolve(create.jobs(), added, context));
+  }
+
+  static Reply create(JobCommand.CreateJobs create, ApplyContext context) {
+    Plan plan;
     try {
-      linked = resolve(create.jobs(), added, context);
+      plan = plan(create, context);
     } catch (ProblemException refusal) {
       return new Reply.Refused(refusal.problem());
     }
+    Map<Integer, JobSpec> added = plan.added;
+    Map<Integer, JobSpec> linked = plan.linked;
     Reply.Refused limit = limit(added.values(), context);
     if (limit != null) {
       return limit;
     }
+    IdempotencyKey key = create.key();
     if (key != null) {
       IdempotencyTransitions.use(key, context);
     }
@@ -90,7 +109,7 @@ final class BatchTransitions {
   /// Returns the resolved specs of the new jobs by position, each after its predecessors. The
   /// result is empty if no job has any.
   private static Map<Integer, JobSpec> resolve(
-      List<JobCommand.CreateJob> jobs, Map<Integer, JobSpec> added, ApplyContext context) {
+      List<JobCommand.CreateJob> jobs, Map<Integer, JobSpec> added, ReadContext context) {
     if (jobs.stream().noneMatch(job -> job.spec().schedule() instanceof Schedule.After)) {
       return Map.of();
     }

@@ -26,6 +26,7 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Instant;
 import java.util.List;
@@ -124,7 +125,7 @@ final class CancellationTransitions {
 
   /// Returns whether nothing is left to pause or cancel. A finished job can have open executions,
   /// such as those of a backfill.
-  static boolean isOver(Job job, ApplyContext context) {
+  static boolean isOver(Job job, ReadContext context) {
     return job.status().isFinal()
         && !(context.hasOpen(job.number()) && context.has(LogFeature.EXECUTION_PHASES));
   }

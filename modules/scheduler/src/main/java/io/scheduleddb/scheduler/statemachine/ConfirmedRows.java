@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.OutboxKey;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +61,7 @@ final class ConfirmedRows {
   }
 
   /// Returns a refusal if a create with an unknown key and ID may repeat a confirmed row, or null.
-  static @Nullable Reply rejectionReason(JobCommand.CreateJob create, ApplyContext context) {
+  static @Nullable Reply rejectionReason(JobCommand.CreateJob create, ReadContext context) {
     OutboxKey row = OutboxKey.parse(create.idempotencyKey());
     JobId id = create.spec().id();
     if (row == null

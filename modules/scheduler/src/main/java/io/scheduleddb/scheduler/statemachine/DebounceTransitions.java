@@ -25,6 +25,7 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Scheduled;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
 import io.scheduleddb.scheduler.statemachine.core.OneTimeOverlapTransitions;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import java.time.Instant;
 
 /// Decides when a debounced job is due after another request.
@@ -39,7 +40,7 @@ final class DebounceTransitions {
   /// Returns `request` with the schedule that follows from the job's current round, or unchanged if
   /// it isn't debounced.
   static JobCommand.ReplaceJob inRound(
-      JobCommand.ReplaceJob request, Job job, ApplyContext context) {
+      JobCommand.ReplaceJob request, Job job, ReadContext context) {
     if (!(request.job().spec().schedule() instanceof Schedule.Once(Instant due, var debounce))
         || debounce == null
         // A request that changes only other fields repeats the stored schedule.
@@ -69,7 +70,7 @@ final class DebounceTransitions {
 
   /// Returns whether the job's scheduled execution isn't due, but another leader may call it.
   private static boolean isUncertain(
-      Job job, Instant due, JobCommand.ReplaceJob request, ApplyContext context) {
+      Job job, Instant due, JobCommand.ReplaceJob request, ReadContext context) {
     SlotEntry entry = due.equals(job.nextDue()) ? context.entry(job, due) : null;
     return entry != null
         && due.isAfter(request.from())
@@ -137,14 +138,14 @@ final class DebounceTransitions {
 
   /// Returns whether the job's scheduled execution has certainly not started.
   private static boolean isPending(
-      Job job, Instant due, JobCommand.ReplaceJob request, ApplyContext context) {
+      Job job, Instant due, JobCommand.ReplaceJob request, ReadContext context) {
     if (job.status().isFinal() || !due.equals(job.nextDue())) {
       return false;
     }
     SlotEntry entry = context.entry(job, due);
     if (entry == null) {
       // In older formats, a pause also withdrew an execution that was released with a checkpoint.
-      StoredLease released = context.writer().leases().lease(job.number(), due);
+      StoredLease released = context.store().leases().lease(job.number(), due);
       return job.status() == JobStatus.PAUSED
           && (released == null || released.progress().checkpoint() == null);
     }
@@ -153,7 +154,7 @@ final class DebounceTransitions {
   }
 
   private static Schedule.Once postponed(
-      Job job, Schedule.Once current, Instant due, Schedule.Debounce next, ApplyContext context) {
+      Job job, Schedule.Once current, Instant due, Schedule.Debounce next, ReadContext context) {
     Instant since = current.debounce() == null ? next.since() : current.debounce().since();
     Instant limit = next.maxDelay() == null ? due : since.plus(next.maxDelay());
     // A shorter `max_delay` than before can put the limit in the past.
@@ -166,7 +167,7 @@ final class DebounceTransitions {
   /// Returns whether a misfire policy could still drop the due execution. A request must not join
   /// such an execution, because the request isn't late itself.
   private static boolean canBeMissed(
-      Job job, Instant due, JobCommand.ReplaceJob request, ApplyContext context) {
+      Job job, Instant due, JobCommand.ReplaceJob request, ReadContext context) {
     Policies policies = request.job().spec().policies();
     SlotEntry entry = context.entry(job, due);
     boolean deferred = entry != null && entry.cause().equals(SlotEntry.Cause.DEFERRED);

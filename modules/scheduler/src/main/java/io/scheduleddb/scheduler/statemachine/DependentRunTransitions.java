@@ -266,7 +266,7 @@ final class DependentRunTransitions {
         run.skippedAt() != null
             ? Origin.REDELIVERED
             : after.recurring() && signaled.isRedeliveryOrBackfill() ? signaled : Origin.SCHEDULED;
-    if (origin.isRedeliveryOrBackfill() && RedeliveryPacing.isFull(job, context)) {
+    if (origin.isRedeliveryOrBackfill() && RedeliveryPacing.room(job, context) == 0) {
       skip(run, "the job has too many open redeliveries and backfills", false);
       return;
     }

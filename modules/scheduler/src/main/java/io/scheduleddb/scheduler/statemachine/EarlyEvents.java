@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.List;
@@ -23,7 +24,7 @@ final class EarlyEvents {
   private EarlyEvents() {}
 
   /// Returns whether an execution has events, and no other steps.
-  static boolean exist(Job job, @Nullable Instant due, ApplyContext context) {
+  static boolean exist(Job job, @Nullable Instant due, ReadContext context) {
     StepRecords records = due == null ? null : context.steps(job.number(), due);
     return records != null && records.state().hasOnlyEvents;
   }
@@ -38,7 +39,7 @@ final class EarlyEvents {
   /// @param recipients the executions with events that the new spec would withdraw
   /// @param first the [#destination] under the new schedule
   static @Nullable Problem conflict(
-      Job job, List<Instant> recipients, JobSpec after, Instant first, ApplyContext context) {
+      Job job, List<Instant> recipients, JobSpec after, Instant first, ReadContext context) {
     if (recipients.isEmpty()) {
       return null;
     }

@@ -17,6 +17,7 @@ import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.scheduler.statemachine.PurgePins.Purge;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Duration;
 import java.time.Instant;
@@ -163,14 +164,14 @@ public final class EarlyPurgeTransitions {
   }
 
   /// Returns whether a job may have had an execution at `due` that was purged.
-  static boolean mayHaveRun(JobId id, Instant due, ApplyContext context) {
-    return isPurged(due, context.writer().earlyPurge().purgedThrough(id));
+  static boolean mayHaveRun(JobId id, Instant due, ReadContext context) {
+    return isPurged(due, context.store().earlyPurge().purgedThrough(id));
   }
 
   /// Returns a refusal if a new job would reuse the ID of a purged job, or null if the ID has no
   /// purge mark.
-  static @Nullable Reply rejectionReason(JobId id, ApplyContext context) {
-    Instant through = context.writer().earlyPurge().purgedThrough(id);
+  static @Nullable Reply rejectionReason(JobId id, ReadContext context) {
+    Instant through = context.store().earlyPurge().purgedThrough(id);
     return through == null
         ? null
         : Refusals.refused(

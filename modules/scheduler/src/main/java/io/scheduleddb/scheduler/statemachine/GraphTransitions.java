@@ -16,6 +16,7 @@ import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.DependencyRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -43,28 +44,47 @@ final class GraphTransitions {
         && (stored == null || !context.dependencies().mayBeInUse())) {
       return store.apply(spec, false);
     }
-    if (stored != null && hasSameLinks(spec, stored, context)) {
-      return store.apply(
-          spec.schedule() instanceof Schedule.After
-              ? spec.copy(it -> it.schedule = stored.spec().schedule())
-              : spec,
-          false);
-    }
-    DependencyRules.Links links;
+    Resolved resolved;
     try {
-      links = new DependencyRules(context.dependencies()).resolve(spec, stored);
+      resolved = resolve(spec, stored, context);
     } catch (ProblemException refusal) {
       return new Reply.Refused(refusal.problem());
     }
-    Reply reply = store.apply(links.spec(), spec.schedule() instanceof Schedule.After);
-    return reply instanceof Reply.Stored(Job job, boolean created, _)
+    Reply reply = store.apply(resolved.spec, resolved.relinks());
+    DependencyRules.Links links = resolved.links;
+    return links != null && reply instanceof Reply.Stored(Job job, boolean created, _)
         ? new Reply.Stored(link(job, stored, links, context), created)
         : reply;
   }
 
+  /// A spec whose predecessors are valid.
+  ///
+  /// @param links the job's new position, or null if the graph stays as it is
+  record Resolved(JobSpec spec, DependencyRules.@Nullable Links links) {
+    /// Returns whether the job gets other predecessors, even if they have the same IDs.
+    boolean relinks() {
+      return links != null && spec.schedule() instanceof Schedule.After;
+    }
+  }
+
+  /// Validates the predecessors of a new job, or of the replacement of `stored`.
+  ///
+  /// @throws ProblemException if the graph doesn't allow the spec
+  static Resolved resolve(JobSpec spec, @Nullable Job stored, ReadContext context) {
+    if (stored != null && hasSameLinks(spec, stored, context)) {
+      return new Resolved(
+          spec.schedule() instanceof Schedule.After
+              ? spec.copy(it -> it.schedule = stored.spec().schedule())
+              : spec,
+          null);
+    }
+    DependencyRules.Links links = new DependencyRules(context.dependencies()).resolve(spec, stored);
+    return new Resolved(links.spec(), links);
+  }
+
   /// Returns whether a replacement leaves the graph as it is. It doesn't if a predecessor was
   /// deleted and another job now has its ID.
-  private static boolean hasSameLinks(JobSpec spec, Job stored, ApplyContext context) {
+  private static boolean hasSameLinks(JobSpec spec, Job stored, ReadContext context) {
     Schedule before = stored.spec().schedule();
     if (!(spec.schedule() instanceof Schedule.After after)) {
       return !(before instanceof Schedule.After)
@@ -84,9 +104,12 @@ final class GraphTransitions {
 
   /// Returns whether a one-time job only took the place of one that was purged without a marker.
   /// Dependents of that job have its outcome, and must not wait or run again.
-  private static boolean standsForPurgedJob(GraphNode node, ApplyContext context) {
-    Job job = Objects.requireNonNull(context.writer().job(node.job()));
-    return !node.recurring() && job.isDeclarationMarker() && Declarations.wasCreatedEnded(job);
+  private static boolean standsForPurgedJob(GraphNode node, ReadContext context) {
+    Job job = context.store().job(node.job());
+    return job != null
+        && !node.recurring()
+        && job.isDeclarationMarker()
+        && Declarations.wasCreatedEnded(job);
   }
 
   /// Stores the edges of a job that has just been stored, and returns the job as it is afterward.

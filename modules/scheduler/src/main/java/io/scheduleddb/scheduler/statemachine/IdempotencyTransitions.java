@@ -7,6 +7,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.store.RecordUsageStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Instant;
 import java.util.Objects;
@@ -23,7 +24,7 @@ final class IdempotencyTransitions {
   /// Returns the reply to a repeated request, or a refusal if the key can't be used. `again` builds
   /// the reply from the job and the key's recorded use. Returns null if the key is new or null.
   static @Nullable Reply repeatedRequestReply(
-      @Nullable IdempotencyKey key, ApplyContext context, BiFunction<Job, KeyUse, Reply> again) {
+      @Nullable IdempotencyKey key, ReadContext context, BiFunction<Job, KeyUse, Reply> again) {
     return key == null
         ? null
         : repeatedRequestReply(key.value(), key.fingerprint(), context, again);
@@ -32,16 +33,16 @@ final class IdempotencyTransitions {
   static @Nullable Reply repeatedRequestReply(
       String key,
       @Nullable String fingerprint,
-      ApplyContext context,
+      ReadContext context,
       BiFunction<Job, KeyUse, Reply> again) {
-    KeyUse use = context.writer().idempotencyKey(key);
+    KeyUse use = context.store().idempotencyKey(key);
     if (use == null) {
       return null;
     }
     if (!Objects.equals(use.fingerprint(), fingerprint)) {
       return reused(key);
     }
-    Job job = context.writer().job(use.job());
+    Job job = context.store().job(use.job());
     return job == null
         ? Refusals.refused(
             Problem.Code.JOB_DELETED,
@@ -89,8 +90,8 @@ final class IdempotencyTransitions {
   }
 
   /// Returns a refusal if the key was used for a different request, or null.
-  static Reply.@Nullable Refused rejectionReason(IdempotencyKey key, ApplyContext context) {
-    KeyUse use = context.writer().idempotencyKey(key.value());
+  static Reply.@Nullable Refused rejectionReason(IdempotencyKey key, ReadContext context) {
+    KeyUse use = context.store().idempotencyKey(key.value());
     return use == null || key.fingerprint().equals(use.fingerprint()) ? null : reused(key.value());
   }
 

@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
 import java.time.Instant;
@@ -56,13 +57,12 @@ final class JobTransitions {
       @Nullable List<Instant> inFlight,
       List<Instant> passed,
       ApplyContext context) {
+    Reply refusal = cancelRefusal(job, context);
+    if (refusal != null) {
+      return refusal;
+    }
     if (job.status() == JobStatus.CANCELLED) {
       return new Reply.Cancelled(job, context.hasOpen(job.number()));
-    }
-    if (CancellationTransitions.isOver(job, context)) {
-      return Refusals.refused(
-          Problem.Code.JOB_FINISHED,
-          "job \"" + job.id() + "\" has already finished with status " + job.status().text());
     }
     DependencyTransitions.cancelling(job, reason, context);
     boolean open = CancellationTransitions.cancelAll(job, inFlight, reason, context);
@@ -77,6 +77,15 @@ final class JobTransitions {
     context.writer().update(job, after);
     IncidentTransitions.jobEnded(job, context);
     return new Reply.Cancelled(after, open);
+  }
+
+  /// Returns why a job can't be cancelled, or null if it can. A cancellation may be repeated.
+  static @Nullable Reply cancelRefusal(Job job, ReadContext context) {
+    return job.status() != JobStatus.CANCELLED && CancellationTransitions.isOver(job, context)
+        ? Refusals.refused(
+            Problem.Code.JOB_FINISHED,
+            "job \"" + job.id() + "\" has already finished with status " + job.status().text())
+        : null;
   }
 
   /// Returns whether the job's next execution has an entry, which will record its outcome. In the

@@ -19,6 +19,7 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
 import java.time.Duration;
@@ -101,7 +102,7 @@ final class NewJobs {
 
   /// Returns the reply if the request repeats or conflicts with an earlier one, or null if it is
   /// new.
-  static @Nullable Reply repeatedRequestReply(JobCommand.CreateJob create, ApplyContext context) {
+  static @Nullable Reply repeatedRequestReply(JobCommand.CreateJob create, ReadContext context) {
     String key = create.idempotencyKey();
     Reply repeated =
         key == null
@@ -114,7 +115,7 @@ final class NewJobs {
     if (repeated != null) {
       return repeated;
     }
-    Job job = context.writer().job(create.spec().id());
+    Job job = context.store().job(create.spec().id());
     Reply purged =
         job == null && create.idOrigin() != IdOrigin.SERVER
             ? EarlyPurgeTransitions.rejectionReason(create.spec().id(), context)
@@ -130,9 +131,7 @@ final class NewJobs {
     if (holder != null && (job == null || job.number() == holder.number())) {
       return Reply.Stored.found(holder, Reply.Match.UNIQUE_KEY);
     }
-    return job == null
-        ? null
-        : sameIdReply(create, job, context.writer().fingerprint(job.number()));
+    return job == null ? null : sameIdReply(create, job, context.store().fingerprint(job.number()));
   }
 
   /// Returns the reply to a create with the ID of `job`, whose fingerprint is `stored`.

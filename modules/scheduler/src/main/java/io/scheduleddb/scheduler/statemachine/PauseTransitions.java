@@ -20,6 +20,7 @@ import io.scheduleddb.scheduler.statemachine.core.CalendarTransitions;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.FixedDelayTransitions;
 import io.scheduleddb.scheduler.statemachine.core.OneTimeOverlapTransitions;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Instant;
 import java.util.Objects;
@@ -40,9 +41,9 @@ final class PauseTransitions {
     if (job == null) {
       return Refusals.notFound(pause.id());
     }
-    if (job.status() == JobStatus.CANCELLED || CancellationTransitions.isOver(job, context)) {
-      return Refusals.refused(
-          Problem.Code.JOB_FINISHED, "job \"" + job.id() + "\" has already finished");
+    Reply refusal = pauseRefusal(job, context);
+    if (refusal != null) {
+      return refusal;
     }
     boolean wasRunning = job.status() != JobStatus.PAUSED;
 
@@ -60,7 +61,8 @@ final class PauseTransitions {
     }
     HealthRecord health = job.healthRecord().restarted();
     if (!wasRunning && Objects.equals(job.pause(), pause.pause())) {
-      // With this, a user acknowledges a pause by the server.
+      // A job that the server has paused counts as stalled. A user's pause shows that the stop is
+      // intended, so it clears the stall.
       boolean isAcknowledged =
           job.healthRecord().stall() != null && !UnknownZones.isAutomatic(pause);
       if (isAcknowledged) {
@@ -87,6 +89,14 @@ final class PauseTransitions {
       context.effects().add(new Inbox.Message.Paused(pause.pause().until()));
     }
     return new Reply.Changed(after);
+  }
+
+  /// Returns why a job can't be paused, or null if it can.
+  static @Nullable Reply pauseRefusal(Job job, ReadContext context) {
+    return job.status() == JobStatus.CANCELLED || CancellationTransitions.isOver(job, context)
+        ? Refusals.refused(
+            Problem.Code.JOB_FINISHED, "job \"" + job.id() + "\" has already finished")
+        : null;
   }
 
   static Reply end(PauseCommand.EndPause end, ApplyContext context) {

@@ -9,6 +9,7 @@ import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
@@ -26,7 +27,7 @@ final class RedeliveredSteps {
   private RedeliveredSteps() {}
 
   /// Returns why a finished execution can't run again, or null if it can.
-  static @Nullable Problem conflict(Job job, Instant due, boolean restart, ApplyContext context) {
+  static @Nullable Problem conflict(Job job, Instant due, boolean restart, ReadContext context) {
     return conflict(job, due, restart, context.steps(job.number(), due), context.notes());
   }
 
@@ -96,7 +97,7 @@ final class RedeliveredSteps {
     if (!state.isOrdered || state.children == 0) {
       return Stream.ofNullable(records.step(state.lastStep));
     }
-    context.events().workUnits -= state.steps / READS_PER_UNIT;
+    context.charge(state.steps / READS_PER_UNIT);
     return records.steps().stream().filter(step -> isAmongLast(step, state));
   }
 
@@ -125,9 +126,9 @@ final class RedeliveredSteps {
   /// For an open execution, those are the groups that it still waits for. For a finished one, they
   /// are the [#lastSteps], and the group that ended last even if the handler has stored a step
   /// since, for example to report the failure.
-  private static List<StoredStep> groupsToRepair(StepRecords records, ApplyContext context) {
+  private static List<StoredStep> groupsToRepair(StepRecords records, ReadContext context) {
     StepState state = records.state();
-    context.events().workUnits -= state.steps / READS_PER_UNIT;
+    context.charge(state.steps / READS_PER_UNIT);
     List<StoredStep> incomplete =
         records.steps().stream()
             .filter(step -> step.group().counts().unsuccessful() > 0 || step.group().timedOut())
@@ -139,7 +140,7 @@ final class RedeliveredSteps {
       return List.of(incomplete.getLast());
     }
     List<StoredStep> awaited = incomplete.stream().filter(group -> !group.isDone()).toList();
-    if (!awaited.isEmpty() && context.writer().entry(records.job(), records.due()) != null) {
+    if (!awaited.isEmpty() && context.store().entry(records.job(), records.due()) != null) {
       return awaited;
     }
     StoredStep last =
@@ -168,7 +169,7 @@ final class RedeliveredSteps {
   }
 
   /// Returns why [#redeliverChildren] isn't possible, or null if it is.
-  static @Nullable Problem childrenConflict(Job job, Instant due, ApplyContext context) {
+  static @Nullable Problem childrenConflict(Job job, Instant due, ReadContext context) {
     StepRecords records = context.steps(job.number(), due);
     List<StoredStep> groups = records == null ? List.of() : groupsToRepair(records, context);
     if (records == null || groups.isEmpty()) {
@@ -187,7 +188,7 @@ final class RedeliveredSteps {
           Problem.Kind.CONFLICT,
           "the job's handler or delivery has changed, so the execution can only restart");
     }
-    boolean isCancelled = context.writer().outcome(job.number(), due) == Outcome.CANCELLED;
+    boolean isCancelled = context.store().outcome(job.number(), due) == Outcome.CANCELLED;
     int open =
         groups.stream()
             .filter(group -> isCancelled || group.group().timedOut())

@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 
 /// Starts a job's redeliveries and backfills, a few at a time.
 ///
@@ -23,8 +24,9 @@ final class RedeliveryPacing {
 
   private RedeliveryPacing() {}
 
-  static boolean isFull(Job job, ApplyContext context) {
-    return context.writer().redeliveries().count(job.number(), MAX_OPEN) >= MAX_OPEN;
+  /// Returns how many more redeliveries and backfills a job may open.
+  static int room(Job job, ReadContext context) {
+    return MAX_OPEN - context.store().countRedeliveries(job.number(), MAX_OPEN);
   }
 
   /// Starts the next waiting execution if the one that ended was a redelivery or backfill.

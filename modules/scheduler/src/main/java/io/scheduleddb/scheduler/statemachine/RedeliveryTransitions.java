@@ -5,7 +5,6 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.PARKED;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
-import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
@@ -19,6 +18,7 @@ import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
 import io.scheduleddb.scheduler.policy.ParentRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Instant;
 import java.util.Collections;
@@ -43,31 +43,23 @@ public final class RedeliveryTransitions {
     if (job == null) {
       return Refusals.notFound(wanted.id());
     }
+    Problem refusal = refusal(job, due, wanted.options(), context);
+    if (refusal != null) {
+      return new Reply.Refused(refusal);
+    }
     RedeliveryOptions options = wanted.options();
-    boolean restart = options.steps() == RedeliveryOptions.Steps.RESTART;
-    boolean withChildren = options.steps() == RedeliveryOptions.Steps.REDELIVER_CHILDREN;
-    Problem conflict = withChildren ? RedeliveredSteps.childrenConflict(job, due, context) : null;
-    Outcome outcome = withChildren ? context.writer().outcome(job.number(), due) : null;
-    if (withChildren
-        && conflict == null
-        && job.status() != JobStatus.CANCELLED
-        && (outcome == null || outcome == Outcome.COMPLETED)) {
+    if (redeliversOnlyChildren(job, due, options, context)) {
       RedeliveredSteps.redeliverChildren(job, due, context);
       IdempotencyTransitions.note(wanted.key(), job, due, context);
       return new Reply.Placed(job, due, Origin.REDELIVERED);
     }
-    Problem rejectionReason =
-        conflict != null ? conflict : rejectionReason(job, due, restart, context);
-    if (rejectionReason != null) {
-      return new Reply.Refused(rejectionReason);
+    if (options.includesDependents()) {
+      RepeatedRuns.repeat(job, due, context);
     }
-    Problem obstacle = options.includesDependents() ? RepeatedRuns.repeat(job, due, context) : null;
-    if (obstacle != null) {
-      return new Reply.Refused(obstacle);
-    }
-    if (withChildren) {
+    if (options.steps() == RedeliveryOptions.Steps.REDELIVER_CHILDREN) {
       RedeliveredSteps.redeliverChildren(job, due, context);
     }
+    boolean restart = options.steps() == RedeliveryOptions.Steps.RESTART;
     int before = RedeliveredSteps.reopen(job.number(), due, options.resume(), restart, context);
     Cause cause = new Cause(Origin.REDELIVERED, null, before, options.reason());
     Job after = open(job, due, cause, context);
@@ -76,18 +68,44 @@ public final class RedeliveryTransitions {
     return new Reply.Placed(after, due, Origin.REDELIVERED);
   }
 
+  /// Returns why an execution can't be redelivered with these options, or null if it can.
+  static @Nullable Problem refusal(
+      Job job, Instant due, RedeliveryOptions options, ReadContext context) {
+    Problem conflict =
+        options.steps() == RedeliveryOptions.Steps.REDELIVER_CHILDREN
+            ? RedeliveredSteps.childrenConflict(job, due, context)
+            : null;
+    if (conflict != null || redeliversOnlyChildren(job, due, options, context)) {
+      return conflict;
+    }
+    conflict =
+        rejectionReason(job, due, options.steps() == RedeliveryOptions.Steps.RESTART, context);
+    return conflict == null && options.includesDependents()
+        ? RepeatedRuns.conflict(job, due, context)
+        : conflict;
+  }
+
+  /// Returns whether a parent stays as it is, because it is still open or has completed.
+  private static boolean redeliversOnlyChildren(
+      Job job, Instant due, RedeliveryOptions options, ReadContext context) {
+    if (options.steps() != RedeliveryOptions.Steps.REDELIVER_CHILDREN
+        || job.status() == JobStatus.CANCELLED) {
+      return false;
+    }
+    Outcome outcome = context.store().outcome(job.number(), due);
+    return outcome == null || outcome == Outcome.COMPLETED;
+  }
+
   static Reply redeliver(ManualRunCommand.RedeliverExecutions wanted, ApplyContext context) {
     int taken = 0;
     for (HistoryCommand.Recorded each : wanted.executions()) {
       Job job = context.writer().job(each.job());
       boolean same =
           each.at().equals(context.writer().redeliveries().recordedAt(each.job(), each.due()));
-      // An execution that was skipped because of a predecessor runs when that is redelivered.
       if (job != null
           && same
           && !isSuperseded(job, each.due(), context)
-          && rejectionReason(job, each.due(), false, context) == null
-          && !DependentRuns.wasSkipped(job, each.due(), context)) {
+          && canRedeliverInBulk(job, each.due(), context)) {
         int before =
             RedeliveredSteps.reopen(each.job(), each.due(), wanted.resume(), false, context);
         Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
@@ -96,6 +114,13 @@ public final class RedeliveryTransitions {
       }
     }
     return new Reply.ExecutionsAdded(taken);
+  }
+
+  /// Returns whether a bulk redelivery can take an execution. It leaves out one that was skipped
+  /// because of a predecessor, which runs when that predecessor is redelivered.
+  static boolean canRedeliverInBulk(Job job, Instant due, ReadContext context) {
+    return rejectionReason(job, due, false, context) == null
+        && !DependentRuns.wasSkipped(job, due, context);
   }
 
   private static boolean isSuperseded(Job job, Instant due, ApplyContext context) {
@@ -127,7 +152,7 @@ public final class RedeliveryTransitions {
 
   /// Returns why an execution can't be redelivered, or null if it can.
   private static @Nullable Problem rejectionReason(
-      Job job, Instant due, boolean restart, ApplyContext context) {
+      Job job, Instant due, boolean restart, ReadContext context) {
     String which = "the execution of job \"" + job.id() + "\" at " + due;
     if (job.status() == JobStatus.CANCELLED) {
       return cancelled(job);
@@ -135,7 +160,7 @@ public final class RedeliveryTransitions {
     if (context.entry(job, due) != null) {
       return Problem.of(Problem.Kind.CONFLICT, which + " is still open");
     }
-    if (context.writer().outcome(job.number(), due) == null) {
+    if (context.store().outcome(job.number(), due) == null) {
       return Problem.of(
           Problem.Kind.NOT_FOUND, "job \"" + job.id() + "\" has no execution at " + due);
     }
@@ -146,7 +171,7 @@ public final class RedeliveryTransitions {
     if (conflict != null) {
       return conflict;
     }
-    return !RedeliveryPacing.isFull(job, context)
+    return RedeliveryPacing.room(job, context) > 0
         ? UniqueJobs.conflict(job.spec(), context)
         : Problem.of(
             Problem.Kind.UNAVAILABLE,
@@ -162,23 +187,15 @@ public final class RedeliveryTransitions {
     if (job == null || job.status() == JobStatus.CANCELLED) {
       return job == null ? Refusals.notFound(wanted.id()) : new Reply.Refused(cancelled(job));
     }
-    int room =
-        RedeliveryPacing.MAX_OPEN
-            - context.writer().redeliveries().count(job.number(), RedeliveryPacing.MAX_OPEN);
-    Instant purgedThrough = context.writer().earlyPurge().purgedThrough(job.id());
+    int room = RedeliveryPacing.room(job, context);
     int taken = 0;
     for (Instant due : wanted.dues()) {
-      SlotEntry open = context.entry(job, due);
-      Outcome outcome = context.writer().outcome(job.number(), due);
-      Outcome presumed = EarlyPurgeTransitions.presumedOutcome(outcome, due, purgedThrough);
-      boolean past = !due.isAfter(context.now());
-      if (past
-          && taken < room
-          && open == null
-          && UniqueJobs.conflict(job.spec(), context) == null
-          && RedeliveredSteps.conflict(job, due, false, context) == null
-          && isMissing(job, due, presumed, wanted.again())
-          && (!wanted.includesDependents() || RepeatedRuns.repeat(job, due, context) == null)) {
+      if (taken < room
+          && canBackfill(job, due, wanted.again(), wanted.includesDependents(), context)) {
+        if (wanted.includesDependents()) {
+          RepeatedRuns.repeat(job, due, context);
+        }
+        Outcome outcome = context.writer().outcome(job.number(), due);
         int before =
             outcome == null ? 0 : RedeliveredSteps.reopen(job.number(), due, false, false, context);
         Cause cause = new Cause(Origin.BACKFILLED, wanted.overlap(), before, wanted.reason());
@@ -188,6 +205,24 @@ public final class RedeliveryTransitions {
     }
     RedeliveryPacing.fill(job, context);
     return new Reply.ExecutionsAdded(taken);
+  }
+
+  /// Returns whether a backfill runs a scheduled time, provided that the job has room for it.
+  ///
+  /// @param again whether a time that has completed runs again
+  static boolean canBackfill(
+      Job job, Instant due, boolean again, boolean includesDependents, ReadContext context) {
+    Outcome presumed =
+        EarlyPurgeTransitions.presumedOutcome(
+            context.store().outcome(job.number(), due),
+            due,
+            context.store().earlyPurge().purgedThrough(job.id()));
+    return !due.isAfter(context.now())
+        && isMissing(job, due, presumed, again)
+        && context.entry(job, due) == null
+        && UniqueJobs.conflict(job.spec(), context) == null
+        && RedeliveredSteps.conflict(job, due, false, context) == null
+        && (!includesDependents || RepeatedRuns.conflict(job, due, context) == null);
   }
 
   /// Returns whether a backfill should run `due`. The caller must ensure that `due` has no open

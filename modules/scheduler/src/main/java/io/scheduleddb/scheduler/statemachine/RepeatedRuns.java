@@ -14,6 +14,7 @@ import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.scheduler.policy.Descendants;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,39 +35,42 @@ import org.jspecify.annotations.Nullable;
 final class RepeatedRuns {
   private RepeatedRuns() {}
 
-  /// Makes the descendants of a job wait for its execution, which is about to be opened.
-  ///
-  /// @return why nothing was changed, or null on success
-  static @Nullable Problem repeat(Job job, Instant execution, ApplyContext context) {
-    DependencyStore.Writer store = context.dependencies();
+  /// Returns why the descendants of a job can't repeat a run, or null if they can.
+  static @Nullable Problem conflict(Job job, Instant execution, ReadContext context) {
     Instant due = DependentRun.of(job, execution);
-    List<Dependency> edges;
+    List<Long> jobs;
     try {
-      edges = reachable(job, new Descendants(store, job).edges(), context);
+      jobs = targets(reachable(job, context));
     } catch (ProblemException tooMany) {
       return tooMany.problem();
     }
-    List<Long> jobs = edges.stream().map(Dependency::job).distinct().toList();
-    if (jobs.stream().anyMatch(each -> isRunning(each, due, context))
-        || hasSignals(job.number(), due, context)) {
-      return Problem.of(
-          Problem.Kind.CONFLICT,
-          "a dependent of job \""
-              + job.id()
-              + "\" is still open in this run; retry when it has ended");
-    }
+    return jobs.stream().anyMatch(each -> isRunning(each, due, context))
+            || hasSignals(job.number(), due, context)
+        ? Problem.of(
+            Problem.Kind.CONFLICT,
+            "a dependent of job \""
+                + job.id()
+                + "\" is still open in this run; retry when it has ended")
+        : null;
+  }
+
+  /// Makes the descendants of a job wait for its execution, which is about to be opened. The caller
+  /// has ruled out a [#conflict].
+  static void repeat(Job job, Instant execution, ApplyContext context) {
+    DependencyStore.Writer store = context.dependencies();
+    Instant due = DependentRun.of(job, execution);
+    List<Dependency> edges = reachable(job, context);
     for (Dependency edge : edges) {
       store.removeResult(edge.job(), due, edge.name());
       context.putNote(edge.job(), due, ExecutionNote.failureVia(edge.name()), null);
     }
     long graph = DependentRuns.root(job, context);
-    jobs.forEach(each -> transitions(each, context).waitAgain(due, graph));
+    targets(edges).forEach(each -> transitions(each, context).waitAgain(due, graph));
     if (DependentRuns.isDependent(job) && job.spec().schedule().recurring()) {
       transitions(job.number(), context).runAgain(due);
     } else if (!edges.isEmpty()) {
       context.putNote(job.number(), execution, ExecutionNote.REPEATS_RUN, true);
     }
-    return null;
   }
 
   /// Signals the end of an execution to the run that it repeated as the root. Its outcome doesn't
@@ -82,14 +86,18 @@ final class RepeatedRuns {
 
   /// Returns the edges that an outcome of `job` can travel along. It doesn't pass a cancelled job,
   /// or one of another type.
-  private static List<Dependency> reachable(Job job, List<Dependency> edges, ApplyContext context) {
+  private static List<Dependency> reachable(Job job, ReadContext context) {
+    List<Dependency> edges = new Descendants(context.dependencies(), job).edges();
     Map<Long, GraphNode> nodes = new HashMap<>();
     edges.forEach(edge -> nodes.computeIfAbsent(edge.job(), context.dependencies()::node));
     Function<Dependency, GraphNode> target = edge -> Objects.requireNonNull(nodes.get(edge.job()));
     Set<Long> reached = new HashSet<>(Set.of(job.number()));
     List<Dependency> reachable = new ArrayList<>();
     for (Dependency edge :
-        edges.stream().sorted(Comparator.comparing(target.andThen(GraphNode::depth))).toList()) {
+        edges.stream()
+            .filter(each -> nodes.containsKey(each.job()))
+            .sorted(Comparator.comparing(target.andThen(GraphNode::depth)))
+            .toList()) {
       GraphNode node = target.apply(edge);
       if (reached.contains(edge.predecessor())
           && node.status() != JobStatus.CANCELLED
@@ -101,19 +109,23 @@ final class RepeatedRuns {
     return reachable;
   }
 
-  private static boolean isRunning(long job, Instant due, ApplyContext context) {
+  private static List<Long> targets(List<Dependency> edges) {
+    return edges.stream().map(Dependency::job).distinct().toList();
+  }
+
+  private static boolean isRunning(long job, Instant due, ReadContext context) {
     return (due.equals(DependentRun.ONCE)
             ? context.hasOpen(job)
-                || Objects.requireNonNull(context.writer().job(job)).nextDue() != null
-            : context.writer().entry(job, due) != null)
+                || (context.store().job(job) instanceof Job stored && stored.nextDue() != null)
+            : context.store().entry(job, due) != null)
         || hasSignals(job, due, context)
         || Stream.ofNullable(context.steps(job, due))
             .anyMatch(records -> records.state().openChildren > 0);
   }
 
-  private static boolean hasSignals(long job, Instant due, ApplyContext context) {
-    DependencyStore.Writer store = context.dependencies();
-    return store.hasSignals(Objects.requireNonNull(store.node(job)).root(), due);
+  private static boolean hasSignals(long job, Instant due, ReadContext context) {
+    GraphNode node = context.dependencies().node(job);
+    return node != null && context.dependencies().hasSignals(node.root(), due);
   }
 
   private static DependentRunTransitions transitions(long job, ApplyContext context) {

@@ -4,140 +4,29 @@ import static io.scheduleddb.api.delivery.ExecutionState.Untimed.LEASED;
 
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.delivery.SlotEntry.Origin;
-import io.scheduleddb.api.dependency.DependentRun;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Policies.Guarantee;
-import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
-import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
-import io.scheduleddb.scheduler.statemachine.core.DependentRuns;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Calling;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.InBackoff;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Leased;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.PossiblyCalled;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.PossiblyCalling;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Released;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Scheduled;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Suspended;
-import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /// What a replacement does to the open executions of `job`, which still has its old spec.
 record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
-  ExecutionPhase phase(SlotEntry entry) {
-    return ExecutionPhase.of(job, entry, replace.inFlight(), context);
-  }
-
-  /// Returns whether an execution stays open under a new schedule.
-  boolean isKept(SlotEntry entry) {
-    if (entry.cause().origin() != Origin.SCHEDULED
-        || DebounceTransitions.isOfEarlierRound(job, entry, replace)) {
-      return true;
-    }
-    boolean isDue = !entry.due().isAfter(replace.from());
-    return switch (phase(entry)) {
-      case Scheduled _, Waiting _ -> isDue && !postpones(entry.due());
-      case Released(_, boolean hasProgress) -> hasProgress || !postpones(entry.due());
-      case PossiblyCalled _ ->
-          isDue && !(postpones(entry.due()) && UncertainCalls.areStopped(context));
-      case PossiblyCalling _ ->
-          !isSuperseded(entry) || UncertainCalls.mustStayOpen(job, entry, context);
-      case Calling _, Leased _, Suspended _, InBackoff _ -> true;
-    };
-  }
-
-  /// Returns whether the new schedule takes the place of an execution that another leader may have
-  /// called. It doesn't if it could produce the same instant, or begins another round of
-  /// debouncing.
-  private boolean isSuperseded(SlotEntry entry) {
-    Schedule schedule = replace.job().spec().schedule();
-    Instant first = replace.job().firstDue();
-    boolean isRepeated =
-        schedule.hasInstants()
-            && (schedule.recurring() ? !first.isAfter(entry.due()) : first.equals(entry.due()));
-    return entry.cause().origin() == Origin.SCHEDULED
-        && (entry.due().isAfter(replace.from()) || postpones(entry.due()))
-        && !isRepeated
-        && !DebounceTransitions.isOfEarlierRound(job, entry, replace)
-        && !DebounceTransitions.endsRound(job, replace)
-        && UncertainCalls.isStoppable(entry, phase(entry), context);
-  }
-
-  /// Returns whether the request moves a one-time job's execution into the future, as opposed to
-  /// asking for another execution.
-  boolean postpones(Instant execution) {
-    JobSpec spec = replace.job().spec();
-    boolean isFuture =
-        spec.schedule() instanceof Schedule.Once(var due, var debounce)
-            ? debounce == null && due.isAfter(replace.from())
-            : spec.schedule() instanceof Schedule.After after
-                && !after.recurring()
-                && after.delay().isPositive();
-    Overlap overlap = spec.policies().overlap();
-    return isFuture
-        && !job.spec().schedule().recurring()
-        && execution.equals(job.nextDue())
-        && overlap != Overlap.ALLOW
-        && overlap != Overlap.QUEUE
-        && context.has(LogFeature.EXECUTION_PHASES);
-  }
-
-  /// Returns whether a kept entry is due at or after `first`, so that the new schedule could
-  /// produce the same instant.
-  boolean collidesWith(Instant first) {
-    return open().after(first.minusMillis(1)).stream().anyMatch(this::isKept);
-  }
 
   /// Removes the entries that aren't kept, and returns their number. Of those that are due, only
   /// the job's next one can be among them.
   long removeUnkept() {
-    List<SlotEntry> unkept = unkept();
+    List<SlotEntry> unkept = kept().unkept();
     unkept.forEach(context.executions()::withdraw);
-    affected()
-        .filter(this::isSuperseded)
+    kept()
+        .affected()
+        .filter(kept()::isSuperseded)
         .forEach(entry -> UncertainCalls.cancel(entry, "superseded by a new schedule", context));
     return unkept.size();
-  }
-
-  private List<SlotEntry> unkept() {
-    return affected().filter(entry -> !isKept(entry)).toList();
-  }
-
-  private Stream<SlotEntry> affected() {
-    return Stream.concat(
-            Stream.ofNullable(context.entry(job, job.nextDue())),
-            open().after(replace.from()).stream())
-        .distinct()
-        .sorted(Comparator.comparing(SlotEntry::due));
-  }
-
-  /// Returns the executions with [EarlyEvents] that a new schedule withdraws. The next execution of
-  /// a paused or waiting job can be one of them, although it has no entry.
-  List<Instant> withdrawnWithEvents() {
-    Instant next = job.nextDue();
-    boolean withdrawsPaused =
-        job.status() == JobStatus.PAUSED
-            && next != null
-            && context.entry(job, next) == null
-            && (next.isAfter(replace.from()) || postpones(next));
-    boolean waits = DependentRuns.isWaiting(job, context) && context.keepsEarlyEvents();
-    return Stream.concat(
-            Stream.ofNullable(waits ? DependentRun.ONCE : withdrawsPaused ? next : null),
-            unkept().stream().map(SlotEntry::due))
-        .filter(due -> EarlyEvents.exist(job, due, context))
-        .toList();
   }
 
   /// Records what the running attempts and the history need to know about the old spec, and
@@ -147,7 +36,7 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
   void leaveOldSpec(boolean hasNewTime) {
     JobSpec before = job.spec();
     JobSpec after = replace.job().spec();
-    List<SlotEntry> active = open().timedOr(LEASED).stream().toList();
+    List<SlotEntry> active = context.open(job.number()).timedOr(LEASED).stream().toList();
     active.forEach(context::changed);
     if ((before.policies().holdsKey() || after.policies().holdsKey())
         && !(before.policies().holdsKey() == after.policies().holdsKey()
@@ -161,7 +50,8 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
         && !hasNewTime) {
       return;
     }
-    List<SlotEntry> running = active.stream().filter(entry -> phase(entry).mayBeRunning()).toList();
+    List<SlotEntry> running =
+        active.stream().filter(entry -> kept().phase(entry).mayBeRunning()).toList();
     keepSpec(
         !running.isEmpty()
             || replace.inFlight().stream().anyMatch(due -> context.entry(job, due) != null));
@@ -177,9 +67,13 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     }
     if (after.target() instanceof Target.Worker && !(before.target() instanceof Target.Worker)) {
       context.entries(job).stream()
-          .filter(entry -> phase(entry).mayHaveCall())
+          .filter(entry -> kept().phase(entry).mayHaveCall())
           .forEach(entry -> context.putNote(entry, ExecutionNote.CALLED, true));
     }
+  }
+
+  private KeptExecutions kept() {
+    return new KeptExecutions(job, replace, context);
   }
 
   /// Keeps the job's spec if the replacement changes its request, so that the history can still
@@ -193,9 +87,5 @@ record ReplacedExecutions(Job job, JobCommand.ReplaceJob replace, ApplyContext c
     if (context.has(LogFeature.PAST_SPECS) && !sameRequest) {
       context.writer().pastSpecs().keep(job, context.position().index(), context.now(), inFlight);
     }
-  }
-
-  private OpenExecutions open() {
-    return context.open(job.number());
   }
 }

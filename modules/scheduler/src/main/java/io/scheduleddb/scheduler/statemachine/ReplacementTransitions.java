@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
@@ -30,7 +29,6 @@ import io.scheduleddb.scheduler.statemachine.core.ParkedExecutions;
 import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Replaces the spec of a job.
@@ -41,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// instant belongs to exactly one schedule. An old execution keeps its entry if it is due by `from`
 /// or has started, and is then delivered according to the new spec. The same applies to retries,
 /// triggers, redeliveries and backfills. All other old executions are removed, and so is one that
-/// the request postpones; see [ReplacedExecutions] and [UncertainCalls].
+/// the request postpones; see [KeptExecutions] and [UncertainCalls].
 ///
 /// An old execution that is due after `from` may already have started, under a deposed leader or
 /// under a leader whose clock is ahead of the proposer's. The new schedule must begin after every
@@ -51,27 +49,10 @@ final class ReplacementTransitions {
   private ReplacementTransitions() {}
 
   static Reply replace(JobCommand.ReplaceJob request, ApplyContext context) {
-    Reply repeated =
-        IdempotencyTransitions.repeatedRequestReply(
-            request.key(),
-            context,
-            (job, _) -> Reply.Stored.found(job, Reply.Match.IDEMPOTENCY_KEY));
-    if (repeated != null) {
-      return repeated;
-    }
     Job job = context.writer().job(request.id());
-    boolean createsDeclarationMarker =
-        job == null && request.declaration() == DeclarationState.MARKER;
-    Problem conflict =
-        createsDeclarationMarker
-            ? null
-            : UniqueJobs.replacementConflict(
-                job, request.job().spec(), UniqueJobs.holder(request.job().spec(), context));
-    if (conflict == null && job != null) {
-      conflict = StepTransitions.replacementConflict(job, request.job().spec(), context);
-    }
-    if (conflict != null) {
-      return new Reply.Refused(conflict);
+    Reply early = ReplacementRules.earlyReply(request, job, context);
+    if (early != null) {
+      return early;
     }
     Reply reply =
         GraphTransitions.withLinks(
@@ -112,70 +93,73 @@ final class ReplacementTransitions {
   /// @param relinks whether the job gets other predecessors, even if they have the same IDs
   private static Reply replace(
       JobCommand.ReplaceJob request, @Nullable Job job, boolean relinks, ApplyContext context) {
-    JobCommand.ReplaceJob replace =
-        job == null ? request : DebounceTransitions.inRound(request, job, context);
+    if (job == null) {
+      return create(request, context);
+    }
+    JobCommand.ReplaceJob replace = DebounceTransitions.inRound(request, job, context);
     JobSpec spec = replace.job().spec();
-    if (job != null && spec.equals(job.spec()) && !relinks) {
-      // A caller who can repeat this request needs a lasting purge mark.
+    if (spec.equals(job.spec()) && !relinks) {
+      // A generated ID leaves no lasting purge mark. This caller knows the ID and can repeat the
+      // request, so the ID now counts as the caller's.
       if (!spec.schedule().recurring()
           && IdOrigin.of(context.writer().fingerprint(job.number())) != IdOrigin.CALLER) {
         context.writer().replace(job, job, replace.job().fingerprint());
       }
       return new Reply.Stored(job, false);
     }
-    if (job != null) {
-      GrantTransitions.claimStarted(job, replace, context);
-    }
-    if (job != null && spec.isDueAs(job.spec()) && !relinks) {
+    GrantTransitions.claimStarted(job, replace, context);
+    if (ReplacementRules.keepsSchedule(job, replace, relinks)) {
       new ReplacedExecutions(job, replace, context)
           .leaveOldSpec(!request.job().spec().isDueAs(job.spec()));
       return replaceKeepingSchedule(job, replace, context);
     }
     if (replace.declaration() == DeclarationState.MARKER) {
-      return storeEnded(replace, job, context);
+      return Declarations.canStayEnded(job, spec)
+          ? replaceKeepingSchedule(job, replace, context)
+          : new Reply.Stale();
     }
-    if (spec.schedule().recurring()
-        && spec.schedule().hasInstants()
-        && !replace.job().firstDue().isAfter(replace.from())
-        && !movesIntoPast(replace)) {
-      // The proposer assumed an unchanged schedule, but the job has changed since.
+    if (assumesOldSchedule(replace)) {
       return new Reply.Stale();
     }
-    if (job != null) {
-      Reply full =
-          job.isDeclarationMarker()
-              ? NamespaceLimits.rejectionReason(spec.id().namespace(), 1, context)
-              : null;
-      return full != null ? full : reschedule(job, replace, context);
+    Reply refusal =
+        job.isDeclarationMarker()
+            ? NamespaceLimits.rejectionReason(spec.id().namespace(), 1, context)
+            : null;
+    if (refusal == null) {
+      refusal = ReplacementRules.scheduleRefusal(job, replace, context);
     }
-    if (spec.schedule().hasInstants()
-        && EarlyPurgeTransitions.mayHaveRun(spec.id(), replace.job().firstDue(), context)) {
-      return Objects.requireNonNull(EarlyPurgeTransitions.rejectionReason(spec.id(), context));
+    return refusal != null ? refusal : reschedule(job, replace, context);
+  }
+
+  /// Stores a job that doesn't exist yet. A declaration whose schedule has ended gets no execution.
+  private static Reply create(JobCommand.ReplaceJob replace, ApplyContext context) {
+    boolean hasEnded = replace.declaration() == DeclarationState.MARKER;
+    if (!hasEnded && assumesOldSchedule(replace)) {
+      return new Reply.Stale();
     }
-    Reply rejectionReason = NamespaceLimits.rejectionReason(spec.id().namespace(), 1, context);
-    return rejectionReason != null
-        ? rejectionReason
-        : NewJobs.store(replace.job(), replace.declaration(), context);
+    Reply refusal = ReplacementRules.creationRefusal(replace, context);
+    if (refusal == null) {
+      refusal =
+          hasEnded
+              ? NamespaceLimits.markerRejectionReason(replace.id().namespace(), context)
+              : NamespaceLimits.rejectionReason(replace.id().namespace(), 1, context);
+    }
+    return refusal != null ? refusal : NewJobs.store(replace.job(), replace.declaration(), context);
+  }
+
+  /// Returns whether the proposer found the schedule unchanged, and so computed no first time.
+  private static boolean assumesOldSchedule(JobCommand.ReplaceJob replace) {
+    Schedule schedule = replace.job().spec().schedule();
+    return schedule.recurring()
+        && schedule.hasInstants()
+        && !replace.job().firstDue().isAfter(replace.from())
+        && !movesIntoPast(replace);
   }
 
   /// Returns whether new exclusions have moved the job's next run to a time that has passed.
   private static boolean movesIntoPast(JobCommand.ReplaceJob replace) {
     return replace.job().spec().exclude().policy() == JobExclusions.Policy.PREVIOUS_DAY
         && replace.job().firstDue().isBefore(replace.from());
-  }
-
-  /// Stores a declaration whose schedule has ended, without an execution.
-  private static Reply storeEnded(
-      JobCommand.ReplaceJob replace, @Nullable Job job, ApplyContext context) {
-    if (job != null) {
-      return Declarations.canStayEnded(job, replace.job().spec())
-          ? replaceKeepingSchedule(job, replace, context)
-          : new Reply.Stale();
-    }
-    Reply refusal = NamespaceLimits.markerRejectionReason(replace.id().namespace(), context);
-    return refusal != null
-        ? refusal
-        : NewJobs.store(replace.job(), DeclarationState.MARKER, context);
   }
 
   /// Replaces a spec that has the same due instants. Pending entries are kept. So is the job's next
@@ -199,37 +183,17 @@ final class ReplacementTransitions {
   }
 
   private static Reply reschedule(Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
-    if (exceedsOpenLimit(job, replace, context)) {
-      return OpenExecutionLimit.refusal(job);
-    }
     Instant first = replace.job().firstDue();
-    ReplacedExecutions executions = new ReplacedExecutions(job, replace, context);
+    KeptExecutions executions = new KeptExecutions(job, replace, context);
     List<Instant> recipients = executions.withdrawnWithEvents();
-    Instant destination = EarlyEvents.destination(replace.job());
-    Problem conflict =
-        EarlyEvents.conflict(job, recipients, replace.job().spec(), destination, context);
-    if (conflict != null) {
-      return new Reply.Refused(conflict);
-    }
     if (!replace.job().spec().schedule().hasInstants()) {
+      Instant destination = EarlyEvents.destination(replace.job());
       Job waiting = switchSchedule(job, replace, null, context);
       recipients.forEach(due -> EarlyEvents.move(job, due, destination, context));
       return new Reply.Stored(waiting, false);
     }
-    boolean over =
-        context.writer().outcome(job.number(), first) != null
-            || EarlyPurgeTransitions.mayHaveRun(job.id(), first, context);
     SlotEntry same = context.entry(job, first);
     boolean open = same != null && executions.isKept(same);
-    if (replace.job().spec().schedule().recurring() && (over || executions.collidesWith(first))) {
-      return new Reply.Stale();
-    }
-    if (over) {
-      return new Reply.Refused(
-          Problem.of(
-              Problem.Kind.CONFLICT,
-              "the execution of job \"" + job.id() + "\" at " + first + " has already finished"));
-    }
     Job after = switchSchedule(job, replace, first, context);
     recipients.forEach(due -> EarlyEvents.move(job, due, first, context));
     if (FixedDelayTransitions.awaitsEnd(after, context)) {
@@ -241,18 +205,6 @@ final class ReplacementTransitions {
     }
     JitterTransitions.replaced(job, after, replace, context);
     return new Reply.Stored(after, false);
-  }
-
-  /// Returns whether a new schedule would add an execution to a job that has too many.
-  private static boolean exceedsOpenLimit(
-      Job job, JobCommand.ReplaceJob replace, ApplyContext context) {
-    Schedule schedule = replace.job().spec().schedule();
-    if (!schedule.hasInstants() || !OpenExecutionLimit.isReached(job, context)) {
-      return false;
-    }
-    SlotEntry pending = context.entry(job, job.nextDue());
-    boolean adds = pending == null || new ReplacedExecutions(job, replace, context).isKept(pending);
-    return adds && (!schedule.recurring() || OpenExecutionLimit.isFarExceeded(job, context));
   }
 
   /// Stores the new spec, and settles the executions of the old schedule.
@@ -352,7 +304,7 @@ final class ReplacementTransitions {
     if (next != null
         && !next.isAfter(replace.from())
         && context.entry(job, next) == null
-        && !new ReplacedExecutions(job, replace, context).postpones(next)) {
+        && !new KeptExecutions(job, replace, context).postpones(next)) {
       context.executions().pass(job.number(), next, Outcome.MISSED, Pause.REASON);
     }
   }

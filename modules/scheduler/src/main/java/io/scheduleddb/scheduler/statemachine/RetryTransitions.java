@@ -26,6 +26,7 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Scheduled;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
 import io.scheduleddb.scheduler.statemachine.core.GrantTransitions;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
@@ -47,16 +48,55 @@ final class RetryTransitions {
 
   private RetryTransitions() {}
 
+  /// The result of checking a request.
+  sealed interface Plan {
+    /// The request is refused, or repeats an earlier one.
+    record Answered(Reply reply) implements Plan {}
+
+    /// The request is accepted.
+    ///
+    /// @param waiting the retries that may start, even during a pause
+    /// @param movable those of them that need an earlier start time
+    /// @param sleeping the executions whose sleeps end
+    record Accepted(
+        Job job, List<SlotEntry> waiting, List<SlotEntry> movable, List<SlotEntry> sleeping)
+        implements Plan {}
+  }
+
   static Reply retryNow(ManualRunCommand.RetryJob retry, ApplyContext context) {
+    return switch (plan(retry, context)) {
+      case Plan.Answered(Reply reply) -> reply;
+      case Plan.Accepted plan -> apply(plan, retry, context);
+    };
+  }
+
+  private static Reply apply(
+      Plan.Accepted plan, ManualRunCommand.RetryJob retry, ApplyContext context) {
+    Job job = plan.job;
+    List<SlotEntry> sleeping = plan.sleeping;
+    plan.waiting.forEach(entry -> HeldRetries.allow(job, entry, context));
+    for (SlotEntry entry : plan.movable) {
+      context.executions().move(job, entry, moved(entry, context).state());
+    }
+    sleeping.forEach(entry -> Suspensions.endSleeps(entry, context));
+    boolean recordsSleep =
+        retry.key() != null && !sleeping.isEmpty() && context.has(LogFeature.RECORDED_SLEEP_ENDS);
+    IdempotencyTransitions.note(
+        retry.key(), job, recordsSleep ? sleeping.getFirst().due() : null, context);
+    return new Reply.Changed(job);
+  }
+
+  /// Decides whether a request is refused, and otherwise which executions it affects.
+  static Plan plan(ManualRunCommand.RetryJob retry, ReadContext context) {
     Reply repeated =
         IdempotencyTransitions.repeatedRequestReply(
             retry.key(), context, (job, _) -> new Reply.Changed(job));
     if (repeated != null) {
-      return repeated;
+      return new Plan.Answered(repeated);
     }
-    Job job = context.writer().job(retry.id());
+    Job job = context.store().job(retry.id());
     if (job == null) {
-      return Refusals.notFound(retry.id());
+      return new Plan.Answered(Refusals.notFound(retry.id()));
     }
     Set<Instant> only = Set.copyOf(retry.only());
     List<SlotEntry> waiting =
@@ -71,7 +111,7 @@ final class RetryTransitions {
             : List.of();
     Problem tooMany = tooManyWaits(job, leased, entry -> context.steps(entry.job(), entry.due()));
     if (tooMany != null) {
-      return new Reply.Refused(tooMany);
+      return new Plan.Answered(new Reply.Refused(tooMany));
     }
     List<SlotEntry> sleeping =
         leased.stream().filter(entry -> Suspensions.isSleeping(entry, context)).toList();
@@ -79,9 +119,13 @@ final class RetryTransitions {
       List<SlotEntry> open = context.entries(job);
       boolean isRunning =
           !retry.inFlight().isEmpty() || open.stream().anyMatch(entry -> entry.state() == LEASED);
-      return new Reply.Refused(
-          noRetry(
-              job, retry.keepsSleeps(), open.stream().anyMatch(context::isSuspended), isRunning));
+      return new Plan.Answered(
+          new Reply.Refused(
+              noRetry(
+                  job,
+                  retry.keepsSleeps(),
+                  open.stream().anyMatch(context::isSuspended),
+                  isRunning)));
     }
     List<SlotEntry> movable =
         waiting.stream()
@@ -90,21 +134,13 @@ final class RetryTransitions {
                     || isDelayed(job, each, retry, context))
             .toList();
     if (movable.stream().anyMatch(entry -> wouldBeLost(job, entry, context))) {
-      return Refusals.refused(
-          Problem.Kind.UNAVAILABLE,
-          "a failover is in progress, and job \"%s\" is at_most_once; nothing was changed"
-              .formatted(job.id()));
+      return new Plan.Answered(
+          Refusals.refused(
+              Problem.Kind.UNAVAILABLE,
+              "a failover is in progress, and job \"%s\" is at_most_once; nothing was changed"
+                  .formatted(job.id())));
     }
-    waiting.forEach(entry -> HeldRetries.allow(job, entry, context));
-    for (SlotEntry entry : movable) {
-      context.executions().move(job, entry, moved(entry, context).state());
-    }
-    sleeping.forEach(entry -> Suspensions.endSleeps(entry, context));
-    boolean recordsSleep =
-        retry.key() != null && !sleeping.isEmpty() && context.has(LogFeature.RECORDED_SLEEP_ENDS);
-    IdempotencyTransitions.note(
-        retry.key(), job, recordsSleep ? sleeping.getFirst().due() : null, context);
-    return new Reply.Changed(job);
+    return new Plan.Accepted(job, waiting, movable, sleeping);
   }
 
   static @Nullable Problem tooManyWaits(
@@ -124,7 +160,7 @@ final class RetryTransitions {
   }
 
   private static boolean awaitsRetry(
-      Job job, SlotEntry entry, ManualRunCommand.RetryJob retry, ApplyContext context) {
+      Job job, SlotEntry entry, ManualRunCommand.RetryJob retry, ReadContext context) {
     return switch (ExecutionPhase.of(job, entry, retry.inFlight(), context)) {
       case InBackoff _ -> true;
       case Released _ ->
@@ -163,7 +199,7 @@ final class RetryTransitions {
   /// Returns whether a retry is still waiting for its backoff to end. Returns false if the retry is
   /// already due, if it is waiting for its queue, or if a deposed leader may be starting it.
   private static boolean isDelayed(
-      Job job, SlotEntry entry, ManualRunCommand.RetryJob retry, ApplyContext context) {
+      Job job, SlotEntry entry, ManualRunCommand.RetryJob retry, ReadContext context) {
     QueueTicket ticket = context.ticket(entry);
     boolean pacedByQueue = ticket != null && ticket.stage() == QueueTicket.Stage.ADMITTED;
     return entry.state() instanceof Timed
@@ -175,7 +211,7 @@ final class RetryTransitions {
   /// Returns whether moving the retry would end an at-most-once execution as unknown. That happens
   /// if the retry moves into a slot that a deposed leader still holds, because the next grant marks
   /// the entries there as uncertain.
-  private static boolean wouldBeLost(Job job, SlotEntry entry, ApplyContext context) {
+  private static boolean wouldBeLost(Job job, SlotEntry entry, ReadContext context) {
     return job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE
         && GrantTransitions.mayHaveStarted(moved(entry, context), context);
   }
@@ -183,7 +219,7 @@ final class RetryTransitions {
   /// Returns the entry with a start time just after now. The start time is never before the
   /// scheduled time. The scheduled time can be later than the log's time if the previous attempt
   /// was started by a clock that is ahead of the log.
-  private static SlotEntry moved(SlotEntry entry, ApplyContext context) {
+  private static SlotEntry moved(SlotEntry entry, ReadContext context) {
     Instant at = (entry.due().isAfter(context.now()) ? entry.due() : context.now()).plusMillis(1);
     return context.slots().entry(at, entry.job(), entry.due(), entry.attempt(), entry.cause());
   }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.step.StepOperation.Kind;
 import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.step.PendingCancellation;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
@@ -46,14 +47,14 @@ final class StepOperations {
 
   /// @param group null for the cancellation of all children
   static boolean isCancellingChildren(
-      StepRecords records, @Nullable StoredStep group, ApplyContext context) {
-    return context.writer().stepOperations().isPending(key(Kind.CANCEL_CHILDREN, records, group));
+      StepRecords records, @Nullable StoredStep group, ReadContext context) {
+    return context.store().isPending(key(Kind.CANCEL_CHILDREN, records, group));
   }
 
   /// Begins a [GroupCheck], unless one is in progress.
   static void checkGroup(Job job, StepRecords records, StoredStep group, ApplyContext context) {
     StepOperation.Key key = key(Kind.CHECK_GROUP, records, group);
-    if (!context.writer().stepOperations().isPending(key)) {
+    if (!context.store().isPending(key)) {
       begin(key, job, records, List.of(group), context);
     }
   }
@@ -65,7 +66,7 @@ final class StepOperations {
   }
 
   static boolean isRedeliveringChildren(StepRecords records, ApplyContext context) {
-    return context.writer().stepOperations().isPending(key(Kind.REDELIVER_CHILDREN, records, null));
+    return context.store().isPending(key(Kind.REDELIVER_CHILDREN, records, null));
   }
 
   static void stopRedeliveringChildren(StepRecords records, ApplyContext context) {
@@ -82,8 +83,7 @@ final class StepOperations {
   static boolean needRecords(StepRecords records, ApplyContext context) {
     return PendingCancellation.exists(records.job(), context.notes())
         || Stream.of(Kind.DELETE_OBSOLETE_STEPS, Kind.UPDATE_CHILDREN)
-            .anyMatch(
-                kind -> context.writer().stepOperations().isPending(key(kind, records, null)));
+            .anyMatch(kind -> context.store().isPending(key(kind, records, null)));
   }
 
   /// Begins [ChildUpdates], unless the execution has never had children.

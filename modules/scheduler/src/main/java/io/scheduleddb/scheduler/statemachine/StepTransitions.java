@@ -14,6 +14,7 @@ import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionEvents;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.step.LegacyWaits;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
@@ -88,7 +89,7 @@ final class StepTransitions {
   }
 
   /// Returns why a job can't be replaced by `spec`, or null if it can.
-  static @Nullable Problem replacementConflict(Job job, JobSpec spec, ApplyContext context) {
+  static @Nullable Problem replacementConflict(Job job, JobSpec spec, ReadContext context) {
     return replacementConflict(
         job,
         spec,

@@ -15,6 +15,7 @@ import io.scheduleddb.api.step.StoredStep;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.Leases;
 import io.scheduleddb.scheduler.statemachine.core.QueueTickets;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.queue.QueueTicketTransitions;
 import io.scheduleddb.scheduler.step.LegacyWaits;
 import io.scheduleddb.scheduler.step.OpenDescendants;
@@ -215,12 +216,12 @@ final class Suspensions {
   }
 
   /// Returns whether an execution is suspended, and hasn't been woken.
-  private static boolean isWaiting(SlotEntry entry, ApplyContext context) {
+  private static boolean isWaiting(SlotEntry entry, ReadContext context) {
     return entry.state() == LEASED && context.isSuspended(entry);
   }
 
   /// Returns whether an execution is suspended for a sleep or snooze, among other waits or not.
-  static boolean isSleeping(SlotEntry entry, ApplyContext context) {
+  static boolean isSleeping(SlotEntry entry, ReadContext context) {
     StepRecords records =
         isWaiting(entry, context) ? context.steps(entry.job(), entry.due()) : null;
     return records != null && hasSleep(records);

@@ -29,6 +29,7 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Suspended;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
 import io.scheduleddb.scheduler.statemachine.core.GrantTransitions;
 import io.scheduleddb.scheduler.statemachine.core.ParkedExecutions;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.statemachine.core.Refusals;
 import java.time.Instant;
 import java.util.Comparator;
@@ -57,27 +58,62 @@ final class TriggerTransitions {
     if (job == null) {
       return Refusals.notFound(trigger.id());
     }
+    Reply refusal = refusal(job, trigger, context);
+    return refusal != null ? refusal : place(job, trigger, context);
+  }
+
+  /// Returns why a job can't be triggered, or null if it can.
+  static @Nullable Reply refusal(
+      Job job, ManualRunCommand.TriggerJob trigger, ReadContext context) {
     if (job.status() == JobStatus.CANCELLED) {
       return Refusals.refused(Problem.Kind.CONFLICT, "job \"" + job.id() + "\" is cancelled");
     }
     Problem conflict = UniqueJobs.conflict(job.spec(), context);
-    conflict =
-        conflict != null
-            ? conflict
-            : StepTransitions.childConflict(job, "triggered", context.notes());
-    return conflict != null ? new Reply.Refused(conflict) : place(job, trigger, context);
+    if (conflict == null) {
+      conflict = StepTransitions.childConflict(job, "triggered", context.notes());
+    }
+    if (conflict != null) {
+      return new Reply.Refused(conflict);
+    }
+    Takeover takeover = takeover(job, trigger, context);
+    if (takeover == null) {
+      return OpenExecutionLimit.isReached(job, context) ? OpenExecutionLimit.refusal(job) : null;
+    }
+    return takeover.joins && trigger.payload() != null
+        ? Refusals.refused(
+            Problem.Kind.CONFLICT,
+            "job \"" + job.id() + "\" is already due, and its execution can't get another payload")
+        : null;
+  }
+
+  /// The pending execution that a trigger takes over.
+  ///
+  /// @param joins whether the execution stays, because it is already due. Otherwise the trigger
+  ///   replaces it
+  private record Takeover(SlotEntry entry, ExecutionPhase phase, boolean joins) {}
+
+  /// Returns the execution that a trigger takes over, or null if the trigger adds one.
+  private static @Nullable Takeover takeover(
+      Job job, ManualRunCommand.TriggerJob trigger, ReadContext context) {
+    SlotEntry pending = pending(job, context);
+    if (pending == null) {
+      return null;
+    }
+    ExecutionPhase phase = ExecutionPhase.of(job, pending, trigger.inFlight(), context);
+    return (!phase.mayBeRunning() || takesOverUncertain(job, pending, phase, context))
+            && !mayBeSkipped(pending, trigger, context)
+        ? new Takeover(
+            pending,
+            phase,
+            isDue(job, pending, phase, context) && !endsWait(pending, trigger, context))
+        : null;
   }
 
   private static Reply place(Job job, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
-    SlotEntry pending = pending(job, context);
-    ExecutionPhase phase =
-        pending == null ? null : ExecutionPhase.of(job, pending, trigger.inFlight(), context);
     Instant withdrawn = null;
-    if (pending != null
-        && phase != null
-        && (!phase.mayBeRunning() || takesOverUncertain(job, pending, phase, context))
-        && !mayBeSkipped(pending, trigger, context)) {
-      if (isDue(job, pending, phase, context) && !endsWait(pending, trigger, context)) {
+    if (takeover(job, trigger, context)
+        instanceof Takeover(var pending, var phase, boolean joins)) {
+      if (joins) {
         return join(job, pending, phase, trigger, context);
       }
       if (isSkipped(pending, trigger, context)) {
@@ -85,8 +121,6 @@ final class TriggerTransitions {
       }
       context.executions().remove(pending);
       withdrawn = pending.due();
-    } else if (OpenExecutionLimit.isReached(job, context)) {
-      return OpenExecutionLimit.refusal(job);
     }
     Instant due = reserve(job, afterStarted(job, trigger.at(), context), context);
     if (withdrawn != null) {
@@ -127,14 +161,14 @@ final class TriggerTransitions {
 
   /// Returns whether an execution isn't due, and is in doubt only because of a failover.
   private static boolean takesOverUncertain(
-      Job job, SlotEntry pending, ExecutionPhase phase, ApplyContext context) {
+      Job job, SlotEntry pending, ExecutionPhase phase, ReadContext context) {
     return pending.due().isAfter(context.now())
         && UncertainCalls.isStoppable(pending, phase, context)
         && !UncertainCalls.mustStayOpen(job, pending, context);
   }
 
   /// Returns the entry that a trigger can take over: that of a one-time job's first attempt.
-  private static @Nullable SlotEntry pending(Job job, ApplyContext context) {
+  private static @Nullable SlotEntry pending(Job job, ReadContext context) {
     SlotEntry entry = job.spec().schedule().recurring() ? null : context.entry(job, job.nextDue());
     return entry == null
             || entry.attempt() > 1
@@ -145,7 +179,7 @@ final class TriggerTransitions {
 
   /// Returns whether both the scheduled time and the jitter offset have passed.
   private static boolean isDue(
-      Job job, SlotEntry pending, ExecutionPhase phase, ApplyContext context) {
+      Job job, SlotEntry pending, ExecutionPhase phase, ReadContext context) {
     boolean inJitter =
         phase instanceof Scheduled
             && pending.cause().origin() == Origin.SCHEDULED
@@ -162,11 +196,6 @@ final class TriggerTransitions {
       ExecutionPhase phase,
       ManualRunCommand.TriggerJob trigger,
       ApplyContext context) {
-    if (trigger.payload() != null) {
-      return Refusals.refused(
-          Problem.Kind.CONFLICT,
-          "job \"" + job.id() + "\" is already due, and its execution can't get another payload");
-    }
     IdempotencyTransitions.note(trigger.key(), job, pending.due(), context);
     keepTrace(job, pending.due(), trigger, context);
     if (context.has(LogFeature.EXECUTION_PHASES)) {
@@ -207,7 +236,7 @@ final class TriggerTransitions {
 
   /// Returns whether the request overrides the overlap policy that `pending` is waiting under.
   private static boolean endsWait(
-      SlotEntry pending, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
+      SlotEntry pending, ManualRunCommand.TriggerJob trigger, ReadContext context) {
     return context.has(LogFeature.ONE_TIME_OVERLAP)
         && ParkedExecutions.waits(pending)
         && (trigger.overlap() == Overlap.ALLOW || trigger.overlap() == Overlap.REPLACE);
@@ -226,14 +255,14 @@ final class TriggerTransitions {
   /// Returns whether `pending` was triggered with the overlap policy `skip` and may still be
   /// skipped. A trigger with another policy must not be merged into it, or it would be skipped too.
   private static boolean mayBeSkipped(
-      SlotEntry pending, ManualRunCommand.TriggerJob trigger, ApplyContext context) {
+      SlotEntry pending, ManualRunCommand.TriggerJob trigger, ReadContext context) {
     return context.has(LogFeature.ONE_TIME_OVERLAP)
         && pending.cause().requestedOverlap() == Overlap.SKIP
         && trigger.overlap() != Overlap.SKIP
         && isAnotherOpen(pending, context);
   }
 
-  private static boolean isAnotherOpen(SlotEntry pending, ApplyContext context) {
+  private static boolean isAnotherOpen(SlotEntry pending, ReadContext context) {
     return context.open(pending.job()).regular().stream().anyMatch(other -> !other.equals(pending));
   }
 

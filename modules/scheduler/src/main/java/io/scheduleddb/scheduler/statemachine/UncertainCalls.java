@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 
 /// Decides what an operation may do to an execution whose call another leader may have made.
 ///
@@ -19,13 +20,13 @@ final class UncertainCalls {
   private UncertainCalls() {}
 
   /// Returns whether operations stop such executions. In older formats, they are delivered.
-  static boolean areStopped(ApplyContext context) {
+  static boolean areStopped(ReadContext context) {
     return context.has(LogFeature.STOPS_UNCERTAIN_CALLS);
   }
 
   /// Returns whether an execution has started only if another leader has made its first call, and
   /// operations stop it.
-  static boolean isStoppable(SlotEntry entry, ExecutionPhase phase, ApplyContext context) {
+  static boolean isStoppable(SlotEntry entry, ExecutionPhase phase, ReadContext context) {
     return phase instanceof ExecutionPhase.PossiblyCalling
         && entry.isFirst()
         && areStopped(context);
@@ -33,11 +34,11 @@ final class UncertainCalls {
 
   /// Returns whether only the dispatcher can end a stoppable execution: it keeps its concurrency
   /// key until the call has timed out, or it is at-most-once and may have to end as unknown.
-  static boolean mustStayOpen(Job job, SlotEntry entry, ApplyContext context) {
+  static boolean mustStayOpen(Job job, SlotEntry entry, ReadContext context) {
     QueueTicket ticket = context.ticket(entry);
-    Grant grant = context.writer().grant(entry.slot());
+    Grant grant = context.store().grant(entry.slot());
     return (ticket != null && ticket.placement().jobKey() != null && ticket.stage().hasKey())
-        || context.writer().isClaimed(entry)
+        || context.store().isClaimed(entry)
         || (job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE
             && (grant == null || !grant.requiresClaim(entry)));
   }

@@ -14,6 +14,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.Objects;
@@ -74,23 +75,23 @@ public final class UniqueJobs {
   }
 
   /// Returns the job that holds the key of `spec`, or null.
-  static @Nullable Job holder(JobSpec spec, ApplyContext context) {
+  static @Nullable Job holder(JobSpec spec, ReadContext context) {
     Job job = lastHolder(spec, context);
     return job == null
         ? null
         : ifHolding(
             job,
-            context.writer(),
+            context.store(),
             entry -> ExecutionPhase.of(job, entry, null, context).isUnstarted(),
             context.now());
   }
 
-  private static @Nullable Job lastHolder(JobSpec spec, ApplyContext context) {
+  private static @Nullable Job lastHolder(JobSpec spec, ReadContext context) {
     Uniqueness unique = spec.policies().unique();
-    JobStore.Writer writer = context.writer();
+    JobStore.View store = context.store();
     Long number =
-        unique == null ? null : writer.uniqueKeys().lastHolder(spec.id().namespace(), unique.key());
-    return number == null ? null : writer.job(number);
+        unique == null ? null : store.uniqueKeys().lastHolder(spec.id().namespace(), unique.key());
+    return number == null ? null : store.job(number);
   }
 
   private static @Nullable Job ifHolding(
@@ -105,7 +106,7 @@ public final class UniqueJobs {
   }
 
   /// Returns a problem if another job holds the key of `spec`, or null.
-  static @Nullable Problem conflict(JobSpec spec, ApplyContext context) {
+  static @Nullable Problem conflict(JobSpec spec, ReadContext context) {
     return conflictWith(holder(spec, context), spec);
   }
 

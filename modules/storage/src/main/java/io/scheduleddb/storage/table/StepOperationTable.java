@@ -25,11 +25,6 @@ public record StepOperationTable(Session session, DependencyStore.Writer signals
   }
 
   @Override
-  public boolean isPending(StepOperation.Key key) {
-    return signals.current(key.asSignal()) != null;
-  }
-
-  @Override
   public @Nullable Long nextChild(String parent, long after) {
     return session
         .sql(LABELED)

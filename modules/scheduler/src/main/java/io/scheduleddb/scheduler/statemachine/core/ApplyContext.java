@@ -5,7 +5,6 @@ import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
-import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
@@ -17,7 +16,6 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.DependencyStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NoteStore;
-import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.api.store.TurnStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.config.Slots;
@@ -43,18 +41,36 @@ public record ApplyContext(
     Telemetry.Deliveries telemetry,
     ExecutionEvents events,
     RecentDeliveries deliveries,
-    QueueCache queues) {
+    QueueCache queues)
+    implements ReadContext {
+
+  @Override
+  public JobStore.View store() {
+    return writer;
+  }
+
+  @Override
+  public long term() {
+    return position().term();
+  }
+
+  @Override
+  public void charge(int workUnits) {
+    events.workUnits -= workUnits;
+  }
 
   public LogPosition position() {
     return entry.position();
   }
 
   /// Returns the leader's timestamp on the log entry, the only clock that a transition may use.
+  @Override
   public Instant now() {
     return entry.time();
   }
 
   /// Returns whether the entry is applied with `feature`, which depends on its log format.
+  @Override
   public boolean has(LogFeature feature) {
     return feature.isIn(entry.format());
   }
@@ -68,10 +84,6 @@ public record ApplyContext(
     return has(LogFeature.CHECKED_REPLAY);
   }
 
-  public boolean keepsEarlyEvents() {
-    return has(LogFeature.EARLY_EVENTS);
-  }
-
   /// Returns the IDs that the overflow jobs of a namespace can have.
   public List<JobId> overflowJobs(NamespaceName namespace) {
     return tracksHealth()
@@ -83,10 +95,12 @@ public record ApplyContext(
     return new ExecutionCounts(writer, entry, telemetry);
   }
 
+  @Override
   public DependencyStore.Writer dependencies() {
     return writer.dependencies();
   }
 
+  @Override
   public NoteStore.Writer notes() {
     return writer.notes();
   }
@@ -116,12 +130,6 @@ public record ApplyContext(
     return has(LogFeature.QUOTA_OVERDRAFT) ? wanted : Overdraft.NONE;
   }
 
-  /// Returns the steps of an execution, or null if it has never stored one or suspended.
-  public @Nullable StepRecords steps(long job, Instant due) {
-    StepRecords records = StepRecords.of(notes(), job, due);
-    return records == null ? null : upgraded(records);
-  }
-
   /// Returns the steps of an execution. If it has none, they are empty and not stored yet.
   public StepRecords stepsOrEmpty(long job, Instant due) {
     StepRecords records = StepRecords.of(notes(), job, due);
@@ -132,48 +140,12 @@ public record ApplyContext(
     return upgraded(records);
   }
 
-  private StepRecords upgraded(StepRecords records) {
-    if (has(LogFeature.CONCURRENT_WAITS)) {
-      records.state().upgrade();
-    }
-    return records;
-  }
-
-  /// Returns whether the latest lease of an execution has ended with a suspension.
-  public boolean isSuspended(SlotEntry entry) {
-    return writer.leases().isSuspended(entry);
-  }
-
   public TurnStore turns() {
     return writer.queues().turns();
   }
 
   public ExecutionLifecycle executions() {
     return new ExecutionLifecycle(this);
-  }
-
-  /// Returns the entries of a job's open executions, oldest first, for an operation on the whole
-  /// job. A decision about one execution uses [#open].
-  public List<SlotEntry> entries(Job job) {
-    return writer.entries(job.number());
-  }
-
-  public OpenExecutions open(long job) {
-    return OpenExecutions.of(writer, job);
-  }
-
-  /// Returns whether a job has an open execution, without reading all of them.
-  public boolean hasOpen(long job) {
-    return !open(job).isEmpty();
-  }
-
-  /// Returns the entry of the job's execution at `due`, or null if that isn't open.
-  public @Nullable SlotEntry entry(Job job, @Nullable Instant due) {
-    return due == null ? null : writer.entry(job.number(), due);
-  }
-
-  public @Nullable QueueTicket ticket(SlotEntry entry) {
-    return writer.queues().ticket(entry.job(), entry.due());
   }
 
   /// Stores a ticket, and notes whether it is the first that its handler's polls can lease.
@@ -193,10 +165,6 @@ public record ApplyContext(
     }
   }
 
-  public <T> @Nullable T note(SlotEntry entry, ExecutionNote<T> note) {
-    return notes().note(entry.job(), entry.due(), note);
-  }
-
   public <T> void putNote(SlotEntry entry, ExecutionNote<T> note, @Nullable T value) {
     putNote(entry.job(), entry.due(), note, value);
   }
@@ -207,15 +175,6 @@ public record ApplyContext(
     if (has(LogFeature.EXECUTION_PHASES)) {
       notes().putNote(job, due, note, value);
     }
-  }
-
-  /// Returns the first millisecond at or after `at` at which the job has no execution.
-  public Instant freeDue(Job job, Instant at) {
-    Instant due = at;
-    while (entry(job, due) != null || writer.outcome(job.number(), due) != null) {
-      due = due.plusMillis(1);
-    }
-    return due;
   }
 
   /// Records that capacity was freed, so that a waiting execution may be promoted.

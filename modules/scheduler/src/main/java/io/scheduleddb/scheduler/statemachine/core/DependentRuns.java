@@ -22,23 +22,23 @@ public final class DependentRuns {
   }
 
   /// Returns whether a one-time job is waiting for its predecessors.
-  public static boolean isWaiting(Job job, ApplyContext context) {
+  public static boolean isWaiting(Job job, ReadContext context) {
     DependentRun run = onlyRun(job, context);
     return run != null && run.state() == DependentRun.State.WAITING;
   }
 
   /// Returns whether an execution was skipped because of the job's predecessors.
-  public static boolean wasSkipped(Job job, Instant due, ApplyContext context) {
+  public static boolean wasSkipped(Job job, Instant due, ReadContext context) {
     DependentRun run =
         isDependent(job)
             ? context.dependencies().run(job.number(), DependentRun.of(job, due))
             : null;
     return run != null
         && due.equals(run.skippedAt())
-        && context.writer().outcome(job.number(), due) == Outcome.SKIPPED;
+        && context.store().outcome(job.number(), due) == Outcome.SKIPPED;
   }
 
-  private static @Nullable DependentRun onlyRun(Job job, ApplyContext context) {
+  private static @Nullable DependentRun onlyRun(Job job, ReadContext context) {
     return isDependent(job) && !job.spec().schedule().recurring()
         ? context.dependencies().run(job.number(), DependentRun.ONCE)
         : null;

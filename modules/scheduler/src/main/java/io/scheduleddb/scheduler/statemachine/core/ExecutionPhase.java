@@ -83,7 +83,7 @@ public sealed interface ExecutionPhase {
   /// @param inFlight the scheduled times of the job's calls in flight, or null if the command
   ///   doesn't list them
   static ExecutionPhase of(
-      Job job, SlotEntry entry, @Nullable List<Instant> inFlight, ApplyContext context) {
+      Job job, SlotEntry entry, @Nullable List<Instant> inFlight, ReadContext context) {
     if (context.isSuspended(entry)) {
       return new Suspended();
     }
@@ -111,7 +111,7 @@ public sealed interface ExecutionPhase {
         hadUrl
             || (makesCalls && ticket != null && ticket.tried())
             || context.note(entry, ExecutionNote.TRIED) != null;
-    StoredLease lease = context.writer().leases().lease(entry.job(), entry.due());
+    StoredLease lease = context.store().leases().lease(entry.job(), entry.due());
     if (lease != null
         && lease.phase() == StoredLease.Phase.RELEASED
         && lease.attempt() == entry.attempt()) {
@@ -137,7 +137,7 @@ public sealed interface ExecutionPhase {
 
   /// Returns whether this leader may have started a call. It locks a job while it records a call
   /// that may pause the job, but not for the report of a callback.
-  private static boolean mayBeStarting(Job job, SlotEntry entry, ApplyContext context) {
+  private static boolean mayBeStarting(Job job, SlotEntry entry, ReadContext context) {
     return job.spec().target().lease() == null
         ? !entry.at().isAfter(context.now())
         : GrantTransitions.mayHaveBegun(entry, context);

@@ -142,21 +142,21 @@ public final class GrantTransitions {
   /// deposed, and may start any entry that is due soon.
   ///
   /// A leased attempt has certainly started.
-  public static boolean mayHaveStarted(SlotEntry entry, ApplyContext context) {
+  public static boolean mayHaveStarted(SlotEntry entry, ReadContext context) {
     if (entry.state() == LEASED) {
       return true;
     }
-    Grant grant = context.writer().grant(entry.slot());
+    Grant grant = context.store().grant(entry.slot());
     if (grant == null) {
       return false;
     }
-    boolean deposed = grant.epoch() < context.position().term() && !grant.owners().isEmpty();
+    boolean deposed = grant.epoch() < context.term() && !grant.owners().isEmpty();
     return deposed ? mayHaveBegun(entry, context) : grant.leavesUncertain(entry);
   }
 
   /// Returns whether an attempt may already be due according to some node's clock, regardless of
   /// who holds its slot.
-  public static boolean mayHaveBegun(SlotEntry entry, ApplyContext context) {
+  public static boolean mayHaveBegun(SlotEntry entry, ReadContext context) {
     return !entry.at().isAfter(context.now().plus(DEPOSED_HOLDER_WINDOW));
   }
 

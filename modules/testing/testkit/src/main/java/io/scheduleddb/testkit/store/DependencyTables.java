@@ -150,6 +150,11 @@ final class DependencyTables implements DependencyStore.Reader, NoteStore.Reader
   }
 
   @Override
+  public @Nullable OutcomeSignal current(OutcomeSignal signal) {
+    return signals.get(SignalKey.of(signal));
+  }
+
+  @Override
   public boolean hasSignals(long graph, Instant due) {
     return signals.keySet().stream().anyMatch(key -> key.graph() == graph && key.due().equals(due));
   }

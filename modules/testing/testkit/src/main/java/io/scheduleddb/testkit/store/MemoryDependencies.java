@@ -186,7 +186,7 @@ record MemoryDependencies(Tables tables, MemoryWriter writer) implements Depende
 
   @Override
   public @Nullable OutcomeSignal current(OutcomeSignal signal) {
-    return rows().signals.get(SignalKey.of(signal));
+    return rows().current(signal);
   }
 
   @Override

@@ -60,6 +60,11 @@ record MemoryDependencyReader(MemoryJobStore store) implements DependencyStore.R
   }
 
   @Override
+  public @Nullable OutcomeSignal current(OutcomeSignal signal) {
+    return store.<@Nullable OutcomeSignal>committed(tables -> tables.dependencies.current(signal));
+  }
+
+  @Override
   public boolean hasSignals(long graph, Instant due) {
     return store.committed(tables -> tables.dependencies.hasSignals(graph, due));
   }

@@ -20,11 +20,6 @@ record MemoryStepOperations(Tables tables, MemoryDependencies signals)
   }
 
   @Override
-  public boolean isPending(StepOperation.Key key) {
-    return signals.current(key.asSignal()) != null;
-  }
-
-  @Override
   public @Nullable Long nextChild(String parent, long after) {
     return tables.jobs.tailMap(after, false).values().stream()
         .filter(job -> parent.equals(job.spec().labels().get(ParentLink.LABEL)))
