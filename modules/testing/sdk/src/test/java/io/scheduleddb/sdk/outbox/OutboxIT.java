@@ -27,6 +27,8 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -222,6 +224,44 @@ class OutboxIT extends OutboxTestBase {
         IllegalArgumentException.class, () -> builder(NODE.client()).table("t; DROP TABLE t"));
     connection.commit();
     assertEquals(EMPTY, outbox.status());
+  }
+
+  @Test
+  void theGuideCreatesOneJobAndCancelsAnother(@TempDir Path folder) throws Exception {
+    connect(TestDatabase.POSTGRESQL);
+    String examples =
+        Pattern.compile("(?s)```java\n(.*?)```")
+            .matcher(Files.readString(Path.of("../../../docs/sdks/relay.md")))
+            .results()
+            .map(block -> block.group(1))
+            .collect(Collectors.joining());
+    String program =
+        """
+        import java.sql.Connection;
+        import io.scheduleddb.client.*;
+
+        void insertOrder(Connection connection, int order) {}
+
+        void main(String[] urls) throws Exception {
+          var database = new com.zaxxer.hikari.HikariDataSource();
+          database.setJdbcUrl(urls[0]);
+          var client = ScheduledDbClient.of(urls[1]);
+          var outbox = io.scheduleddb.outbox.Outbox.builder(client, database).build();
+          var connection = database.getConnection();
+          %s
+          connection.commit();
+          IO.println("committed");
+        }
+        """;
+    Path source = Files.writeString(folder.resolve("Guide.java"), program.formatted(examples));
+    String[] urls = {TestDatabase.url(), NODE.url()};
+    try (ChildProgram guide =
+        ChildProgram.start(folder, ChildProgram.TEST_CLASS_PATH, source.toString(), urls)) {
+      guide.awaitOutput("committed");
+    }
+    outbox.flush();
+    assertEquals(2, jobs().size());
+    assertEquals(JobStatus.CANCELLED, NODE.client().jobs().get("remind-7").status());
   }
 
   @Test
