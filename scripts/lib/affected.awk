@@ -6,8 +6,8 @@ BEGIN {
   reads["modules/testing/sdk"] = "^modules/sdks/(python|typescript)/src/|^package"
   reads["modules/testing/testkit"] = "^modules/scheduler/src/main/"
   reads["modules/server"] = "\\.java$"
-  reads["typescript"] = "^modules/sdks/typescript/|^(docs|examples)/|^README|^package|^scripts/test-typescript"
-  reads["python"] = "^modules/sdks/python/|^scripts/(test-python|lib/python)"
+  reads["typescript"] = "^modules/sdks/typescript/|^(docs|examples)/|^README|^package|^scripts/test-typescript|/guide-scenarios"
+  reads["python"] = "^modules/sdks/python/|^scripts/(test-python|lib/python)|^docs/guides/|/guide-scenarios"
   reads["installation"] = "^modules/(sdks|testing/installation)/|^(docs|examples/three-services|site|scripts|k8s/helm|jlink/(packages|portable|dev))/|^package"
   reads["faults"] = "^modules/(scheduler|testing/testkit)/src/|^scripts/mutate"
   # The suites outside Maven, and the modules that they run.

@@ -4,28 +4,27 @@ import assert from 'node:assert/strict';
 import { after, before, beforeEach, describe, it } from 'node:test';
 import { TestNode } from '../src/testing.js';
 import { ManualShell, matches, missingTools, recipes } from './support/manual-shell.js';
+import './support/guide-scenarios.js';
 import './support/resumable-examples.js';
 
 const SANDBOX_GUIDES = [
   'webhooks',
   'schedules',
-  'retries',
   'policies',
   'controls',
   'dependencies',
   'workers',
-  'queues',
   'executions',
   'repairing',
   'unique-jobs',
   'relative-schedules',
+  'importing',
 ];
 const REAL_TIME_PAGES = [
   'README.md',
   'modules/sdks/typescript/README.md',
   'docs/getting-started/tutorial.md',
   'docs/guides/recipes.md',
-  'docs/guides/resumable-jobs.md',
 ];
 
 describe('the manual', { skip: missingTools('curl', 'python3') }, () => {

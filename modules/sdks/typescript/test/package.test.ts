@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
 import { promisify } from 'node:util';
 import { TestNode } from '../src/testing.js';
+import { examplesModule } from './support/guide-examples.js';
 import { PACKAGE } from './support/openapi.js';
 
 const TSC = `${PACKAGE}../../../node_modules/.bin/tsc`;
@@ -110,9 +111,10 @@ describe('the package', () => {
 
   it('has types with which the examples compile in strict mode', async () => {
     const sdks = ['sdks/typescript-reference', 'sdks/observing-handlers'];
-    const guides = [...sdks, 'guides/resumable-jobs', 'guides/resumable-patterns'].map(read);
+    const guides = [...sdks, 'guides/resumable-patterns'].map(read);
     blocks('ts', guides.join('')).forEach((code, index) => write(`example-${index}.ts`, code));
     write('relay.ts', blocks('ts', read('sdks/relay')).join(''));
+    write('guides.ts', examplesModule());
     const compilerOptions = { strict: true, module: 'nodenext', types: ['node'], checkJs: true, noEmit: true };
     write('tsconfig.json', JSON.stringify({ compilerOptions, exclude: ['node_modules', 'shop'] }));
     await run(TSC);

@@ -1,4 +1,4 @@
-// Runs the handlers of the guides to resumable jobs against services that fail. The test of the manual imports it.
+// Runs the handlers of the patterns for resumable jobs against services that fail. The test of the manual imports it.
 
 import assert from 'node:assert/strict';
 import { after, before, beforeEach, describe, it } from 'node:test';
@@ -8,7 +8,7 @@ import { exportedHandlers } from './guide-examples.js';
 
 const unavailable = (times: number) => Array.from({ length: times }, () => new Error('503'));
 
-describe('the examples of resumable jobs', () => {
+describe('the patterns for resumable jobs', () => {
   let node: TestNode;
   let handlers: Record<string, Handler>;
   /** The calls of the services, with a `!` for each that failed. */
@@ -25,12 +25,9 @@ describe('the examples of resumable jobs', () => {
   const service = new Proxy({}, { get: (_, name: string) => () => call(name) });
 
   before(async () => {
-    Object.assign(globalThis, { carriers: service, order: service, trips: service, sandboxes: service });
-    Object.assign(globalThis, { account: service, importRecord: call, send: call });
-    [node, handlers] = await Promise.all([
-      TestNode.start(),
-      exportedHandlers('docs/guides/resumable-jobs.md', 'docs/guides/resumable-patterns.md'),
-    ]);
+    Object.assign(globalThis, { trips: service, sandboxes: service });
+    Object.assign(globalThis, { account: service, importRecord: call });
+    [node, handlers] = await Promise.all([TestNode.start(), exportedHandlers('resumable-patterns')]);
   });
   beforeEach(() => {
     [calls, errors] = [[], {}];
@@ -41,7 +38,7 @@ describe('the examples of resumable jobs', () => {
   const work = () => node.work('q', handlers, { onError: () => {} });
   const send = (name: string) => node.client.jobs.sendEvent('job', name, null);
 
-  async function start(handler: string, payload: string[] | { lessons: string[] } | null = null) {
+  async function start(handler: string, payload: string[] | null = null) {
     const worker = await work();
     await node.client.jobs.create({ id: 'job', delay: '0s', queue: 'q', handler, payload });
     await node.advance('1s');
@@ -59,26 +56,6 @@ describe('the examples of resumable jobs', () => {
     await start(handler);
     return finish();
   }
-
-  it('sends each lesson once, although one fails', async () => {
-    errors = { b: unavailable(1) };
-    await start('course', { lessons: ['a', 'b'] });
-    assert.equal(await finish(), 'completed: a b! b');
-  });
-
-  it('does not fall back after one error', async () => {
-    assert.equal(await run('ship', { express: unavailable(1) }), 'completed: express! express');
-  });
-
-  it('falls back after three tries, and stays with the fallback', async () => {
-    const outcome = await run('ship', { express: unavailable(3), post: unavailable(1) });
-    assert.equal(outcome, 'completed: express! express! express! post! post');
-  });
-
-  it('falls back at once after a final failure', async () => {
-    const outcome = await run('ship', { express: [new JobFailure('too heavy', { final: true })] });
-    assert.equal(outcome, 'completed: express! post');
-  });
 
   it('skips only the record that keeps failing', async () => {
     errors = { a: unavailable(1), b: unavailable(3) };
@@ -113,24 +90,6 @@ describe('the examples of resumable jobs', () => {
     const build = [...unavailable(1), new JobFailure('429', { rateLimited: true })];
     assert.equal(await run('build', { build }), 'completed: create build! build! build destroy');
   });
-
-  it('cancels an order that is not paid in time', async () => {
-    assert.equal(await run('fulfill', {}), 'completed: cancel');
-  });
-
-  for (const [first, second, action] of [
-    ['paid', 'withdrawn', 'ship'],
-    ['withdrawn', 'paid', 'cancel'],
-  ] as const) {
-    it(`acts on "${first}" if it came first, although no worker ran until after the deadline`, async () => {
-      await (await start('fulfill')).stop();
-      await send(first);
-      await send(second);
-      await node.advance('8d');
-      await work();
-      assert.equal(await finish(), `completed: ${action}`);
-    });
-  }
 
   it('suspends an account after three reminders', async () => {
     assert.equal(await run('collect', {}), 'completed: remind remind remind suspend');
