@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.testkit.checker.RecordedEvents;
 import io.scheduleddb.testkit.simulation.SimulatedCallSender;
@@ -41,7 +42,7 @@ class OverloadTest {
       simulation.apply(JobSamples.every("tick", Duration.ofSeconds(5), Simulation.START));
       simulation.advance(Duration.ofMinutes(1));
       assertEquals(
-          Collections.nCopies(4, MisfireRules.OVERLOAD_REASON), reasonsOfMissed(simulation));
+          Collections.nCopies(4, StoredReason.OVERLOAD.text()), reasonsOfMissed(simulation));
       assertEquals(1, log.events("scheduler-overloaded").size());
     }
   }

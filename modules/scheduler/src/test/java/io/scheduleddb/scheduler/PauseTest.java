@@ -20,6 +20,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
@@ -92,7 +93,7 @@ class PauseTest {
     assertEquals(
         List.of(Outcome.MISSED, Outcome.MISSED, Outcome.MISSED, Outcome.COMPLETED),
         simulation.outcomes("r"));
-    assertEquals(Pause.REASON, simulation.history("r").getFirst().reason());
+    assertEquals(StoredReason.DUE_DURING_PAUSE.text(), simulation.history("r").getFirst().reason());
     assertNull(simulation.job("r").pause(), "nothing is left of it");
   }
 
@@ -325,7 +326,7 @@ class PauseTest {
     simulation
         .history("r")
         .subList(0, 3)
-        .forEach(each -> assertEquals(Pause.REASON, each.reason()));
+        .forEach(each -> assertEquals(StoredReason.DUE_DURING_PAUSE.text(), each.reason()));
   }
 
   @Test

@@ -13,9 +13,6 @@ public final class Declarations {
   /// The label with which `apply` assigns a job to a set.
   public static final String SET_LABEL = "apply-set";
 
-  /// The reason of a job that was created as a marker. It is stored, so it must not change.
-  public static final String ALREADY_ENDED = "its schedule had ended before it was created";
-
   /// Distinguishes generated IDs from names. [IdOrigin] can't, because any change of a job resets
   /// it.
   private static final Pattern UUID =
@@ -42,6 +39,8 @@ public final class Declarations {
 
   /// Returns whether a job was created as a marker, and hasn't run since.
   public static boolean wasCreatedEnded(@Nullable Job job) {
-    return job != null && job.status().isFinal() && ALREADY_ENDED.equals(job.reason());
+    return job != null
+        && job.status().isFinal()
+        && StoredReason.of(job.reason()) == StoredReason.ALREADY_ENDED;
   }
 }

@@ -16,10 +16,6 @@ public record Pause(Instant until, @Nullable Misfire misfire) {
   /// The `until` of a pause that lasts until a user resumes the job.
   public static final Instant OPEN = Instant.parse("9999-12-31T23:59:59.999Z");
 
-  /// The reason that is recorded when an execution isn't delivered because it was due during a
-  /// pause.
-  public static final String REASON = "the job was paused";
-
   /// Returns the policy of a pause for which no request has specified one.
   public static Misfire defaultPolicy(Schedule schedule) {
     return schedule.recurring() ? Misfire.SKIP : Misfire.FIRE_ALL;

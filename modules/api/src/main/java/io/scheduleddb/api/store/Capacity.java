@@ -42,8 +42,14 @@ public interface Capacity {
     return 0;
   }
 
-  /// A [#shortage] contains this text once the remaining space is needed for existing work. Members
-  /// report their shortage to the leader as text.
+  /// Returns whether a [#shortage] says that the remaining space is needed for existing work. This
+  /// parses the message, because members report their shortage to the leader as text.
+  static boolean isFull(@Nullable String shortage) {
+    return shortage != null && shortage.contains(FULL);
+  }
+
+  /// The part of a message that [#isFull] recognizes. Other releases send it, so it must not
+  /// change.
   String FULL = "the disk is full";
 
   /// Always has room.

@@ -54,6 +54,6 @@ record MemberDisk(
   }
 
   boolean isFull() {
-    return shortage != null && shortage.contains(Capacity.FULL);
+    return Capacity.isFull(shortage);
   }
 }

@@ -45,7 +45,7 @@ public final class CommandAdmission {
   private static boolean isRefused(StorageDemand demand, String shortage) {
     return switch (demand) {
       case NONE -> false;
-      case RECORD -> shortage.contains(Capacity.FULL);
+      case RECORD -> Capacity.isFull(shortage);
       case DATA -> true;
     };
   }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
@@ -21,7 +22,6 @@ import io.scheduleddb.scheduler.leader.LeaderContext;
 import io.scheduleddb.scheduler.policy.DispatchDecision;
 import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
-import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
 import io.scheduleddb.scheduler.policy.ParentRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
@@ -163,7 +163,7 @@ final class EntryDecider {
         Command skip =
             new ExecutionCommand.SkipExecutions(entry, fence, others, outcome, reason, next);
         send(entry, job, index, skip, next);
-        if (reason.equals(MisfireRules.OVERLOAD_REASON)) {
+        if (StoredReason.of(reason) == StoredReason.OVERLOAD) {
           failures.overloaded(1 + others.size());
         }
       }

@@ -14,6 +14,7 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
@@ -186,7 +187,7 @@ public final class DispatchRules {
       return OverlapRules.failsAtNextTime(entry, job)
               && !reader.leases().isSuspended(entry)
               && log.tracksHealth()
-          ? skip(job, entry, Outcome.FAILED, OverlapRules.RETRIES_ENDED)
+          ? skip(job, entry, Outcome.FAILED, StoredReason.RETRIES_ENDED.text())
           : skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
     }
     RetryRules.StartDeadline deadline =

@@ -4,9 +4,9 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.StorageHold;
@@ -25,8 +25,6 @@ public record MisfireRules(DueTimes dueTimes) {
   public static final Duration GRACE = Duration.ofSeconds(10);
 
   public static final String OUTAGE_REASON = "it was due during an outage";
-  public static final String OVERLOAD_REASON =
-      "it couldn't start in time, because the cluster was overloaded or a limit delayed it";
 
   public static boolean isBacklog(Duration late) {
     return late.compareTo(GRACE) > 0;
@@ -70,8 +68,9 @@ public record MisfireRules(DueTimes dueTimes) {
         planned.isAfter(outageEnd)
             && !isBacklog(Duration.between(planned, recurring ? job.createdAt() : entry.at()));
     return recurring
-        ? recurring(entry, job, now, overload ? OVERLOAD_REASON : OUTAGE_REASON)
-        : once(job, overload ? OVERLOAD_REASON : "later than the misfire policy allows");
+        ? recurring(entry, job, now, overload ? StoredReason.OVERLOAD.text() : OUTAGE_REASON)
+        : once(
+            job, overload ? StoredReason.OVERLOAD.text() : "later than the misfire policy allows");
   }
 
   /// Decides, after a pause has ended, on the first execution that was due during the pause.
@@ -80,7 +79,12 @@ public record MisfireRules(DueTimes dueTimes) {
   public DispatchDecision afterPause(SlotEntry entry, Job job, Misfire misfire) {
     return misfire == Misfire.FIRE_ALL || !isNextScheduled(entry, job)
         ? new DispatchDecision.CatchUp()
-        : missed(entry, job, misfire, Objects.requireNonNull(job.pause()).until(), Pause.REASON);
+        : missed(
+            entry,
+            job,
+            misfire,
+            Objects.requireNonNull(job.pause()).until(),
+            StoredReason.DUE_DURING_PAUSE.text());
   }
 
   /// A trigger during a failover becomes the next execution of a one-time job, but leaves the

@@ -46,10 +46,6 @@ import java.util.Optional;
 /// scheduler evaluates it more than a second late. Executions that were due during a pause wait in
 /// the same way.
 public final class OverlapRules {
-  /// The reason of the outcome `failed` if the next scheduled time ends a pending retry. The state
-  /// machine recognizes it, so a change needs a new log format.
-  public static final String RETRIES_ENDED = "not retried, because the next execution was due";
-
   public static final String STILL_OPEN = "an earlier execution was still open";
 
   /// The maximum number of a job's open executions, not counting redeliveries and backfills. It is

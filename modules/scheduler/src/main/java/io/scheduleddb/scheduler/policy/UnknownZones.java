@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Envelope;
 import io.scheduleddb.api.log.PauseCommand;
@@ -23,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// value, and the job is said to *stay*. The job is then paused with a reason, and a user resumes
 /// it once the leader knows the zone. Other jobs aren't affected.
 public final class UnknownZones {
-  private static final String PAUSE_REASON = "the leader's time zone data does not include ";
-
   private UnknownZones() {}
 
   /// Returns the result of `computation`, or `due` itself if the time zone is unknown.
@@ -58,11 +57,11 @@ public final class UnknownZones {
 
   /// Returns whether a command comes from [#pause] instead of a user.
   public static boolean isAutomatic(PauseCommand.PauseJob pause) {
-    return pause.reason() != null && pause.reason().startsWith(PAUSE_REASON);
+    return StoredReason.of(pause.reason()) == StoredReason.UNKNOWN_ZONE;
   }
 
   private static String reason(JobSpec spec) {
-    return PAUSE_REASON + zone(spec);
+    return StoredReason.UNKNOWN_ZONE.text() + zone(spec);
   }
 
   /// Runs a computation for a user's request that needs the time zone of `spec`.

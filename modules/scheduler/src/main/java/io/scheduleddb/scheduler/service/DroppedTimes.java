@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
@@ -23,7 +24,8 @@ record DroppedTimes(JobStore.Reader reader, DueTimes dueTimes) {
             .map(due -> reader.execution(job.number(), due))
             .filter(Objects::nonNull)
             .map(Execution::reason)
-            .filter(reason -> reason != null && reason.startsWith(Pause.REASON))
+            .map(StoredReason::of)
+            .filter(StoredReason::isPause)
             .count();
   }
 

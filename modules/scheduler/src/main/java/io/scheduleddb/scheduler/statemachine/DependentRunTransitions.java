@@ -14,8 +14,8 @@ import io.scheduleddb.api.dependency.PredecessorResult;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.AfterOutcome;
 import io.scheduleddb.api.schedule.Schedule;
@@ -303,7 +303,9 @@ final class DependentRunTransitions {
       context.executions().open(job, due, cause, ExecutionState.Untimed.PARKED);
       RedeliveryPacing.fill(job, context);
     } else if (paused) {
-      context.executions().pass(job.number(), due, Outcome.MISSED, Pause.REASON);
+      context
+          .executions()
+          .pass(job.number(), due, Outcome.MISSED, StoredReason.DUE_DURING_PAUSE.text());
     } else {
       Instant planned = after.recurring() || origin.isRedeliveryOrBackfill() ? start : due;
       context.executions().open(job, due, cause, new Timed(job.spec().startOf(planned)));

@@ -12,8 +12,8 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
@@ -78,7 +78,7 @@ final class LegacyPauses {
               ? GrantTransitions.mayHaveBegun(open, context)
               : inFlight.contains(open.due());
       if (!mayBeInFlight && isAboutToStart(open, context)) {
-        context.executions().drop(open, Outcome.MISSED, Pause.REASON);
+        context.executions().drop(open, Outcome.MISSED, StoredReason.DUE_DURING_PAUSE.text());
       }
     }
   }
@@ -105,7 +105,9 @@ final class LegacyPauses {
     if (ParkedExecutions.queues(job)) {
       for (SlotEntry open : context.entries(job)) {
         if (ParkedExecutions.waits(open)) {
-          context.executions().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
+          context
+              .executions()
+              .drop(open, Outcome.SKIPPED, StoredReason.PAUSED_WHILE_WAITING.text());
         }
       }
     }
@@ -147,7 +149,9 @@ final class LegacyPauses {
         context
             .executions()
             .drop(
-                open, Outcome.SKIPPED, "the job was paused while it waited for " + ticket.reason());
+                open,
+                Outcome.SKIPPED,
+                StoredReason.PAUSED_WHILE_WAITING.text() + " for " + ticket.reason());
       }
     }
   }
@@ -169,7 +173,7 @@ final class LegacyPauses {
       if (isAboutToStart(open, context)
           && !open.due().equals(job.nextDue())
           && !inFlight.contains(open.due())) {
-        context.executions().drop(open, Outcome.SKIPPED, "the job was paused while it waited");
+        context.executions().drop(open, Outcome.SKIPPED, StoredReason.PAUSED_WHILE_WAITING.text());
       }
     }
   }

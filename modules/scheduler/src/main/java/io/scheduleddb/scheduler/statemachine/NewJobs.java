@@ -3,12 +3,12 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.DeclarationState;
-import io.scheduleddb.api.job.Declarations;
 import io.scheduleddb.api.job.HealthRecord;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.IdempotencyKey;
@@ -55,7 +55,7 @@ final class NewJobs {
             now,
             now,
             1,
-            hasEnded ? Declarations.ALREADY_ENDED : null,
+            hasEnded ? StoredReason.ALREADY_ENDED.text() : null,
             create.trace(),
             null,
             Streak.NONE,

@@ -8,7 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /// Reports the outcomes of one-time jobs, and passes those of recurring jobs to
 /// [HealthTransitions].
@@ -42,8 +41,9 @@ final class NotificationTransitions {
     if (job == null) {
       return;
     }
-    if (isExpectedMiss(job, outcome, event.reason(), context)) {
-      if (!Pause.REASON.equals(event.reason())) {
+    StoredReason reason = StoredReason.of(event.reason());
+    if (isExpectedMiss(job, outcome, reason, context)) {
+      if (reason != StoredReason.DUE_DURING_PAUSE) {
         HealthTransitions.overtaken(job, context);
       }
       return;
@@ -75,10 +75,11 @@ final class NotificationTransitions {
   /// Returns whether a missed execution doesn't count as a failure: it was due during a pause, or a
   /// newer execution is delivered instead.
   private static boolean isExpectedMiss(
-      Job job, Outcome outcome, @Nullable String reason, ApplyContext context) {
+      Job job, Outcome outcome, StoredReason reason, ApplyContext context) {
     Instant next = job.nextDue();
     return outcome == Outcome.MISSED
-        && (Pause.REASON.equals(reason) || (next != null && !next.isAfter(context.now())));
+        && (reason == StoredReason.DUE_DURING_PAUSE
+            || (next != null && !next.isAfter(context.now())));
   }
 
   /// Called when this execution's outcome has paused its job. The notification about the pause also

@@ -8,6 +8,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
@@ -81,7 +82,7 @@ final class OverlapTransitions {
       }
       if (isSuperseded) {
         QueueTickets.inherit(open, entry, context);
-        context.executions().drop(open, Outcome.FAILED, OverlapRules.RETRIES_ENDED);
+        context.executions().drop(open, Outcome.FAILED, StoredReason.RETRIES_ENDED.text());
       } else if (newest && context.isSuspended(open)) {
         context.executions().remove(open);
         ExecutionTransitions.end(job, open, Outcome.CANCELLED, replace.reason(), context);

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
@@ -173,7 +174,10 @@ final class PauseTransitions {
       return new Reply.Stale();
     }
     pass.missed()
-        .forEach(due -> context.executions().pass(job.number(), due, Outcome.MISSED, Pause.REASON));
+        .forEach(due ->
+            context
+                .executions()
+                .pass(job.number(), due, Outcome.MISSED, StoredReason.DUE_DURING_PAUSE.text()));
     context.writer().update(job, job.standing(pass.nextDue()));
     return new Reply.Done();
   }

@@ -15,9 +15,9 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.policy.OverlapRules;
@@ -183,12 +183,12 @@ final class PausedExecutions {
     QueueTicket ticket = context.ticket(entry);
     boolean queued = ticket != null && ticket.stage() != QueueTicket.Stage.AHEAD;
     if (!queued && entry.state() != PARKED && job.spec().schedule() instanceof Schedule.After) {
-      context.executions().drop(entry, Outcome.MISSED, Pause.REASON);
+      context.executions().drop(entry, Outcome.MISSED, StoredReason.DUE_DURING_PAUSE.text());
     } else {
       String obstacle = ticket != null && queued ? " for " + ticket.reason() : "";
       context
           .executions()
-          .drop(entry, Outcome.SKIPPED, "the job was paused while it waited" + obstacle);
+          .drop(entry, Outcome.SKIPPED, StoredReason.PAUSED_WHILE_WAITING.text() + obstacle);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
@@ -305,7 +306,7 @@ final class ReplacementTransitions {
         && !next.isAfter(replace.from())
         && context.entry(job, next) == null
         && !new KeptExecutions(job, replace, context).postpones(next)) {
-      context.executions().pass(job.number(), next, Outcome.MISSED, Pause.REASON);
+      context.executions().pass(job.number(), next, Outcome.MISSED, StoredReason.DUE_DURING_PAUSE.text());
     }
   }
 
@@ -324,7 +325,7 @@ final class ReplacementTransitions {
         context.executions().remove(entry);
       }
       if (dropped || isAhead(job, missed, replace)) {
-        String reason = job.missedAt(missed) == null ? outage : Pause.REASON;
+        String reason = job.missedAt(missed) == null ? outage : StoredReason.DUE_DURING_PAUSE.text();
         context.executions().pass(job.number(), missed, Outcome.MISSED, reason);
       }
     }

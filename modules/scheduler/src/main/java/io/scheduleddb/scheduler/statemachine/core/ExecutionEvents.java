@@ -4,9 +4,9 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.dependency.OutcomeSignal;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.LeaseCommand.QueueHandler;
 import io.scheduleddb.scheduler.coordination.Inbox;
-import io.scheduleddb.scheduler.policy.OverlapRules;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,7 +37,7 @@ public final class ExecutionEvents {
 
     /// Returns whether the next scheduled time has ended the execution's retries.
     public boolean isSuperseded() {
-      return outcome == Outcome.FAILED && OverlapRules.RETRIES_ENDED.equals(reason);
+      return outcome == Outcome.FAILED && StoredReason.of(reason) == StoredReason.RETRIES_ENDED;
     }
   }
 

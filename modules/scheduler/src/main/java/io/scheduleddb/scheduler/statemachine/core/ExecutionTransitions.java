@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogFeature;
@@ -107,12 +108,11 @@ public final class ExecutionTransitions {
     return new Reply.Done();
   }
 
-  /// Returns whether the job has got a target since a leader, perhaps a deposed one, decided to
-  /// complete its execution without a call. A command that repeats an earlier outcome has a reason.
+  /// Returns whether a command would complete an execution without a call although its job has a
+  /// target. The job can get one after a leader, perhaps a deposed one, has made that decision.
   private static boolean omitsCall(
       ExecutionCommand.SkipExecutions skip, Job job, ApplyContext context) {
-    return skip.outcome() == Outcome.COMPLETED
-        && skip.reason() == null
+    return StoredReason.ofSkip(skip.outcome(), skip.reason()) == StoredReason.NO_TARGET
         && !(job.spec().target() instanceof Target.None)
         && context.has(LogFeature.CHECKED_COMPLETIONS);
   }

@@ -3,11 +3,11 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.testkit.model.FinalJobState;
@@ -78,7 +78,7 @@ final class AtLeastOnce extends Promise {
       case MISSED ->
           policies.misfire() != Misfire.FIRE_ALL
               || policies.misfireMaxAge() != null
-              || Pause.REASON.equals(execution.reason());
+              || StoredReason.DUE_DURING_PAUSE.text().equals(execution.reason());
       case SKIPPED ->
           (mayBeSkipped(history.deviations().overlap(due, policies.overlap()))
                   || wasPausedWhileWaiting(execution, history)

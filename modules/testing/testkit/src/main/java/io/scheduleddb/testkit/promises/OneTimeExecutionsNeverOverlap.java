@@ -5,8 +5,8 @@ import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.LogEntry;
@@ -83,7 +83,7 @@ final class OneTimeExecutionsNeverOverlap extends Promise {
         Job job = node.reader().job(skip.entry().job());
         Duration age = Duration.between(skip.entry().due(), entry.time());
         check(
-            Pause.REASON.equals(skip.reason())
+            StoredReason.DUE_DURING_PAUSE.text().equals(skip.reason())
                 || (job != null && PauseExpiry.explains(skip.reason(), age, job.spec())),
             "an execution was missed because it waited for another",
             skip);

@@ -5,8 +5,8 @@ import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies.Misfire;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
@@ -128,7 +128,8 @@ final class PausesFollowPolicies extends Promise {
     if (missed && last && history.recurring() && history.mayWait()) {
       // The job has already advanced past this execution, so the execution may have been missed
       // because it expired in its queue.
-      return pause.misfire == Misfire.SKIP || !Pause.REASON.equals(execution.reason());
+      return pause.misfire == Misfire.SKIP
+          || !StoredReason.DUE_DURING_PAUSE.text().equals(execution.reason());
     }
     return switch (pause.misfire) {
       case FIRE_ALL -> !missed;

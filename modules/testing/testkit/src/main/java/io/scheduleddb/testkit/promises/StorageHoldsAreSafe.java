@@ -5,7 +5,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.lease.LeaseId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.ExecutionCommand;
@@ -119,7 +119,7 @@ public final class StorageHoldsAreSafe extends Promise implements SimulationObse
     Job job = node.reader().job(skip.entry().job());
     boolean isLost =
         skip.outcome() == Outcome.MISSED
-            ? !Pause.REASON.equals(skip.reason())
+            ? !StoredReason.DUE_DURING_PAUSE.text().equals(skip.reason())
             : skip.outcome() == Outcome.SKIPPED
                 && now.minus(COMMIT).isAfter(heldSince)
                 && skip.entry().cause().origin() == SlotEntry.Origin.SCHEDULED
