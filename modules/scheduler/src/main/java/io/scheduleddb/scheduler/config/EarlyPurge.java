@@ -1,7 +1,9 @@
 package io.scheduleddb.scheduler.config;
 
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.JobStore;
+import java.util.Set;
 
 /// Whether history is purged before its retention period ends when space runs short. An upgrade
 /// never makes a cluster keep less, so the result depends on the release that stored its first job.
@@ -18,7 +20,16 @@ public enum EarlyPurge {
   public enum Scope {
     NOTHING,
     SUCCESSES,
-    ALL
+    ALL;
+
+    /// Returns the statuses of the jobs that are purged to make room for new ones.
+    public Set<JobStatus> statuses() {
+      return switch (this) {
+        case NOTHING -> Set.of();
+        case SUCCESSES -> Set.of(JobStatus.COMPLETED);
+        case ALL -> Set.of(JobStatus.COMPLETED, JobStatus.CANCELLED);
+      };
+    }
   }
 
   public Scope scope(JobStore.Reader store) {

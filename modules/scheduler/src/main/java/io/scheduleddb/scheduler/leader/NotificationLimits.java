@@ -4,7 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.namespace.JobRoom;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.store.Capacity;
@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,19 +68,16 @@ final class NotificationLimits {
             || capacity.shortage() != null
             || reader.writeBudget().isLimited()
             || full.computeIfAbsent(name, this::isFull);
-    return limited ? 0 : jobLimit - sum(reader.counts()) - sentJobs;
+    return limited ? 0 : JobRoom.of(jobLimit, reader.counts(), Set.of()).free() - sentJobs;
   }
 
   private boolean isFull(NamespaceName name) {
     NamespaceStore.Reader namespaces = reader.namespaces();
     Namespace namespace = namespaces.namespace(name);
     Quota quota = namespace == null ? Quota.NONE : namespace.quota();
-    return (quota.maxJobs() > 0 && sum(namespaces.counts(name)) >= quota.maxJobs())
+    return (quota.maxJobs() > 0
+            && !JobRoom.of(quota.maxJobs(), namespaces.counts(name), Set.of()).fits(1))
         || (quota.maxBytes() > 0 && namespaces.usage(name).total() >= quota.maxBytes());
-  }
-
-  private static long sum(Map<JobStatus, Long> counts) {
-    return counts.values().stream().mapToLong(Long::longValue).sum();
   }
 
   void sent(int jobs) {
@@ -90,8 +88,8 @@ final class NotificationLimits {
     refusedAt.put(name, now);
   }
 
-  /// Returns the ID for a new overflow job with a notification, or null if that has to wait. A URL
-  /// has one unfinished job at a time, so one that is down leaves the other IDs to the others.
+  /// Returns the ID for a new overflow job with a notification, or null if that has to wait. A
+  /// destination that is down must not take all IDs, so each URL has at most one unfinished job.
   @Nullable JobId freeOverflowJob(NamespaceName name, Notification.Place place) {
     if (overflowedAt.containsKey(name) && !place.isRecurringAlert()) {
       return null;

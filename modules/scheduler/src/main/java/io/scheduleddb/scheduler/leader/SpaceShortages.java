@@ -4,11 +4,13 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.namespace.JobRoom;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import java.time.Duration;
@@ -20,20 +22,25 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Decides for which limits [EarlyPurger] should make room, up to a tenth of each. It does so only
-/// if that can help, and for a limit on jobs only shortly after a create has reached it. Usage is
-/// read from stored counters, so the result reflects a purge at once.
+/// Decides for which limits [EarlyPurger] should make room.
+///
+/// Purging early costs users their history, so it frees only a tenth of a limit, and only if that
+/// can help. A limit on jobs needs room only for a short time after a create has reached it. Usage
+/// is read from stored counters, so the result reflects a purge at once.
 final class SpaceShortages {
   /// The fraction of `max_bytes` at which a namespace needs room.
   private static final double NEAR_QUOTA = 0.9;
 
   private static final int MAX_NAMESPACES = 10_000;
 
-  /// How long a request counts. It outlasts the minimum age of the jobs that it had to wait for.
+  /// How long a request for room counts. Jobs can't be purged for a minute after they finish, so a
+  /// shorter time could end before any room is made.
   private static final Duration DEMAND_LASTS = Duration.ofMinutes(2);
 
   /// Up to this many finished jobs are measured. The size of more is estimated from above.
   private static final int MAX_MEASURED_JOBS = 100;
+
+  private static final Set<JobStatus> FINISHED = EarlyPurge.Scope.ALL.statuses();
 
   private final JobStore.Reader reader;
   private final long jobLimit;
@@ -59,14 +66,8 @@ final class SpaceShortages {
   void note(Inbox.Message.RoomWanted request, Instant now) {
     NamespaceName name = request.namespace();
     Demand demand = new Demand(now, request.jobs(), request.mayOverdraw());
-    boolean canFit =
-        name == null
-            ? canFit(reader.counts(), jobLimit, demand)
-            : canFit(
-                reader.namespaces().counts(name),
-                quota(reader.namespaces().namespace(name)).maxJobs(),
-                demand);
-    // Children that don't fit yet will once their siblings have finished.
+    boolean canFit = canFit(name == null ? clusterRoom() : room(name), demand);
+    // Children fit once their siblings have finished and are purged, so their demand always counts.
     if (canFit || demand.mayOverdraw) {
       demands.merge(
           Optional.ofNullable(name), canFit ? demand : new Demand(now, 0, true), Demand::and);
@@ -82,7 +83,8 @@ final class SpaceShortages {
     overdrawnAt.clear();
   }
 
-  /// Forgets the sizes of all requests, which a retry reports again, and old requests entirely.
+  /// Forgets old requests, and the sizes of all others. A large request causes only one large
+  /// purge, because its size is reported again if it is retried and still doesn't fit.
   void forgetRequests(Instant now) {
     Instant oldest = now.minus(DEMAND_LASTS);
     demands.values().removeIf(demand -> demand.at.isBefore(oldest));
@@ -118,14 +120,13 @@ final class SpaceShortages {
     if (ofJobs < 0) {
       return true;
     }
-    Map<JobStatus, Long> counts = reader.namespaces().counts(name);
-    if (finished(counts) > MAX_MEASURED_JOBS) {
-      return usage.bytes(Usage.Kind.JOBS) - (total(counts) - finished(counts)) * StoredSize.JOB
+    JobRoom room = room(name);
+    if (room.purgeable() > MAX_MEASURED_JOBS) {
+      return usage.bytes(Usage.Kind.JOBS) - (room.jobs() - room.purgeable()) * StoredSize.JOB
           > ofJobs;
     }
-    Set<JobStatus> statuses = Set.of(JobStatus.COMPLETED, JobStatus.CANCELLED);
     JobFilter filter =
-        new JobFilter(statuses, false, Map.of(), Set.of(), null, Set.of(), false, name, null, null);
+        new JobFilter(FINISHED, false, Map.of(), Set.of(), null, Set.of(), false, name, null, null);
     // One job at a time, because each can be large.
     List<Job> next = reader.jobs(filter, 0, 1);
     while (ofJobs >= 0 && !next.isEmpty()) {
@@ -135,11 +136,11 @@ final class SpaceShortages {
     return ofJobs < 0;
   }
 
-  /// Returns whether a namespace is a tenth beyond a quota, so that parents wait or soon will.
+  /// Returns whether a namespace is a tenth beyond a quota. That is the least overdraft that
+  /// children get, and their parents have to wait once it is used up.
   boolean isBeyondQuota(NamespaceName name) {
     Quota quota = quota(reader.namespaces().namespace(name));
-    long jobs = total(reader.namespaces().counts(name));
-    return (quota.maxJobs() > 0 && jobs - quota.maxJobs() >= Math.ceilDiv(quota.maxJobs(), 10))
+    return (quota.maxJobs() > 0 && room(name).excess(0) >= Math.ceilDiv(quota.maxJobs(), 10))
         || (quota.maxBytes() > 0
             && reader.namespaces().usage(name).total()
                 >= Overdraft.CHILDREN.bytes(quota.maxBytes()));
@@ -147,7 +148,7 @@ final class SpaceShortages {
 
   /// Returns how many jobs of any namespace should go.
   long excessJobs() {
-    return excess(reader.counts(), jobLimit, demands.get(Optional.<NamespaceName>empty()));
+    return excess(clusterRoom(), demands.get(Optional.<NamespaceName>empty()));
   }
 
   /// Returns how many jobs of a namespace should go, for its quota or the limit of the cluster.
@@ -156,35 +157,31 @@ final class SpaceShortages {
   }
 
   private long excessJobs(@Nullable Namespace namespace) {
-    long maxJobs = quota(namespace).maxJobs();
-    return namespace == null || maxJobs == 0
+    return namespace == null || namespace.quota().maxJobs() == 0
         ? 0
-        : excess(
-            reader.namespaces().counts(namespace.name()),
-            maxJobs,
-            demands.get(Optional.of(namespace.name())));
+        : excess(room(namespace.name()), demands.get(Optional.of(namespace.name())));
   }
 
-  private static long excess(Map<JobStatus, Long> counts, long limit, @Nullable Demand demand) {
-    if (demand == null || !canFit(counts, limit, demand)) {
+  private static long excess(JobRoom room, @Nullable Demand demand) {
+    if (demand == null || !canFit(room, demand)) {
       return 0;
     }
-    long room = Math.max(Math.ceilDiv(limit, 10), demand.jobs);
-    return Math.clamp(total(counts) + room - limit, 0, finished(counts));
+    long wanted = Math.max(Math.ceilDiv(room.limit(), 10), demand.jobs);
+    return Math.min(room.excess(wanted), room.purgeable());
   }
 
-  private static boolean canFit(Map<JobStatus, Long> counts, long limit, Demand demand) {
-    return total(counts) - finished(counts) + Math.max(1, demand.jobs)
-        <= (demand.mayOverdraw ? Overdraft.CHILDREN.jobs(limit) : limit);
+  private static boolean canFit(JobRoom room, Demand demand) {
+    long limit = demand.mayOverdraw ? Overdraft.CHILDREN.jobs(room.limit()) : room.limit();
+    return room.withLimit(limit).fitsAfterPurge(Math.max(1, demand.jobs));
   }
 
-  private static long total(Map<JobStatus, Long> counts) {
-    return counts.values().stream().mapToLong(Long::longValue).sum();
+  private JobRoom clusterRoom() {
+    return JobRoom.of(jobLimit, reader.counts(), FINISHED);
   }
 
-  private static long finished(Map<JobStatus, Long> counts) {
-    return counts.getOrDefault(JobStatus.COMPLETED, 0L)
-        + counts.getOrDefault(JobStatus.CANCELLED, 0L);
+  private JobRoom room(NamespaceName name) {
+    long maxJobs = quota(reader.namespaces().namespace(name)).maxJobs();
+    return JobRoom.of(maxJobs, reader.namespaces().counts(name), FINISHED);
   }
 
   private static Quota quota(@Nullable Namespace namespace) {

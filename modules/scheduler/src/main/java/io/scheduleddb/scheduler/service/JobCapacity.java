@@ -5,12 +5,14 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.Replicator;
+import io.scheduleddb.api.namespace.JobRoom;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.policy.Overdraft;
 import java.util.Map;
+import java.util.Set;
 
 /// Refuses new jobs at the limits of the cluster, and explains how to make room.
 public record JobCapacity(
@@ -24,11 +26,11 @@ public record JobCapacity(
     if (shortage != null) {
       throw new ProblemException(Problem.Kind.CAPACITY, shortage);
     }
-    long excess = jobs() + more - options.jobLimit();
-    if (excess > 0 && excess > purgeableJobs()) {
+    JobRoom room = room(more);
+    if (!room.fitsAfterPurge(more)) {
       throw refusal();
     }
-    return Math.clamp(excess, 0, more);
+    return Math.clamp(room.excess(more), 0, more);
   }
 
   /// Throws unless the cluster has room for `more` children, which may use the headroom and exceed
@@ -38,9 +40,9 @@ public record JobCapacity(
     if (shortage != null && more > 0 && capacity.headroom().isSpent()) {
       throw new ProblemException(Problem.Kind.CAPACITY, shortage);
     }
-    long jobs = jobs() + more;
-    boolean fits = jobs <= Overdraft.CHILDREN.jobs(options.jobLimit());
-    if (jobs > options.jobLimit() && purgeableJobs() > 0) {
+    JobRoom room = room(more);
+    boolean fits = room.withLimit(Overdraft.CHILDREN.jobs(room.limit())).fits(more);
+    if (!room.fits(more) && room.purgeable() > 0) {
       requestRoom(fits ? 0 : more);
     }
     if (!fits) {
@@ -61,34 +63,19 @@ public record JobCapacity(
   /// Returns the refusal at the limit on jobs.
   ProblemException refusal() {
     Map<JobStatus, Long> counts = reader.counts();
-    long jobs = total(counts);
+    long jobs = JobRoom.of(options.jobLimit(), counts, Set.of()).jobs();
     return new ProblemException(
         Problem.Kind.CAPACITY,
         "limit: %d jobs, current: %d; %s"
             .formatted(options.jobLimit(), jobs, advice(counts, jobs)));
   }
 
-  private long jobs() {
-    return total(reader.counts());
-  }
-
-  private static long total(Map<JobStatus, Long> counts) {
-    long jobs = 0;
-    for (long count : counts.values()) {
-      jobs += count;
-    }
-    return jobs;
-  }
-
-  /// Returns an upper bound.
-  private long purgeableJobs() {
+  /// Finding the scope reads the store, so purgeable jobs are counted only if `more` new jobs don't
+  /// fit.
+  private JobRoom room(int more) {
     Map<JobStatus, Long> counts = reader.counts();
-    long completed = counts.getOrDefault(JobStatus.COMPLETED, 0L);
-    return switch (scope()) {
-      case NOTHING -> 0;
-      case SUCCESSES -> completed;
-      case ALL -> completed + counts.getOrDefault(JobStatus.CANCELLED, 0L);
-    };
+    JobRoom room = JobRoom.of(options.jobLimit(), counts, Set.of());
+    return room.fits(more) ? room : JobRoom.of(room.limit(), counts, scope().statuses());
   }
 
   private String advice(Map<JobStatus, Long> counts, long jobs) {

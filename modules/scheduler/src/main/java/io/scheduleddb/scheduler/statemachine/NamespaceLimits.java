@@ -5,6 +5,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.namespace.JobRoom;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -46,20 +47,22 @@ public final class NamespaceLimits {
       return null;
     }
     Quota quota = namespace.quota();
-    long jobs = countedJobs(name, quota, more, context);
-    if (quota.maxJobs() > 0 && needsLeader(jobs + more, quota, overdraft, context)) {
-      boolean fits = jobs + more <= context.granted(overdraft).jobs(quota.maxJobs());
-      context
-          .effects()
-          .add(new Inbox.Message.RoomWanted(name, fits ? 0 : more, overdraft != Overdraft.NONE));
-    }
-    if (quota.maxJobs() > 0 && jobs + more > context.granted(overdraft).jobs(quota.maxJobs())) {
-      return refused(
-          Problem.limited(
-              Problem.Code.MAX_JOBS_REACHED,
-              "max_jobs of namespace \"%s\" is %d, and it has %d; delete jobs or raise max_jobs. Failed jobs, including undelivered notifications, count until they expire, and so do other finished jobs unless early purging is on"
-                  .formatted(name, quota.maxJobs(), jobs),
-              RETRY_AFTER));
+    if (quota.maxJobs() > 0) {
+      JobRoom room = room(name, quota, more, context);
+      boolean fits = room.withLimit(context.granted(overdraft).jobs(room.limit())).fits(more);
+      if (needsLeader(room, more, overdraft, context)) {
+        context
+            .effects()
+            .add(new Inbox.Message.RoomWanted(name, fits ? 0 : more, overdraft != Overdraft.NONE));
+      }
+      if (!fits) {
+        return refused(
+            Problem.limited(
+                Problem.Code.MAX_JOBS_REACHED,
+                "max_jobs of namespace \"%s\" is %d, and it has %d; delete jobs or raise max_jobs. Failed jobs, including undelivered notifications, count until they expire, and so do other finished jobs unless early purging is on"
+                    .formatted(name, room.limit(), room.jobs()),
+                RETRY_AFTER));
+      }
     }
     return quota.createRate() == null ? null : pace(name, quota.createRate(), more, context);
   }
@@ -76,27 +79,26 @@ public final class NamespaceLimits {
   /// Returns by how many jobs `more` new ones would exceed `max_jobs`, or 0.
   static long excessJobs(NamespaceName name, int more, ApplyContext context) {
     Quota quota = context.quota(name);
-    return quota.maxJobs() == 0
-        ? 0
-        : Math.max(0, countedJobs(name, quota, more, context) + more - quota.maxJobs());
+    return quota.maxJobs() == 0 ? 0 : room(name, quota, more, context).excess(more);
   }
 
-  /// Overflow jobs are in addition to the quota, but are looked up only if that matters.
-  private static long countedJobs(NamespaceName name, Quota quota, int more, ApplyContext context) {
-    if (quota.maxJobs() == 0) {
-      return 0;
-    }
-    long jobs = context.writer().namespaces().jobs(name);
-    return jobs + more > quota.maxJobs() ? jobs - overflowJobs(name, context) : jobs;
+  /// Overflow jobs don't count toward `max_jobs`. Finding them takes several reads, so they are
+  /// subtracted only if `more` new jobs wouldn't fit otherwise.
+  private static JobRoom room(NamespaceName name, Quota quota, int more, ApplyContext context) {
+    JobRoom room = new JobRoom(quota.maxJobs(), context.writer().namespaces().jobs(name), 0);
+    return room.fits(more)
+        ? room
+        : new JobRoom(room.limit(), room.jobs() - overflowJobs(name, context), 0);
   }
 
-  /// Returns whether the leader must make room for a request that leads to this many jobs. Children
-  /// use their overdraft meanwhile. Other creates make their own room, except during an upgrade.
+  /// Returns whether the leader must make room in the background. It does so for children, which
+  /// use their overdraft meanwhile. Other creates make their own room. Older log formats don't
+  /// allow that, so the leader then keeps a tenth of the quota free.
   private static boolean needsLeader(
-      long jobs, Quota quota, Overdraft overdraft, ApplyContext context) {
+      JobRoom room, int more, Overdraft overdraft, ApplyContext context) {
     return context.has(LogFeature.ROOM_ON_DEMAND)
-        ? overdraft != Overdraft.NONE && jobs > quota.maxJobs()
-        : jobs > quota.maxJobs() - Math.ceilDiv(quota.maxJobs(), 10);
+        ? overdraft != Overdraft.NONE && !room.fits(more)
+        : !room.fits(more + Math.ceilDiv(room.limit(), 10));
   }
 
   /// Enforces `create_rate`. A burst may use a full period's allowance. The whole batch is accepted

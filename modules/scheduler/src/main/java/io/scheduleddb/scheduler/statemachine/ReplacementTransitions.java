@@ -1,6 +1,5 @@
 package io.scheduleddb.scheduler.statemachine;
 
-import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.ExecutionNote;
 import io.scheduleddb.api.delivery.ExecutionState.Timed;
@@ -14,7 +13,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.job.Pause;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.Reply;
@@ -306,7 +305,9 @@ final class ReplacementTransitions {
         && !next.isAfter(replace.from())
         && context.entry(job, next) == null
         && !new KeptExecutions(job, replace, context).postpones(next)) {
-      context.executions().pass(job.number(), next, Outcome.MISSED, StoredReason.DUE_DURING_PAUSE.text());
+      context
+          .executions()
+          .pass(job.number(), next, Outcome.MISSED, StoredReason.DUE_DURING_PAUSE.text());
     }
   }
 
@@ -325,7 +326,8 @@ final class ReplacementTransitions {
         context.executions().remove(entry);
       }
       if (dropped || isAhead(job, missed, replace)) {
-        String reason = job.missedAt(missed) == null ? outage : StoredReason.DUE_DURING_PAUSE.text();
+        String reason =
+            job.missedAt(missed) == null ? outage : StoredReason.DUE_DURING_PAUSE.text();
         context.executions().pass(job.number(), missed, Outcome.MISSED, reason);
       }
     }
