@@ -85,6 +85,11 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   }
 
   @Override
+  public boolean hasOutcomeSince(long job, Instant since) {
+    return table.hasOutcomeSince(job, since);
+  }
+
+  @Override
   public void removeExecution(long job, Instant due) {
     history.attempts(job, due, Integer.MAX_VALUE);
     history.outcome(job, due);

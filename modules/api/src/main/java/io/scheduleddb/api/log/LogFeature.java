@@ -188,7 +188,10 @@ public enum LogFeature {
   OVERDUE_DEPENDENTS(VERSION_1_5),
 
   /// An execution that waits for a later one of its job blocks no other job with its key.
-  OUT_OF_ORDER_KEYS(VERSION_1_5);
+  OUT_OF_ORDER_KEYS(VERSION_1_5),
+
+  /// No purge removes an open execution, and a finished job stays as long as its newest outcome.
+  KEPT_OPEN_EXECUTIONS(VERSION_1_5);
 
   private final int since;
 

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.lease.StoredLease;
+import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import java.time.Instant;
@@ -97,12 +98,14 @@ final class PurgePins {
   }
 
   private final ApplyContext context;
+  private final boolean keepsAllOpen;
 
   /// Read on first use, because it can take thousands of rows.
   private @Nullable Set<Long> notifyingJobs;
 
   PurgePins(ApplyContext context) {
     this.context = context;
+    this.keepsAllOpen = context.has(LogFeature.KEPT_OPEN_EXECUTIONS);
   }
 
   /// Returns whether a purge must keep an execution.
@@ -113,14 +116,23 @@ final class PurgePins {
   }
 
   /// Returns whether the retention must keep a finished job, which takes its executions with it.
-  boolean keepsExpired(Job job) {
+  ///
+  /// A finished recurring job keeps its status during a redelivery or backfill. Such an execution
+  /// can end long after the job's last update, and its outcome is then due a retention of its own.
+  ///
+  /// @param before the time before which outcomes have expired
+  boolean keepsExpired(Job job, Instant before) {
     return context.open(job.number()).stream()
-        .anyMatch(entry -> keeps(Purge.RETENTION, job, entry.due(), null));
+            .anyMatch(entry -> keeps(Purge.RETENTION, job, entry.due(), null))
+        || (keepsAllOpen
+            && job.spec().schedule().recurring()
+            && context.writer().earlyPurge().hasOutcomeSince(job.number(), before));
   }
 
   private boolean holds(Pin pin, Purge purge, Job job, Instant due, @Nullable Outcome outcome) {
     return switch (pin) {
-      case OPEN -> context.entry(job, due) != null && sparesOpen(purge, job, due);
+      case OPEN ->
+          context.entry(job, due) != null && (keepsAllOpen || keptOpenInFormat21(purge, job, due));
       case UPCOMING -> isUpcoming(job, due);
       case ONLY_RECORD ->
           isUpcoming(job, due) && (outcome == Outcome.COMPLETED || canRunAgain(job));
@@ -136,8 +148,8 @@ final class PurgePins {
     };
   }
 
-  /// Returns whether a purge spares an execution that has an entry.
-  private boolean sparesOpen(Purge purge, Job job, Instant due) {
+  /// Returns whether a purge keeps an open execution in the log formats up to 21.
+  private boolean keptOpenInFormat21(Purge purge, Job job, Instant due) {
     return switch (purge) {
       case EARLY, JOB_LIMIT -> true;
       case QUOTA_LAST, QUOTA_EARLIER -> false;

@@ -71,6 +71,7 @@ public final class GateDetector implements Predicate<String> {
           "PurgedDependentsTest#aSuccessIsPurgedDuringARollingUpgrade",
           "LateCompletionTest#theCompletionAppliesDuringARollingUpgrade",
           "OverlapDeadlockTest#aWaitingExecutionBlocksItsKeyDuringARollingUpgrade",
+          "RetentionTest#anOpenRedeliveryIsPurgedDuringARollingUpgrade",
           "OldLimitsTest#queuesAreLimitedPerCluster",
           "OldLimitsTest#secretsAreLimitedPerCluster",
           "OldLimitsTest#apiKeysAreLimitedPerCluster",

@@ -48,6 +48,8 @@ public final class EarlyPurgeTable {
       """;
 
   private static final String HAS_LATER = "SELECT 1 FROM ledger WHERE job = ? AND due > ? LIMIT 1";
+  private static final String HAS_SINCE =
+      "SELECT 1 FROM ledger WHERE job = ? AND recorded_at >= ? ORDER BY due DESC LIMIT 1";
 
   /// Selects executions by age, with a flag for those that belong to the namespace and meet a
   /// condition. For rows of other namespaces, SQLite needs only the index and doesn't read the
@@ -177,6 +179,10 @@ public final class EarlyPurgeTable {
 
   public boolean hasLaterOutcome(long job, Instant due) {
     return session.sql(HAS_LATER).number(job).instant(due).first(Row::number) != null;
+  }
+
+  public boolean hasOutcomeSince(long job, Instant since) {
+    return session.sql(HAS_SINCE).number(job).instant(since).first(Row::number) != null;
   }
 
   /// Implements [EarlyPurgeStore.Writer#ofOneTimeJobs].

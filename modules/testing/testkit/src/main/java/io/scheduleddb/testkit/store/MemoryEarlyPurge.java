@@ -236,6 +236,12 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
   }
 
   @Override
+  public boolean hasOutcomeSince(long job, Instant since) {
+    return Tables.of(job, tables.history).values().stream()
+        .anyMatch(ending -> !ending.recordedAt().isBefore(since));
+  }
+
+  @Override
   public void removeExecution(long job, Instant due) {
     var _ = writer.dependencies().purge(job, due, due, Integer.MAX_VALUE);
     List.copyOf(tables.attempts(job, due, due).keySet())
