@@ -2,10 +2,13 @@ package io.scheduleddb.scheduler;
 
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -13,6 +16,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.lease.GrantedLease;
+import io.scheduleddb.api.log.ExecutionCommand;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.QueueCommand;
@@ -291,6 +295,32 @@ class ExplainTest {
     simulation.advance(Duration.ofSeconds(2));
     Instant at = simulation.history("minutely").getFirst().due();
     assertExplained(at, Verdict.RAN, Code.REQUESTED, Code.ATTEMPT, Code.OUTCOME);
+  }
+
+  @Test
+  void attributesTheSkipOfAQueuedExecutionToThePause() {
+    new LeaseFixture(simulation).create(JobSamples.every("minutely", MINUTE, in(0)));
+    simulation.advance(Duration.ofSeconds(65));
+    simulation.apply(new PauseCommand.PauseJob(JOB, null, List.of()));
+    assertSkippedBy(Code.PAUSED);
+  }
+
+  @Test
+  void attributesASkipToALaterExclusion() {
+    create();
+    SlotEntry entry =
+        simulation.store().reader().entries(simulation.job("minutely").number()).getFirst();
+    String reason = "excluded by calendar \"holidays\" after it was scheduled";
+    simulation.apply(
+        new ExecutionCommand.SkipExecutions(entry, 0, List.of(), Outcome.SKIPPED, reason, in(120)));
+    assertSkippedBy(Code.EXCLUDED);
+  }
+
+  private void assertSkippedBy(Code code) {
+    Reason reason = explain(in(60)).reasons().getLast();
+    assertEquals(code, reason.code(), reason.text());
+    assertEquals("skipped", reason.parameters().get("outcome"));
+    assertFalse(reason.parameters().containsKey("overlap_policy"));
   }
 
   @Test

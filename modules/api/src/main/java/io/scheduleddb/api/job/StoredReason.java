@@ -13,6 +13,10 @@ public enum StoredReason {
   /// A pause skipped an execution that hadn't started. What it was waiting for may follow.
   PAUSED_WHILE_WAITING("the job was paused while it waited", Match.PREFIX),
 
+  /// An execution was skipped, because its time was excluded after it was scheduled. The exclusion
+  /// follows.
+  EXCLUDED("excluded by ", Match.PREFIX),
+
   /// An execution was missed although there was no outage.
   OVERLOAD(
       "it couldn't start in time, because the cluster was overloaded or a limit delayed it",

@@ -14,6 +14,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.lease.StoredLease;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation.Code;
@@ -61,7 +62,9 @@ public final class ExecutionExplainer {
     queueExplainer.addPastWait(job, execution, reasons);
     attempted(execution, reasons);
     Reason reason =
-        Reason.of(code(outcome), ended(job, execution, outcome)).with("outcome", outcome.text());
+        Reason.of(
+                code(outcome, StoredReason.of(execution.reason())), ended(job, execution, outcome))
+            .with("outcome", outcome.text());
     if (outcome == Outcome.SKIPPED
         && job.spec().schedule() instanceof Schedule.After after
         && new DependencyExplainer(reader).wasSkipped(job, execution.due())) {
@@ -83,11 +86,16 @@ public final class ExecutionExplainer {
     };
   }
 
-  private static Code code(Outcome outcome) {
+  private static Code code(Outcome outcome, StoredReason reason) {
     return switch (outcome) {
       case COMPLETED, FAILED, TIMEOUT -> Code.OUTCOME;
       case CANCELLED -> Code.CANCELLED;
-      case SKIPPED -> Code.OVERLAP;
+      case SKIPPED ->
+          switch (reason) {
+            case PAUSED_WHILE_WAITING -> Code.PAUSED;
+            case EXCLUDED -> Code.EXCLUDED;
+            default -> Code.OVERLAP;
+          };
       case MISSED -> Code.MISFIRE;
       case UNKNOWN -> Code.UNCERTAIN;
     };
@@ -112,7 +120,10 @@ public final class ExecutionExplainer {
 
   private static Reason policy(Job job, Outcome outcome, Reason reason) {
     return switch (outcome) {
-      case SKIPPED -> reason.with("overlap_policy", apiName(job.spec().policies().overlap()));
+      case SKIPPED ->
+          reason.code() == Code.OVERLAP
+              ? reason.with("overlap_policy", apiName(job.spec().policies().overlap()))
+              : reason;
       case MISSED -> reason.with("misfire_policy", apiName(job.spec().policies().misfire()));
       case UNKNOWN -> reason.with("delivery", apiName(job.spec().policies().delivery()));
       case COMPLETED, FAILED, TIMEOUT, CANCELLED -> reason;

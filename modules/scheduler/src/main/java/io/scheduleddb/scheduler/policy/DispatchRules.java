@@ -198,7 +198,10 @@ public final class DispatchRules {
     String exclusion = uncertain ? null : exclusion(entry, job);
     if (exclusion != null && !wasTried(entry, job)) {
       return skip(
-          job, entry, Outcome.SKIPPED, "excluded by " + exclusion + " after it was scheduled");
+          job,
+          entry,
+          Outcome.SKIPPED,
+          StoredReason.EXCLUDED.text() + exclusion + " after it was scheduled");
     }
     if (ticket != null
         && (ticket.stage() == QueueTicket.Stage.RETRY
