@@ -11,6 +11,7 @@ import io.scheduleddb.scheduler.Scheduler;
 import io.scheduleddb.server.process.LoggingSetup;
 import io.scheduleddb.server.secret.SecretKeyWatch;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -66,13 +67,9 @@ final class ClusterMember implements AutoCloseable {
     return replicator.localCapacity().shortage();
   }
 
-  /// Returns the number of stored jobs.
-  long jobs() {
-    return scheduler.services().jobs().counts().values().stream().mapToLong(Long::longValue).sum();
-  }
-
-  boolean hasCompletedJobs() {
-    return scheduler.services().jobs().counts().getOrDefault(JobStatus.COMPLETED, 0L) > 0;
+  /// Returns the number of stored jobs in each status.
+  Map<JobStatus, Long> jobCounts() {
+    return scheduler.services().jobs().counts();
   }
 
   /// Returns the next page of the jobs that this node's time zone data schedules differently.

@@ -5,8 +5,10 @@ import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.cluster.Discovery;
 import io.scheduleddb.api.cluster.NoRoomForCopyException;
 import io.scheduleddb.api.cluster.PeerLink;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.namespace.JobRoom;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.MigrationProgress;
@@ -53,7 +55,9 @@ import io.scheduleddb.storage.SqliteSnapshots;
 import io.scheduleddb.web.RestServer;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
@@ -221,12 +225,13 @@ final class Node implements AutoCloseable {
       return room;
     }
     long maxJobs = options.configuration().limits().jobs();
-    // A create makes its own room among the completed jobs, unless early purging is off.
+    Map<JobStatus, Long> counts = working.jobCounts();
+    EarlyPurge earlyPurge = options.configuration().limits().earlyPurge();
+    // A create purges finished jobs to make its own room. Finding out which ones reads the store.
     boolean hasRoom =
-        working.jobs() < maxJobs
-            || (working.hasCompletedJobs()
-                && options.configuration().limits().earlyPurge().scope(store.reader())
-                    != EarlyPurge.Scope.NOTHING);
+        JobRoom.of(maxJobs, counts, Set.of()).fits(1)
+            || JobRoom.of(maxJobs, counts, earlyPurge.scope(store.reader()).statuses())
+                .fitsAfterPurge(1);
     return hasRoom ? null : "QUEUE_JOB_LIMIT: " + maxJobs;
   }
 
