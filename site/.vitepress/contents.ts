@@ -22,8 +22,8 @@ export interface Section extends Group {
 }
 
 /**
- * Reads the sections that have lists. An entry's subpages are its further links and, for a README, the other pages in its
- * directory.
+ * Reads the sections that have lists. An entry's subpages are its further links and, for a README, the other pages in
+ * its directory.
  */
 export function readContents(files: string[]): Section[] {
   const [, ...sections] = read('docs/README.md').split(/^## /m);

@@ -1,4 +1,5 @@
-// Turns adjacent code blocks that show one example in several languages into tabs. theme/language-choice.ts switches them.
+// Turns adjacent code blocks that show one example in several languages into tabs.
+// theme/language-choice.ts switches them.
 
 import type { MarkdownRenderer } from 'vitepress';
 import { LANGUAGES } from './languages';

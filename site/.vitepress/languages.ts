@@ -10,7 +10,7 @@ export const LANGUAGES = new Map([
 /** The key of the reader's choice in local storage. */
 export const STORAGE_KEY = 'scheduled-db-language';
 
-/** Applies the choice before the page is drawn. Any later, the text would move after the browser has found an anchor. */
+/** Applies the choice before the page is drawn. Otherwise, text would move after the jump to an anchor. */
 export const RESTORE_SCRIPT = `{
   const known = ${JSON.stringify([...LANGUAGES.keys()])};
   let stored;

@@ -1,5 +1,5 @@
-// Keeps the addresses of a released site working. moved-pages.json maps each removed page or heading to its replacement.
-// A heading needs no entry if the top of its page is the best replacement.
+// Keeps the addresses of a released site working. moved-pages.json maps each removed page or heading to its
+// replacement. A heading needs no entry if the top of its page is the best replacement.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, relative } from 'node:path/posix';
@@ -46,7 +46,9 @@ export function writeRedirects(files: string[], outDir: string): void {
 <html lang="en">
 <meta charset="utf-8">
 <title>This page has moved</title>
-<script id="redirects">location.replace(${linksByHash(sitePath(page))}[location.hash] ?? ${JSON.stringify(link)});</script>
+<script id="redirects">
+  location.replace(${linksByHash(sitePath(page))}[location.hash] ?? ${JSON.stringify(link)});
+</script>
 <a href="${link}">This page has moved.</a>
 </html>
 `,

@@ -66,15 +66,22 @@ function weighPages(sections: Section[]): Map<string, number> {
  * "retries" finds "retry". A name such as work_timeout is found both as a whole and by its words.
  */
 function stems(word: string): string[] {
-  const stopWord =
-    /^(a|an|and|are|as|at|be|by|can|do|does|for|from|get|how|i|if|in|is|it|its|me|my|of|on|or|s|t|that|the|this|to|was|what|when|with|you|your)?$/;
+  const stopWords = `a an and are as at be by can do does for from get how i if in is it its me my of on or s t that the
+    this to was what when with you your`.split(/\s+/);
+  // Words that people search for, and the manual's terms for them.
+  const synonyms = new Map([
+    ['duplicate', 'unique'],
+    ['later', 'delay'],
+    ['urgent', 'priority'],
+  ]);
   const stem = (term: string) =>
     term
       .replace(/(?<=^[a-z]{2,}[^su])s$/, '')
+      .replace(/.+/, (singular) => synonyms.get(singular) ?? singular)
       .replace(/(?<=^[a-z]{3,})(ing|ed|ure)$/, '')
       .replace(/(?<=^[a-z]{3,})(ie|e|i|(?<![aeiou])y)$/, '')
       .replace(/(?<=^[a-z]{2,})([b-dglmnprt])\1$/, '$1');
   const name = word.toLowerCase();
-  const words = name.split('_').filter((term) => !stopWord.test(term));
+  const words = name.split('_').filter((term) => term && !stopWords.includes(term));
   return [...(name.includes('_') ? [name] : []), ...words.map(stem)];
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { before, it } from 'node:test';
 import { runInNewContext } from 'node:vm';
+import { openSearch, TASKS } from './site-search.mjs';
 import { directory, RELEASE, ROOT, read, run, staged, VERSION } from './support.mjs';
 
 const ORIGIN = 'http://manual.example';
@@ -50,6 +51,14 @@ export function siteTests() {
       assert.ok(sidebar.includes(`href="/docs/${page}.html"`), `${page} is in no list of docs/README.md`);
       assert.ok(read(`${site}/llms.txt`).includes(`](/docs/${page}.md)`), page);
     }
+  });
+
+  it('finds the guide for a task among the first three search results', async () => {
+    const search = await openSearch(site);
+    const missed = Object.entries(TASKS)
+      .map(([phrase, guide]) => ({ phrase, guide, results: search(phrase).slice(0, 3) }))
+      .filter(({ guide, results }) => !results.some((link) => link.startsWith(`/docs/${guide}.html`)));
+    assert.deepEqual(missed, []);
   });
 
   it('leads from each removed page and heading to one that exists', () => {
