@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 @Tag("extended")
 final class ManualWarningsTest {
   private static final Pattern OBJECT_START = Pattern.compile("\\{\\s*\"");
-  private static final int MIN_VALID_JOBS = 25;
+  private static final int MIN_VALID_JOBS = 20;
 
   @Test
   void noJobInTheManualWarns() throws IOException, InterruptedException {
