@@ -105,7 +105,9 @@ describe('webhooks', () => {
     await client.queues.put('idle', { on_failure: { url: alarms.url, overdue_after: '10m' } });
     await client.jobs.createMany([unserved, unserved, { ...unserved, on_failure: { overdue_after: '5m' } }]);
     await client.request('POST', '/notifications/test', { body: { job: 'a' } });
+    await client.jobs.put('handled', { ...job, interval: '1h' });
     await node().advance('90m');
+    await client.request('POST', '/jobs/handled/acknowledge');
     status = 200;
     await node().advance('1h');
     await node().advance('1h', { outage: true });
