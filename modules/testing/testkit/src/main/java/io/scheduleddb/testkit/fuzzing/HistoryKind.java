@@ -53,6 +53,7 @@ public enum HistoryKind {
   PURGE_ORDER(40, 25, setup -> new PurgeOrderHistory(setup).play()),
   JOB_LIMIT(20, 10, setup -> new JobLimitHistory(setup).play()),
   DECLARATIONS(10, 4, setup -> new DeclarationsHistory(setup).play()),
+  RETENTION(20, 16, setup -> new RetentionHistory(setup).play()),
   STEP_BACKLOG(40, 31, setup -> new StepBacklogHistory(setup).play()),
   RELATIVE_TIMES(20, 7, setup -> new RelativeTimesHistory(setup).play()),
   LATE_CALLS(10, 2, setup -> new LateCallsHistory(setup).play()),
