@@ -86,6 +86,7 @@ import io.scheduleddb.scheduler.service.ReplicatedStepService;
 import io.scheduleddb.scheduler.service.ReportDeferral;
 import io.scheduleddb.scheduler.service.TestCallSender;
 import io.scheduleddb.scheduler.service.ZoneRescheduler;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
 import io.scheduleddb.scheduler.tracing.AttemptTraces;
 import java.time.Instant;
@@ -189,11 +190,13 @@ public final class Scheduler {
         dispatcher(
             replicator, capacity, commandSender, searches, callSender, traces, tokens, delegation);
     CommandClient commandClient = new CommandClient(replicator, store.reader());
+    CommandChecks checks = new CommandChecks(store, options.slots(), fence.log(), jobLocks, clock);
     JobIdGenerator ids = new JobIdGenerator(clock, random);
     JobAdmission admission = new JobAdmission(options, ids, dueTimes, commandClient, callSender);
     ReplicatedJobService jobs =
         new ReplicatedJobService(
             commandClient,
+            checks,
             new JobCapacity(options, capacity, store.reader(), replicator),
             dueTimes,
             jobLocks.calls(),
@@ -202,10 +205,11 @@ public final class Scheduler {
             fence.log(),
             dispatcher::vitals);
     firstFreeTime = jobs::firstFreeTime;
-    ReplicatedPauseService pauses = new ReplicatedPauseService(commandClient, dueTimes, clock);
+    ReplicatedPauseService pauses =
+        new ReplicatedPauseService(commandClient, checks, dueTimes, clock);
     ReplicatedRedeliveryService redeliveries =
-        new ReplicatedRedeliveryService(commandClient, dueTimes, clock);
-    InsightService insight = insight(commandClient, capacity, dueTimes);
+        new ReplicatedRedeliveryService(commandClient, checks, dueTimes, clock);
+    InsightService insight = insight(commandClient, checks, capacity, dueTimes);
     ReplicatedCalendarService calendars = new ReplicatedCalendarService(commandClient);
     ReplicatedQueueService queues =
         new ReplicatedQueueService(
@@ -243,7 +247,7 @@ public final class Scheduler {
                     polls,
                     stateMachine.workSignal())),
             notifications(commandClient, withCredentials(calls, cipher)),
-            executions(commandClient, traces, withCredentials(calls, cipher)),
+            executions(commandClient, checks, traces, withCredentials(calls, cipher)),
             new ReplicatedStepService(commandClient, tokens, jobs, traces));
     return new Running(dispatcher, services, fence, inbox, delegation, searches);
   }
@@ -255,10 +259,11 @@ public final class Scheduler {
   }
 
   private ExecutionService executions(
-      CommandClient commandClient, AttemptTraces traces, CallSender local) {
+      CommandClient commandClient, CommandChecks checks, AttemptTraces traces, CallSender local) {
     TestCallSender testCalls = new TestCallSender(store.reader(), local, clock);
     return new ReplicatedExecutionService(
         commandClient,
+        checks,
         options.slots(),
         jobLocks,
         stateMachine.waiters(),
@@ -331,12 +336,12 @@ public final class Scheduler {
   }
 
   private InsightService insight(
-      CommandClient commandClient, Capacity capacity, DueTimes dueTimes) {
+      CommandClient commandClient, CommandChecks checks, Capacity capacity, DueTimes dueTimes) {
     ExecutionExplainer executions =
         new ExecutionExplainer(options, store.reader(), dueTimes, jobLocks.calls());
     return new ReplicatedInsightService(
         commandClient,
-        new Explainer(store.reader(), dueTimes, executions),
+        new Explainer(store.reader(), checks, dueTimes, executions),
         capacity,
         simulator,
         new ZoneRescheduler(commandClient, dueTimes, clock),

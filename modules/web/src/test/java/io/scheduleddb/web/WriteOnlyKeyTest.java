@@ -125,5 +125,25 @@ final class WriteOnlyKeyTest {
     writer.expect(409, "PUT", "/jobs/other", duplicate, "held by another job");
     writer.expect(
         409, "POST", "/jobs/batch?atomic=true", "[" + duplicate + "]", "held by another job");
+    writer.expect(409, "POST", "/jobs?dry_run=true", duplicate, "held by another job");
+    writer.expect(409, "PUT", "/jobs/other?dry_run=true", duplicate, "held by another job");
+    writer.expect(
+        409, "POST", "/jobs/batch?atomic&dry_run", "[" + duplicate + "]", "held by another job");
+  }
+
+  @Test
+  void theDryRunOfATriggerDoesNotNameAHolderThatTheKeyDoesNotCover() {
+    String own = "{'id':'own','delay':'0s','queue':'q','handler':'h','unique_key':'k'}";
+    admin.expect(201, "POST", "/jobs", own);
+    String poll = "{'worker':'w','handlers':['h'],'wait':'10s'}";
+    String leases = admin.expect(200, "POST", "/queues/q/leases", poll).body();
+    String token = leases.replaceFirst("(?s).*\"token\":\"([^\"]+)\".*", "$1");
+    admin.expect(200, "POST", "/leases/" + token + "/complete", "");
+    admin.expect(201, "POST", "/jobs", "{'id':'hidden','delay':'1h','unique_key':'k'}");
+
+    KeyedClient writer = admin.issue("'scopes':['write','trigger'],'queues':['q']");
+    String trigger = "{'action':'trigger','ids':['own']}";
+    writer.expect(200, "POST", "/jobs/bulk?dry_run", trigger, "held by another job");
+    writer.expect(200, "POST", "/jobs/bulk", trigger, "held by another job");
   }
 }

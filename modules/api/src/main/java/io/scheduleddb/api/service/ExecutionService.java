@@ -70,12 +70,9 @@ public interface ExecutionService {
     ENDS_SLEEP
   }
 
-  /// Returns the effect that "retry now" would have on a job that the caller may read, or throws
-  /// its refusal. For a key that was used before, returns the effect of that request.
-  RetryEffect previewRetry(Job job, boolean keepsSleeps, @Nullable IdempotencyKey key);
-
-  /// Throws the refusal that a trigger of a job that the caller may read would get.
-  void previewTrigger(Job job);
+  /// Returns the effect that "retry now" would have, or throws its refusal. For a key that was used
+  /// before, returns the effect of that request.
+  RetryEffect previewRetry(JobId id, boolean keepsSleeps, @Nullable IdempotencyKey key);
 
   /// Returns the suspension that ends first, if a job has sleeping executions and no running one.
   ExecutionProgress.@Nullable Suspended sleep(Job job);

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Port for managing jobs. Like all ports in this package, it is implemented by the scheduler and
@@ -60,8 +61,26 @@ public interface JobService {
   /// Returns those of the idempotency keys that belong to a job that meets `condition`.
   List<String> keysOfJobs(List<String> keys, Predicate<Job> condition);
 
-  /// Returns the job that [#create] would store, with its first scheduled times.
+  /// Returns the job that a draft defines, with its first scheduled times. Other jobs may have its
+  /// ID or its keys.
   Preview preview(JobDraft draft, int count);
+
+  /// The result of the dry run of a create.
+  ///
+  /// @param found the job that the create would return instead of storing one, or null
+  /// @param preview returns the job as [#preview] does, or throws if its predecessors are invalid
+  record CreatePreview(Reply.@Nullable Stored found, Supplier<Preview> preview) {}
+
+  /// Returns what [#create] would do, or throws its refusal.
+  ///
+  /// @param consistency applies if the draft has a unique key
+  CreatePreview previewCreate(JobDraft draft, int count, Consistency consistency);
+
+  /// Returns what [#createAll] would do with each job, or throws its refusal.
+  List<CreatePreview> previewCreateAll(List<JobDraft> drafts, @Nullable IdempotencyKey key);
+
+  /// Throws the refusal that [#use] would get.
+  void previewUse(IdempotencyKey key);
 
   /// Returns warnings about valid settings that probably won't do what the user expects.
   List<String> warnings(JobDraft draft);
@@ -72,7 +91,7 @@ public interface JobService {
   /// @param isDeletedLater selects further jobs to leave out
   Map<JobId, JobId> endedByDeleting(List<JobId> deleted, Predicate<Job> isDeletedLater);
 
-  /// Returns the jobs that [#createAll] would store, each with its first scheduled time.
+  /// Like [#preview], with one scheduled time, for jobs that may depend on each other.
   List<Preview> previewAll(List<JobDraft> drafts);
 
   /// Replaces the job that has the draft's ID. If there is none, creates it and sets `created` in
@@ -94,8 +113,29 @@ public interface JobService {
   /// Returns the job that holds the draft's `unique_key`, or null.
   @Nullable Job uniqueHolder(JobDraft draft, Consistency consistency);
 
-  /// Returns the job that [#replace] would store, with its next scheduled times.
-  Preview previewReplacement(JobDraft draft, Precondition expected, int count);
+  /// Returns the job that [#replace] would store, with its next scheduled times, or throws its
+  /// refusal.
+  Preview previewReplacement(
+      JobDraft draft, @Nullable IdempotencyKey key, Precondition expected, int count);
+
+  /// Previews a replacement without an idempotency key.
+  default Preview previewReplacement(JobDraft draft, Precondition expected, int count) {
+    return previewReplacement(draft, null, expected, count);
+  }
+
+  /// Returns the spec that [#replace] would store, for a test call. The call is made now, so the
+  /// job's history and open executions needn't allow its schedule.
+  JobSpec specForTest(JobDraft draft);
+
+  /// Throws the refusal that [#cancel] would get for a job that the caller may read.
+  void previewCancel(Job job);
+
+  /// Throws the refusal that [#delete] would get.
+  void previewDelete(JobId id);
+
+  /// Throws the refusal that [#trigger] would get, without options, for a job that the caller may
+  /// read.
+  void previewTrigger(Job job);
 
   Reply.Cancelled cancel(JobId id, @Nullable String reason, Precondition expected);
 
@@ -127,10 +167,6 @@ public interface JobService {
 
   /// Returns the job's next retry from the local store, or null if it isn't retrying.
   @Nullable PendingRetry pendingRetry(Job job);
-
-  /// Returns the job that a create would find under its ID on this node, or null. Throws the
-  /// refusal of the create if the ID belongs to a different job.
-  Reply.@Nullable Stored previewSameId(JobDraft draft);
 
   /// Returns the job's health. Returns null if it has none, and until all nodes are upgraded,
   /// because those before release 1.4 reject a copy of a job that has the field.

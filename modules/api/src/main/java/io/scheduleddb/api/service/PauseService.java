@@ -43,6 +43,12 @@ public interface PauseService {
   ///   one-time job is delivered.
   Job resume(JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected);
 
+  /// Throws the refusal that [#pause] would get for a job that the caller may read.
+  void previewPause(Job job);
+
+  /// Throws the refusal that [#resume] would get for a job that the caller may read.
+  void previewResume(Job job);
+
   /// Returns the scheduled times of a job's first 1,000 open executions. Reads the local store.
   List<Instant> openTimes(Job job);
 

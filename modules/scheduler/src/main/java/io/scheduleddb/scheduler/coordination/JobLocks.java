@@ -72,6 +72,11 @@ public final class JobLocks {
     return prepared;
   }
 
+  /// Returns the command with the attempts in flight filled in, without taking its lock.
+  public synchronized Command withInFlight(Command command) {
+    return command.withInFlight(view);
+  }
+
   private static @Nullable Object subject(Command command) {
     return switch (command.lock()) {
       case null -> null;

@@ -14,7 +14,7 @@ import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Explanation.Verdict;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.DueTimes;
-import io.scheduleddb.scheduler.statemachine.UniqueJobs;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.zone.ZoneRulesException;
@@ -30,12 +30,17 @@ import org.jspecify.annotations.Nullable;
 /// of, the verdict is unknown.
 public final class Explainer {
   private final JobStore.Reader reader;
+  private final CommandChecks checks;
   private final DueTimes dueTimes;
   private final ExecutionExplainer executionExplainer;
 
   public Explainer(
-      JobStore.Reader reader, DueTimes dueTimes, ExecutionExplainer executionExplainer) {
+      JobStore.Reader reader,
+      CommandChecks checks,
+      DueTimes dueTimes,
+      ExecutionExplainer executionExplainer) {
     this.reader = reader;
+    this.checks = checks;
     this.dueTimes = dueTimes;
     this.executionExplainer = executionExplainer;
   }
@@ -96,7 +101,7 @@ public final class Explainer {
   }
 
   private void addUniqueKey(Job job, Uniqueness unique, Instant now, List<Reason> reasons) {
-    Job holder = UniqueJobs.holder(job.id().namespace(), unique.key(), reader, now);
+    Job holder = checks.uniqueHolder(job.id().namespace(), unique.key());
     if (holder == null) {
       return;
     }

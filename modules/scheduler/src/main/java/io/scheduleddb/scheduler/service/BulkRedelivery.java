@@ -2,13 +2,16 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.HistoryCommand;
 import io.scheduleddb.api.log.ManualRunCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import io.scheduleddb.scheduler.step.StepRecords;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +35,20 @@ record BulkRedelivery(CommandClient commandClient, RedeliveryOptions options) {
               parents.reversed().subList(from, Math.min(parents.size(), from + PARENTS_AT_ONCE)));
     }
     return taken;
+  }
+
+  /// Returns those of the executions that the commands of [#submit] would take.
+  List<HistoryEntry> accepted(List<HistoryEntry> executions, CommandChecks checks) {
+    return executions.stream()
+        .filter(each -> {
+          Job job = commandClient.reader().job(each.job());
+          Instant due = each.execution().due();
+          return job != null
+              && (repairsChildren(each)
+                  ? checks.canRedeliver(job, due, options)
+                  : checks.canRedeliverInBulk(job, due));
+        })
+        .toList();
   }
 
   private boolean repairsChildren(HistoryEntry entry) {

@@ -36,6 +36,15 @@ record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
             + "\" has too many missed executions to record in one request; retry to continue");
   }
 
+  /// Returns the times that the first command of [#settle] would record.
+  List<Instant> preview(Job job, Instant until) {
+    PauseCommand.PassPause pass = part(job, until);
+    return pass == null
+            || commandClient.reader().entry(job.number(), pass.missed().getFirst()) != null
+        ? List.of()
+        : pass.missed();
+  }
+
   /// Returns the next command. Returns null if the job isn't paused, if its next due time is after
   /// `until`, or if no later due time can be computed.
   private PauseCommand.@Nullable PassPause part(@Nullable Job job, Instant until) {

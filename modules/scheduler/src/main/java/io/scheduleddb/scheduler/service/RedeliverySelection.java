@@ -6,12 +6,13 @@ import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.BulkRedeliveryRules;
 import io.scheduleddb.scheduler.policy.ParentRules;
-import io.scheduleddb.scheduler.statemachine.ConflictForecast;
-import java.time.Instant;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
+import io.scheduleddb.scheduler.step.StepRecords;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -20,15 +21,16 @@ import java.util.Set;
 /// Chooses the finished executions that one bulk redelivery takes. It lasts for one request.
 final class RedeliverySelection {
   private final JobStore.Reader reader;
-  private final Instant now;
+  private final CommandChecks checks;
+
   private final Set<Long> oneTimeJobs = new HashSet<>();
   private final Map<String, Long> keyHolders = new HashMap<>();
   private int superseded;
   private int paused;
 
-  RedeliverySelection(JobStore.Reader reader, Instant now) {
+  RedeliverySelection(JobStore.Reader reader, CommandChecks checks) {
     this.reader = reader;
-    this.now = now;
+    this.checks = checks;
   }
 
   /// Returns whether a bulk redelivery considers a job that matches its filter. An old notification
@@ -42,11 +44,7 @@ final class RedeliverySelection {
   /// Returns whether an execution is taken. Executions must be offered newest first.
   boolean offer(long number, Execution execution) {
     Job job = reader.job(number);
-    ConflictForecast forecast = new ConflictForecast(reader, now);
-    if (job == null
-        || job.status() == JobStatus.CANCELLED
-        || execution.due().isAfter(now)
-        || !forecast.canRedeliverInBulk(job, execution)) {
+    if (job == null || !isCandidate(job, execution)) {
       return false;
     }
     if (isSuperseded(job, execution)
@@ -61,6 +59,19 @@ final class RedeliverySelection {
       paused++;
     }
     return true;
+  }
+
+  /// Returns whether an execution can run again. A completed parent needn't be able to, because a
+  /// request can redeliver only its failed children.
+  private boolean isCandidate(Job job, Execution execution) {
+    if (execution.outcome() != Outcome.COMPLETED
+        || !StepRecords.hasFailedChildren(reader.notes(), job.number(), execution.due())) {
+      return checks.canRedeliverInBulk(job, execution.due());
+    }
+    Uniqueness unique = job.spec().policies().unique();
+    Job holder = unique == null ? null : checks.uniqueHolder(job.id().namespace(), unique.key());
+    return job.status() != JobStatus.CANCELLED
+        && (holder == null || holder.number() == job.number());
   }
 
   /// Of several finished jobs with one key, the first that is redelivered takes it.

@@ -47,8 +47,7 @@ import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.ProgressRules;
 import io.scheduleddb.scheduler.policy.RetryBudget;
 import io.scheduleddb.scheduler.policy.UnknownZones;
-import io.scheduleddb.scheduler.statemachine.ConflictForecast;
-import io.scheduleddb.scheduler.statemachine.RetryForecast;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.tracing.AttemptTraces;
 import java.time.Duration;
@@ -66,6 +65,7 @@ import org.jspecify.annotations.Nullable;
 /// Serves open executions, single executions, statistics and test calls.
 public record ReplicatedExecutionService(
     CommandClient commandClient,
+    CommandChecks checks,
     Slots slots,
     JobLocks jobLocks,
     ExecutionWaiters waiters,
@@ -153,17 +153,23 @@ public record ReplicatedExecutionService(
   }
 
   @Override
-  public RetryEffect previewRetry(Job job, boolean keepsSleeps, @Nullable IdempotencyKey key) {
-    JobStore.KeyUse use = key == null ? null : reader().idempotencyKey(key.value());
-    if (use != null) {
-      return use.due() == null ? RetryEffect.STARTS_RETRY : RetryEffect.ENDS_SLEEP;
-    }
-    return new RetryForecast(rules()).of(job, keepsSleeps);
+  public RetryEffect previewRetry(JobId id, boolean keepsSleeps, @Nullable IdempotencyKey key) {
+    var retry = new ManualRunCommand.RetryJob(id, key, calling(id), keepsSleeps, List.of());
+    return checks.retryEndsSleep(retry) ? RetryEffect.ENDS_SLEEP : RetryEffect.STARTS_RETRY;
   }
 
-  @Override
-  public void previewTrigger(Job job) {
-    new ConflictForecast(reader(), clock.instant()).checkTrigger(job);
+  /// Returns the scheduled times of a job's calls in flight, as far as this node can tell.
+  private List<Instant> calling(JobId id) {
+    Job job = reader().job(id);
+    if (job == null || !(job.spec().target() instanceof Target.Http)) {
+      return List.of();
+    }
+    ProgressRules rules = rules();
+    return reader().entries(job.number()).stream()
+        .filter(
+            entry -> rules.of(entry, job.id(), job.status()) instanceof ExecutionProgress.Running)
+        .map(SlotEntry::due)
+        .toList();
   }
 
   @Override

@@ -49,8 +49,7 @@ import io.scheduleddb.scheduler.policy.FollowingExecutions;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import io.scheduleddb.scheduler.policy.RetrySummary;
 import io.scheduleddb.scheduler.policy.UnknownZones;
-import io.scheduleddb.scheduler.statemachine.ConflictForecast;
-import io.scheduleddb.scheduler.statemachine.UniqueJobs;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -76,6 +75,7 @@ public final class ReplicatedJobService implements JobService {
 
   private final SchedulerOptions options;
   private final CommandClient commandClient;
+  private final CommandChecks checks;
   private final JobStore.Reader reader;
   private final JobCapacity capacity;
   private final JobCreator creator;
@@ -94,6 +94,7 @@ public final class ReplicatedJobService implements JobService {
 
   public ReplicatedJobService(
       CommandClient commandClient,
+      CommandChecks checks,
       JobCapacity capacity,
       DueTimes dueTimes,
       InFlightCalls calls,
@@ -103,6 +104,7 @@ public final class ReplicatedJobService implements JobService {
       Supplier<Telemetry.Vitals> vitals) {
     this.options = capacity.options();
     this.commandClient = commandClient;
+    this.checks = checks;
     this.reader = commandClient.reader();
     this.capacity = capacity;
     this.creator = new JobCreator(capacity, clock);
@@ -134,7 +136,8 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public CompletableFuture<Reply.Stored> propose(JobDraft draft) {
-    // A duplicate needs no room in its namespace.
+    // A namespace that was just full is refused without a command. A job with a unique key may be a
+    // duplicate, which needs no room, so it always gets one.
     if (draft.get(JobSchema.UNIQUE_KEY) == null) {
       refusals.check(draft.namespace());
     }
@@ -238,11 +241,61 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public Preview preview(JobDraft draft, int count) {
     JobAdmission.Admitted admitted = admission.admit(draft, clock.instant());
-    if (!admitted.spec().schedule().hasInstants()) {
-      return previewWithoutInstants(admitted.spec(), null);
+    return preview(admitted.spec(), admitted.firstDue(), count);
+  }
+
+  private Preview preview(JobSpec spec, Instant firstDue, int count) {
+    return spec.schedule().hasInstants()
+        ? new Preview(spec, outlook(spec, upcoming(spec, firstDue, 1, count)))
+        : previewWithoutInstants(spec, null);
+  }
+
+  @Override
+  public CreatePreview previewCreate(JobDraft draft, int count, Consistency consistency) {
+    JobCommand.CreateJob create = command(draft);
+    if (create.spec().policies().unique() != null) {
+      commandClient.catchUp(consistency);
     }
-    List<Instant> next = upcoming(admitted.spec(), admitted.firstDue(), 1, count);
-    return new Preview(admitted.spec(), outlook(admitted.spec(), next));
+    Reply.Stored found = checks.create(create);
+    return new CreatePreview(
+        found,
+        () ->
+            found == null
+                ? preview(create.spec(), create.firstDue(), count)
+                : previewUnstored(create, count));
+  }
+
+  /// Previews a job that its request wouldn't store, and whose predecessors therefore needn't
+  /// exist.
+  private Preview previewUnstored(JobCommand.CreateJob create, int count) {
+    try {
+      return preview(create.spec(), create.firstDue(), count);
+    } catch (ProblemException refusal) {
+      if (create.spec().schedule().hasInstants()
+          || refusal.problem().kind() == Problem.Kind.UNAVAILABLE) {
+        throw refusal;
+      }
+      return new Preview(create.spec(), outlook(create.spec(), List.of()));
+    }
+  }
+
+  @Override
+  public List<CreatePreview> previewCreateAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
+    List<JobCommand.CreateJob> creates = commands(drafts);
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    List<CreatePreview> previews = new ArrayList<>(creates.size());
+    for (CommandChecks.BatchItem item : checks.createAll(new JobCommand.CreateJobs(creates, key))) {
+      JobCommand.CreateJob create = creates.get(previews.size());
+      JobSpec spec = Objects.requireNonNullElse(item.linked(), create.spec());
+      List<Instant> next = spec.schedule().hasInstants() ? List.of(create.firstDue()) : List.of();
+      previews.add(new CreatePreview(item.found(), () -> new Preview(spec, outlook(spec, next))));
+    }
+    return previews;
+  }
+
+  @Override
+  public void previewUse(IdempotencyKey key) {
+    checks.use(key);
   }
 
   @Override
@@ -257,7 +310,7 @@ public final class ReplicatedJobService implements JobService {
 
   private Preview previewWithoutInstants(JobSpec spec, @Nullable Job stored) {
     commandClient.catchUp(Consistency.LINEARIZABLE);
-    JobSpec resolved = new DependencyRules(reader.dependencies()).resolve(spec, stored).spec();
+    JobSpec resolved = checks.resolve(spec, stored);
     return new Preview(resolved, outlook(resolved, List.of()));
   }
 
@@ -289,38 +342,41 @@ public final class ReplicatedJobService implements JobService {
   }
 
   @Override
-  public Preview previewReplacement(JobDraft draft, Precondition expected, int count) {
+  public Preview previewReplacement(
+      JobDraft draft, @Nullable IdempotencyKey key, Precondition expected, int count) {
     JobId id = Objects.requireNonNull(draft.id());
     commandClient.catchUp(Consistency.LINEARIZABLE);
     Job stored = reader.job(id);
     String rejectionReason = expected.rejectionReason(id, stored);
-    if (rejectionReason != null) {
+    if (rejectionReason != null && (key == null || storedBy(key) == null)) {
       throw new ProblemException(Problem.Kind.PRECONDITION_FAILED, rejectionReason);
     }
-    JobCommand.ReplaceJob replace =
-        replacement(draft, stored, clock.instant().truncatedTo(ChronoUnit.MILLIS));
-    boolean hasEnded = replace.declaration() == DeclarationState.MARKER;
-    Preview preview = previewChange(replace.job(), stored, hasEnded, count);
-    Problem conflict =
-        stored == null && hasEnded
-            ? null
-            : UniqueJobs.replacementConflict(
-                stored, preview.spec(), uniqueHolder(draft, Consistency.LOCAL));
-    if (conflict != null) {
-      throw new ProblemException(conflict);
-    }
-    return preview;
+    JobCommand.ReplaceJob replace = replacement(draft, stored, replacementTime(id, draft));
+    JobCommand.ReplaceJob debounced = ReplaceCommandFactory.debounced(draft, replace);
+    List<Instant> missed =
+        stored == null || replace.job().spec().isDueAs(stored.spec())
+            ? List.of()
+            : pauseSettler.preview(stored, replace.from());
+    checks.replace((debounced == null ? replace : debounced).withKey(key), stored, missed);
+    return previewChange(replace, stored, count);
   }
 
-  private Preview previewChange(
-      JobCommand.CreateJob job, @Nullable Job stored, boolean hasEnded, int count) {
-    if (stored != null) {
-      new ConflictForecast(reader, clock.instant()).checkReplacement(stored, job.spec());
-    }
+  @Override
+  public JobSpec specForTest(JobDraft draft) {
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    Job stored = reader.job(Objects.requireNonNull(draft.id()));
+    JobCommand.ReplaceJob replace =
+        replacement(draft, stored, clock.instant().truncatedTo(ChronoUnit.MILLIS));
+    checks.replaceIgnoringSchedule(replace, stored);
+    return previewChange(replace, stored, 1).spec();
+  }
+
+  private Preview previewChange(JobCommand.ReplaceJob replace, @Nullable Job stored, int count) {
+    JobCommand.CreateJob job = replace.job();
     if (!job.spec().schedule().hasInstants()) {
       return previewWithoutInstants(job.spec(), stored);
     }
-    if (hasEnded) {
+    if (replace.declaration() == DeclarationState.MARKER) {
       return new Preview(job.spec(), outlook(job.spec(), List.of()));
     }
     long executions = stored == null ? 1 : stored.executions() + (stored.nextDue() == null ? 1 : 0);
@@ -442,21 +498,13 @@ public final class ReplicatedJobService implements JobService {
   }
 
   @Override
-  public Reply.@Nullable Stored previewSameId(JobDraft draft) {
-    JobId id = draft.id();
-    return id == null || reader.job(id) == null
-        ? null
-        : new ConflictForecast(reader, clock.instant()).sameId(command(draft));
-  }
-
-  @Override
   public @Nullable Job uniqueHolder(JobDraft draft, Consistency consistency) {
     String key = draft.get(JobSchema.UNIQUE_KEY);
     if (key == null) {
       return null;
     }
     commandClient.catchUp(consistency);
-    return UniqueJobs.holder(draft.namespace(), key, reader, clock.instant());
+    return checks.uniqueHolder(draft.namespace(), key);
   }
 
   @Override
@@ -473,6 +521,11 @@ public final class ReplicatedJobService implements JobService {
   }
 
   @Override
+  public void previewCancel(Job job) {
+    checks.cancel(job);
+  }
+
+  @Override
   public void delete(JobId id, Precondition expected) {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     Job job = reader.job(id);
@@ -482,6 +535,11 @@ public final class ReplicatedJobService implements JobService {
             : ExecutionTimes.firstFree(reader, job, deletedTimes.firstFree(id, now));
     commandClient.submit(id, expected, new JobCommand.DeleteJob(id));
     deletedTimes.deleted(id, free, now);
+  }
+
+  @Override
+  public void previewDelete(JobId id) {
+    checks.delete(id);
   }
 
   @Override
@@ -505,6 +563,21 @@ public final class ReplicatedJobService implements JobService {
         new ManualRunCommand.TriggerJob(
             id, at, overlap, reason, key, List.of(), payload, CommandClient.trace());
     return commandClient.submit(id, expected.pinnedTo(job), trigger);
+  }
+
+  @Override
+  public void previewTrigger(Job job) {
+    checks.trigger(
+        job,
+        new ManualRunCommand.TriggerJob(
+            job.id(),
+            clock.instant().truncatedTo(ChronoUnit.MILLIS),
+            null,
+            null,
+            null,
+            List.of(),
+            null,
+            null));
   }
 
   /// Returns the first millisecond at or after `at` that the schedule doesn't match.

@@ -17,6 +17,7 @@ import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Pauses and resumes jobs.
 public record ReplicatedPauseService(
-    CommandClient commandClient, DueTimes dueTimes, InstantSource clock) implements PauseService {
+    CommandClient commandClient, CommandChecks checks, DueTimes dueTimes, InstantSource clock)
+    implements PauseService {
 
   @Override
   public Job pause(
@@ -51,16 +53,8 @@ public record ReplicatedPauseService(
       JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected) {
     commandClient.catchUp(Consistency.LINEARIZABLE);
     Job job = commandClient.job(id);
-    if (job.status() != JobStatus.PAUSED) {
-      throw new ProblemException(
-          Problem.Kind.CONFLICT, "job \"" + id + "\" is " + job.status().text() + ", not paused");
-    }
     long index = dueTimes.index();
-    // Fail if the job's zone is unknown, because the job would pause again immediately.
-    Instant next =
-        job.spec().schedule() instanceof Schedule.Once once
-            ? once.due()
-            : UnknownZones.asked(job.spec(), () -> dueTimes.next(job.spec(), clock.instant()));
+    Instant next = nextOnResume(job);
     try {
       PauseCommand.EndPause end = new PauseCommand.EndPause(id, null, misfire, reason);
       return commandClient.job(commandClient.submit(id, expected.pinnedTo(job), end));
@@ -74,6 +68,31 @@ public record ReplicatedPauseService(
       }
       throw refusal;
     }
+  }
+
+  /// Returns the next scheduled time of a job that resumes now.
+  ///
+  /// @throws ProblemException if the job isn't paused, or if its time zone is unknown, which would
+  ///   pause it again at once
+  private @Nullable Instant nextOnResume(Job job) {
+    if (job.status() != JobStatus.PAUSED) {
+      throw new ProblemException(
+          Problem.Kind.CONFLICT,
+          "job \"" + job.id() + "\" is " + job.status().text() + ", not paused");
+    }
+    return job.spec().schedule() instanceof Schedule.Once once
+        ? once.due()
+        : UnknownZones.asked(job.spec(), () -> dueTimes.next(job.spec(), clock.instant()));
+  }
+
+  @Override
+  public void previewPause(Job job) {
+    checks.pause(job);
+  }
+
+  @Override
+  public void previewResume(Job job) {
+    var _ = nextOnResume(job);
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.HistoryEntry;
 import io.scheduleddb.api.delivery.RedeliveryOptions;
-import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
@@ -23,24 +22,20 @@ import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.EarlyRunRules;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.search.DueSource;
-import io.scheduleddb.scheduler.statemachine.ConflictForecast;
-import io.scheduleddb.scheduler.statemachine.EarlyPurgeTransitions;
-import io.scheduleddb.scheduler.statemachine.RedeliveryTransitions;
+import io.scheduleddb.scheduler.statemachine.CommandChecks;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Serves redelivery and backfill requests.
 public record ReplicatedRedeliveryService(
-    CommandClient commandClient, DueTimes dueTimes, InstantSource clock)
+    CommandClient commandClient, CommandChecks checks, DueTimes dueTimes, InstantSource clock)
     implements RedeliveryService {
   /// The maximum number of instants that a plan lists.
   private static final int MAX_LISTED = 100;
@@ -119,7 +114,9 @@ public record ReplicatedRedeliveryService(
         filter,
         after,
         limit,
-        all -> {
+        chosen -> {
+          List<HistoryEntry> all =
+              new BulkRedelivery(commandClient, options).accepted(chosen, checks);
           all.forEach(each ->
               taken.accept(
                   new ExecutionService.Snapshot(each.job(), each.id(), each.execution(), null)));
@@ -137,7 +134,7 @@ public record ReplicatedRedeliveryService(
     // Pass a size limit of 0, because the executions' attempts aren't needed here.
     HistoryEntry.Page found = settled(filter, after, limit, 0, Consistency.LINEARIZABLE);
     List<HistoryEntry> chosen = new ArrayList<>();
-    var selection = new RedeliverySelection(commandClient.reader(), clock.instant());
+    var selection = new RedeliverySelection(commandClient.reader(), checks);
     List<HistoryEntry> matches =
         Stream.concat(found.page().items().stream(), found.page().left().stream())
             .filter(entry -> RedeliverySelection.covers(filter, entry.id()))
@@ -158,7 +155,7 @@ public record ReplicatedRedeliveryService(
 
   @Override
   public Predicate<ExecutionService.Snapshot> newSelection(HistoryEntry.Filter filter) {
-    var selection = new RedeliverySelection(commandClient.reader(), clock.instant());
+    var selection = new RedeliverySelection(commandClient.reader(), checks);
     return each ->
         RedeliverySelection.covers(filter, each.id())
             && selection.offer(each.job(), each.execution());
@@ -192,29 +189,10 @@ public record ReplicatedRedeliveryService(
   @Override
   public Plan plan(JobId id, Backfill backfill) {
     Span span = span(id, backfill);
-    Job job = span.job;
-    Set<Instant> open =
-        commandClient.reader().entries(job.number()).stream()
-            .map(SlotEntry::due)
-            .collect(Collectors.toSet());
-    ConflictForecast forecast = new ConflictForecast(commandClient.reader(), clock.instant());
-    Instant purgedThrough = commandClient.reader().earlyPurge().purgedThrough(id);
-    List<Instant> taken =
-        span.times.stream()
-            .filter(due -> !open.contains(due) && forecast.canRepeat(job, due))
-            .filter(due ->
-                RedeliveryTransitions.isMissing(
-                    job,
-                    due,
-                    EarlyPurgeTransitions.presumedOutcome(
-                        commandClient.reader().outcome(job.number(), due), due, purgedThrough),
-                    backfill.again()))
-            .toList();
-    int room = Math.max(0, Backfill.MOST - open.size());
-    List<Instant> fitting = taken.size() > room ? taken.subList(0, room) : taken;
+    List<Instant> taken = checks.backfill(span.job, span.times, backfill);
     return new Plan(
-        new Backfilled(fitting.size(), span.times.size() - fitting.size(), span.next),
-        fitting.subList(0, Math.min(MAX_LISTED, fitting.size())));
+        new Backfilled(taken.size(), span.times.size() - taken.size(), span.next),
+        taken.subList(0, Math.min(MAX_LISTED, taken.size())));
   }
 
   /// The scheduled instants in a period.

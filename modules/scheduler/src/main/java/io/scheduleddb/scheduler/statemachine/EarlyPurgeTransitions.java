@@ -158,7 +158,7 @@ public final class EarlyPurgeTransitions {
   }
 
   /// Returns the recorded outcome, or `COMPLETED` for a time whose record may have been purged.
-  public static @Nullable Outcome presumedOutcome(
+  static @Nullable Outcome presumedOutcome(
       @Nullable Outcome recorded, Instant due, @Nullable Instant purgedThrough) {
     return recorded == null && isPurged(due, purgedThrough) ? Outcome.COMPLETED : recorded;
   }

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.statemachine;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.JobCommand;
@@ -109,9 +110,13 @@ final class JobTransitions {
 
   static Reply delete(JobCommand.DeleteJob delete, ApplyContext context) {
     Job job = context.writer().job(delete.id());
-    boolean purged = context.writer().earlyPurge().unmark(delete.id());
+    Reply refusal = deleteRefusal(delete.id(), job, context);
+    if (refusal != null) {
+      return refusal;
+    }
+    context.writer().earlyPurge().unmark(delete.id());
     if (job == null) {
-      return purged ? new Reply.Deleted() : Refusals.notFound(delete.id());
+      return new Reply.Deleted();
     }
     List<SlotEntry> open = context.entries(job);
     StepTransitions.deleting(job, open, context);
@@ -124,5 +129,12 @@ final class JobTransitions {
     context.writer().delete(job);
     IncidentTransitions.jobEnded(job, context);
     return new Reply.Deleted();
+  }
+
+  /// Returns a refusal if an ID has neither a job nor a purge mark to delete, or null.
+  static @Nullable Reply deleteRefusal(JobId id, @Nullable Job job, ReadContext context) {
+    return job == null && context.store().earlyPurge().purgedThrough(id) == null
+        ? Refusals.notFound(id)
+        : null;
   }
 }

@@ -7,7 +7,6 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.step.StepNames;
 import io.scheduleddb.api.step.StoredStep;
-import io.scheduleddb.api.store.NoteStore;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import io.scheduleddb.scheduler.step.StepRecords;
@@ -28,16 +27,8 @@ final class RedeliveredSteps {
 
   /// Returns why a finished execution can't run again, or null if it can.
   static @Nullable Problem conflict(Job job, Instant due, boolean restart, ReadContext context) {
-    return conflict(job, due, restart, context.steps(job.number(), due), context.notes());
-  }
-
-  static @Nullable Problem conflict(
-      Job job,
-      Instant due,
-      boolean restart,
-      @Nullable StepRecords records,
-      NoteStore.Reader notes) {
-    if (records == null && !restart && StepRecords.hasRemains(notes, job.number(), due)) {
+    StepRecords records = context.steps(job.number(), due);
+    if (records == null && !restart && StepRecords.hasRemains(context.notes(), job.number(), due)) {
       return Problem.of(
           Problem.Kind.CONFLICT,
           "the execution's steps have been purged, so it can't continue; to run all of them again, redeliver it with restart");

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Applies redeliveries, which reopen finished executions, and backfills, which create executions
 /// for past scheduled times.
-public final class RedeliveryTransitions {
+final class RedeliveryTransitions {
 
   private RedeliveryTransitions() {}
 
@@ -225,10 +225,9 @@ public final class RedeliveryTransitions {
         && (!includesDependents || RepeatedRuns.conflict(job, due, context) == null);
   }
 
-  /// Returns whether a backfill should run `due`. The caller must ensure that `due` has no open
-  /// execution. Returns false for instants that the job hasn't advanced past, including those
-  /// during a pause that hasn't ended.
-  public static boolean isMissing(Job job, Instant due, @Nullable Outcome outcome, boolean again) {
+  /// Returns whether a scheduled time lacks a successful run, or `again` asks for another. Times
+  /// that the job hasn't advanced past, such as those of a current pause, belong to its schedule.
+  private static boolean isMissing(Job job, Instant due, @Nullable Outcome outcome, boolean again) {
     Instant next = job.status().isFinal() ? null : job.nextDue();
     return (next == null || due.isBefore(next)) && (again || outcome != Outcome.COMPLETED);
   }

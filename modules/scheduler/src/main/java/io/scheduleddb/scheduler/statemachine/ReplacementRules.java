@@ -102,7 +102,7 @@ final class ReplacementRules {
     }
     Instant first = replace.job().firstDue();
     boolean over =
-        context.store().outcome(job.number(), first) != null
+        context.hasOutcome(job, first)
             || EarlyPurgeTransitions.mayHaveRun(job.id(), first, context);
     if (spec.schedule().recurring()) {
       return over || executions.collidesWith(first) ? new Reply.Stale() : null;

@@ -32,7 +32,6 @@ import io.scheduleddb.scheduler.step.StepRecords;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// "Retry now": ends the backoff of a job's pending retries, and the delay of a released lease. If
@@ -109,7 +108,7 @@ final class RetryTransitions {
         waiting.isEmpty() && !retry.keepsSleeps()
             ? context.open(job.number()).in(LEASED).stream().toList()
             : List.of();
-    Problem tooMany = tooManyWaits(job, leased, entry -> context.steps(entry.job(), entry.due()));
+    Problem tooMany = tooManyWaits(job, leased, context);
     if (tooMany != null) {
       return new Plan.Answered(new Reply.Refused(tooMany));
     }
@@ -143,11 +142,11 @@ final class RetryTransitions {
     return new Plan.Accepted(job, waiting, movable, sleeping);
   }
 
-  static @Nullable Problem tooManyWaits(
-      Job job, List<SlotEntry> entries, Function<SlotEntry, @Nullable StepRecords> steps) {
+  private static @Nullable Problem tooManyWaits(
+      Job job, List<SlotEntry> entries, ReadContext context) {
     int further = 0;
     for (SlotEntry entry : entries) {
-      StepRecords records = steps.apply(entry);
+      StepRecords records = context.steps(entry.job(), entry.due());
       further += records == null ? 0 : Math.max(0, records.openWaits().size() - 1);
       if (further > MAX_FURTHER_WAITS) {
         return Problem.of(
@@ -170,7 +169,8 @@ final class RetryTransitions {
     };
   }
 
-  static Problem noRetry(Job job, boolean keepsSleeps, boolean isSuspended, boolean isRunning) {
+  private static Problem noRetry(
+      Job job, boolean keepsSleeps, boolean isSuspended, boolean isRunning) {
     return Problem.of(
         Problem.Kind.CONFLICT,
         "job \""

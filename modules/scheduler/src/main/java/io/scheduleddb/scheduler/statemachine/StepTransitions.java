@@ -20,8 +20,6 @@ import io.scheduleddb.scheduler.step.StepRecords;
 import io.scheduleddb.scheduler.step.StepState;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What the end of an execution, and operations on its job, do to its parent, steps and children.
@@ -90,35 +88,21 @@ final class StepTransitions {
 
   /// Returns why a job can't be replaced by `spec`, or null if it can.
   static @Nullable Problem replacementConflict(Job job, JobSpec spec, ReadContext context) {
-    return replacementConflict(
-        job,
-        spec,
-        () -> context.entries(job),
-        context.notes(),
-        () -> context.has(LogFeature.RESUMABLE_RULES));
-  }
-
-  static @Nullable Problem replacementConflict(
-      Job job,
-      JobSpec spec,
-      Supplier<List<SlotEntry>> open,
-      NoteStore.Reader notes,
-      BooleanSupplier canKeepHandler) {
     String handler = JobSchema.HANDLER.of(job.spec());
     boolean staysResumable =
         handler == null
             || (handler.equals(JobSchema.HANDLER.of(spec))
                 && spec.policies().delivery() == job.spec().policies().delivery());
-    for (SlotEntry entry : staysResumable ? List.<SlotEntry>of() : open.get()) {
-      if (StepRecords.stateOf(notes, entry).hasProgress()
-          && !(keepsHandler(job, entry, spec) && canKeepHandler.getAsBoolean())) {
+    for (SlotEntry entry : staysResumable ? List.<SlotEntry>of() : context.entries(job)) {
+      if (StepRecords.stateOf(context.notes(), entry).hasProgress()
+          && !(keepsHandler(job, entry, spec) && context.has(LogFeature.RESUMABLE_RULES))) {
         return Problem.of(
             Problem.Kind.CONFLICT,
             "the handler and delivery of job \"%s\" can't change, because its execution at %s has steps or has been suspended; cancel that execution, or let it finish"
                 .formatted(job.id(), entry.due()));
       }
     }
-    return childConflict(job, "changed", notes);
+    return childConflict(job, "changed", context.notes());
   }
 
   /// Returns whether an execution can continue with its handler, because the job's new one is for

@@ -228,7 +228,7 @@ final class Suspensions {
   }
 
   /// Returns whether the waits of a suspended execution include a sleep or snooze.
-  static boolean hasSleep(StepRecords records) {
+  private static boolean hasSleep(StepRecords records) {
     List<StoredStep> waits = records.openWaits();
     return waits.isEmpty()
         || records.state().snoozedUntil != null

@@ -2,21 +2,16 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.OpenExecutions;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase;
 import io.scheduleddb.scheduler.statemachine.core.ReadContext;
-import io.scheduleddb.scheduler.step.StepRecords;
-import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -28,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// The store names only the job that took a key last. Whether that job still holds it follows from
 /// its state, so no way of ending a job can forget to free its key. Every command that creates a
 /// job or makes a finished one run again takes the key.
-public final class UniqueJobs {
+final class UniqueJobs {
   private static final int MAX_HOLDER_BYTES_PER_BATCH = 64 << 20;
 
   /// A one-time job has several open executions only if it is triggered or replaced.
@@ -55,54 +50,38 @@ public final class UniqueJobs {
     return null;
   }
 
-  /// Returns the job that holds a key in the committed state, or null.
-  public static @Nullable Job holder(
-      NamespaceName namespace, String key, JobStore.Reader reader, Instant now) {
-    Long number = reader.uniqueKeys().lastHolder(namespace, key);
-    Job job = number == null ? null : reader.job(number);
-    return job == null
-        ? null
-        : ifHolding(job, reader, entry -> seemsUnstarted(job, entry, reader, now), now);
-  }
-
-  /// Forecasts [ExecutionPhase#isUnstarted] for dry runs and explanations, which apply no command.
-  private static boolean seemsUnstarted(
-      Job job, SlotEntry entry, JobStore.Reader reader, Instant now) {
-    return entry.isFirst()
-        && entry.state() != ExecutionState.Untimed.LEASED
-        && (job.spec().target() instanceof Target.Worker || entry.at().isAfter(now))
-        && !StepRecords.stateOf(reader.notes(), entry).hasProgress();
+  /// Returns the job that holds a key, or null.
+  static @Nullable Job holder(NamespaceName namespace, String key, ReadContext context) {
+    return ifHolding(lastHolder(namespace, key, context), context);
   }
 
   /// Returns the job that holds the key of `spec`, or null.
   static @Nullable Job holder(JobSpec spec, ReadContext context) {
-    Job job = lastHolder(spec, context);
-    return job == null
-        ? null
-        : ifHolding(
-            job,
-            context.store(),
-            entry -> ExecutionPhase.of(job, entry, null, context).isUnstarted(),
-            context.now());
+    return ifHolding(lastHolder(spec, context), context);
   }
 
   private static @Nullable Job lastHolder(JobSpec spec, ReadContext context) {
     Uniqueness unique = spec.policies().unique();
-    JobStore.View store = context.store();
-    Long number =
-        unique == null ? null : store.uniqueKeys().lastHolder(spec.id().namespace(), unique.key());
-    return number == null ? null : store.job(number);
+    return unique == null ? null : lastHolder(spec.id().namespace(), unique.key(), context);
   }
 
-  private static @Nullable Job ifHolding(
-      Job job, OpenExecutions.Source store, Predicate<SlotEntry> isUnstarted, Instant now) {
-    Uniqueness unique = job.spec().policies().unique();
-    OpenExecutions open = OpenExecutions.of(store, job.number());
+  private static @Nullable Job lastHolder(
+      NamespaceName namespace, String key, ReadContext context) {
+    Long number = context.store().uniqueKeys().lastHolder(namespace, key);
+    return number == null ? null : context.store().job(number);
+  }
+
+  private static @Nullable Job ifHolding(@Nullable Job job, ReadContext context) {
+    Uniqueness unique = job == null ? null : job.spec().policies().unique();
+    if (job == null || unique == null) {
+      return null;
+    }
+    OpenExecutions open = context.open(job.number());
+    Predicate<SlotEntry> isUnstarted =
+        entry -> ExecutionPhase.of(job, entry, null, context).isUnstarted();
     BooleanSupplier hasStarted =
         () -> open.stream().limit(MAX_EXAMINED_EXECUTIONS).noneMatch(isUnstarted);
-    return unique != null && unique.isHeldBy(job, () -> !open.isEmpty(), hasStarted, now)
-        ? job
-        : null;
+    return unique.isHeldBy(job, () -> !open.isEmpty(), hasStarted, context.now()) ? job : null;
   }
 
   /// Returns a problem if another job holds the key of `spec`, or null.
@@ -112,12 +91,12 @@ public final class UniqueJobs {
 
   /// Returns the conflict of a replacement with the key's `holder`, or null. A finished job can be
   /// edited as long as it doesn't run again and keeps its key and window.
-  public static @Nullable Problem replacementConflict(
+  static @Nullable Problem replacementConflict(
       @Nullable Job stored, JobSpec spec, @Nullable Job holder) {
     return stored != null && isSame(stored.spec(), spec) ? null : conflictWith(holder, spec);
   }
 
-  static @Nullable Problem conflictWith(@Nullable Job holder, JobSpec spec) {
+  private static @Nullable Problem conflictWith(@Nullable Job holder, JobSpec spec) {
     return holder == null || holder.id().equals(spec.id())
         ? null
         : Problem.of(

@@ -63,7 +63,7 @@ public final class GateDetector implements Predicate<String> {
           "HealthWatchTest#healthIsShownOnlyAfterARollingUpgrade",
           "Format21UpgradeTest#anyStepResetsTheBudgetAndNoMarksAreOfferedDuringARollingUpgrade",
           "Format21UpgradeTest#aLeaseFromBeforeTheUpgradeIsNeverTakenBack",
-          "RetryForecastTest#anEndedSleepIsRecordedOnlyAfterARollingUpgrade",
+          "RepeatedRetryTest#anEndedSleepIsRecordedOnlyAfterARollingUpgrade",
           "JobLimitsTest#createsKeepATenthFreeDuringARollingUpgrade",
           "OverdueCancellationTest#nothingChangesDuringARollingUpgrade",
           "DeclarationMarkerTest#markersAreLeftOnlyAfterARollingUpgrade",

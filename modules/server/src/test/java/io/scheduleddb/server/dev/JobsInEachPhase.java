@@ -105,7 +105,7 @@ final class JobsInEachPhase implements AutoCloseable {
   }
 
   private void createWebhooks() {
-    String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/";
+    String url = receiverUrl();
     node.callsTake(url + "calling", Duration.ofMinutes(5));
     for (String id : List.of("calling", "call-backoff")) {
       post(
@@ -118,6 +118,11 @@ final class JobsInEachPhase implements AutoCloseable {
                   + id
                   + "'"));
     }
+  }
+
+  /// Returns the URL of a receiver that answers every call with 503.
+  String receiverUrl() {
+    return "http://127.0.0.1:" + receiver.getAddress().getPort() + "/";
   }
 
   private void createStarted() {
@@ -176,8 +181,23 @@ final class JobsInEachPhase implements AutoCloseable {
   }
 
   private String lease(String id) {
-    String poll = "{'worker':'w','handlers':['" + id + "'],'wait':'0s','resumable':true}";
-    return "/leases/" + first("token", post("/queues/q/leases", poll));
+    return "/leases/" + first("token", poll("q", id));
+  }
+
+  private String poll(String queue, String handler) {
+    String poll = "{'worker':'w','handlers':['" + handler + "'],'wait':'0s','resumable':true}";
+    return post("/queues/" + queue + "/leases", poll);
+  }
+
+  /// Leases an execution and sends a report. Returns false if none is ready.
+  boolean work(String queue, String handler, String report, String body) {
+    settle();
+    String leases = poll(queue, handler);
+    if (!leases.contains("'token'")) {
+      return false;
+    }
+    post("/leases/" + first("token", leases) + "/" + report, body);
+    return true;
   }
 
   private static String first(String field, String json) {
@@ -191,26 +211,33 @@ final class JobsInEachPhase implements AutoCloseable {
 
   /// Waits until the scheduler has reacted to all requests.
   void settle() {
-    node.move(new TestClock.Move(null, Duration.ZERO, false, 100_000));
+    advance(Duration.ZERO);
   }
 
   private void advance() {
-    node.move(new TestClock.Move(null, Duration.ofSeconds(1), false, 100_000));
+    advance(Duration.ofSeconds(1));
   }
 
-  private String post(String path, String body) {
+  void advance(Duration by) {
+    node.move(new TestClock.Move(null, by, false, 100_000));
+  }
+
+  String post(String path, String body) {
     Result result = send("POST", path, body);
     assertTrue(result.status < 300, () -> path + ": " + result);
     return result.text;
   }
 
-  Result send(String method, String path, String body) {
-    HttpRequest request =
+  /// @param headers pairs of a name and a value
+  Result send(String method, String path, String body, String... headers) {
+    HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(node.url() + path))
             .header("Content-Type", "application/json")
-            .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-            .build();
-    var response = http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+            .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+    if (headers.length > 0) {
+      request.headers(headers);
+    }
+    var response = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
     return new Result(
         response.statusCode(),
         response.body().replace('"', '\''),

@@ -169,13 +169,9 @@ record BoundExecutionService(BoundJobs jobs, ExecutionService all) implements Ex
   }
 
   @Override
-  public RetryEffect previewRetry(Job job, boolean keepsSleeps, @Nullable IdempotencyKey key) {
-    return all.previewRetry(job, keepsSleeps, key);
-  }
-
-  @Override
-  public void previewTrigger(Job job) {
-    all.previewTrigger(job);
+  public RetryEffect previewRetry(JobId id, boolean keepsSleeps, @Nullable IdempotencyKey key) {
+    var _ = jobs.require(id, Precondition.none());
+    return all.previewRetry(id, keepsSleeps, key);
   }
 
   @Override

@@ -62,13 +62,25 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
-  public Reply.@Nullable Stored previewSameId(JobDraft draft) {
+  public CreatePreview previewCreate(JobDraft draft, int count, Consistency consistency) {
     jobs.require(draft);
-    Reply.Stored same = jobs.all().previewSameId(draft);
-    if (same != null && same.isDuplicate()) {
-      var _ = uniqueHolder(draft, Consistency.LOCAL);
-    }
-    return same;
+    return checked(jobs.all().previewCreate(draft, count, consistency));
+  }
+
+  @Override
+  public List<CreatePreview> previewCreateAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
+    jobs.requireEach(drafts);
+    return jobs.all().previewCreateAll(drafts, key).stream().map(this::checked).toList();
+  }
+
+  private CreatePreview checked(CreatePreview preview) {
+    Reply.Stored found = preview.found();
+    return found == null ? preview : new CreatePreview(checked(found), preview.preview());
+  }
+
+  @Override
+  public void previewUse(IdempotencyKey key) {
+    jobs.all().previewUse(key);
   }
 
   @Override
@@ -156,9 +168,36 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
-  public Preview previewReplacement(JobDraft draft, Precondition expected, int count) {
+  public Preview previewReplacement(
+      JobDraft draft, @Nullable IdempotencyKey key, Precondition expected, int count) {
     return jobs.hidingHolder(() ->
-        jobs.all().previewReplacement(draft, jobs.requireReplaceable(draft, expected), count));
+        jobs.all().previewReplacement(draft, key, jobs.requireReplaceable(draft, expected), count));
+  }
+
+  @Override
+  public JobSpec specForTest(JobDraft draft) {
+    var _ = jobs.requireReplaceable(draft, Precondition.none());
+    return jobs.hidingHolder(() -> jobs.all().specForTest(draft));
+  }
+
+  @Override
+  public void previewCancel(Job job) {
+    jobs.all().previewCancel(job);
+  }
+
+  @Override
+  public void previewDelete(JobId id) {
+    var _ = jobs.require(id, Precondition.none());
+    jobs.all().previewDelete(id);
+  }
+
+  @Override
+  public void previewTrigger(Job job) {
+    var _ =
+        jobs.hidingHolder(() -> {
+          jobs.all().previewTrigger(job);
+          return job;
+        });
   }
 
   @Override

@@ -30,6 +30,16 @@ record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseServi
   }
 
   @Override
+  public void previewPause(Job job) {
+    all.previewPause(job);
+  }
+
+  @Override
+  public void previewResume(Job job) {
+    all.previewResume(job);
+  }
+
+  @Override
   public List<Instant> openTimes(Job job) {
     return all.openTimes(job);
   }

@@ -85,6 +85,10 @@ public interface ReadContext {
     return due == null ? null : store().entry(job.number(), due);
   }
 
+  default boolean hasOutcome(Job job, Instant due) {
+    return store().outcome(job.number(), due) != null;
+  }
+
   default @Nullable QueueTicket ticket(SlotEntry entry) {
     return store().ticket(entry.job(), entry.due());
   }
@@ -96,7 +100,7 @@ public interface ReadContext {
   /// Returns the first millisecond at or after `at` at which the job has no execution.
   default Instant freeDue(Job job, Instant at) {
     Instant due = at;
-    while (entry(job, due) != null || store().outcome(job.number(), due) != null) {
+    while (entry(job, due) != null || hasOutcome(job, due)) {
       due = due.plusMillis(1);
     }
     return due;

@@ -2,6 +2,8 @@ package io.scheduleddb.web.endpoint.execution;
 
 import io.helidon.http.Status;
 import io.scheduleddb.api.JsonBuffer;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -28,6 +30,10 @@ public final class BackfillEndpoints {
     Job job = exchange.parts().scheduling().job(id, Consistency.LEADER);
     if (dryRun) {
       RedeliveryService.Plan plan = redeliveries.plan(id, backfill);
+      Problem violation = exchange.ifMatch().violation(id, job);
+      if (violation != null) {
+        throw new ProblemException(violation);
+      }
       JsonBuffer out = write(id, plan.backfilled()).name("first").open('[');
       plan.first().forEach(out::instant);
       return warned(ApiResponse.ok(out.close(']').close('}')), plan.backfilled(), job, exchange);

@@ -80,7 +80,7 @@ public final class BatchEndpoints {
               value == null ? null : new IdempotencyKey(value, body.fingerprint(atomic));
           BatchEndpoints batch = new BatchEndpoints(exchange, body, key);
           if (dryRun) {
-            return batch.review.warned(batch.preview(atomic));
+            return batch.review.warned(atomic ? batch.previewAll() : batch.previewEach());
           }
           return batch.review.warned(atomic ? batch.storeAll() : batch.storeEach());
         });
@@ -100,34 +100,42 @@ public final class BatchEndpoints {
     return isPaused ? qualified.paused() : qualified;
   }
 
-  private ApiResponse preview(boolean atomic) {
-    BatchPreview preview = new BatchPreview(scheduling, review, response, previewGraph(atomic));
+  private ApiResponse previewAll() {
+    List<JobDraft> drafts = drafts(this::draft);
+    List<JobService.CreatePreview> creates = scheduling.previewCreateAll(drafts, key);
+    BatchPreview preview = new BatchPreview(scheduling, review, response);
+    for (int i = 0; i < drafts.size(); i++) {
+      preview.addChecked(i, drafts.get(i), creates.get(i));
+    }
+    return response.respond(Status.OK_200);
+  }
+
+  private ApiResponse previewEach() {
+    if (key != null) {
+      scheduling.previewUse(key);
+    }
+    List<JobService.Preview> graph = previewGraph();
+    BatchPreview preview = new BatchPreview(scheduling, review, response);
     for (int i = 0; i < body.count(); i++) {
       try {
-        preview.add(i, draft(i), atomic);
+        preview.add(i, draft(i), graph.isEmpty() ? null : graph.get(i));
       } catch (ProblemException refusal) {
-        if (atomic) {
-          throw new ProblemException(refusal.problem().of(i));
-        }
         response.refused(i, refusal.problem());
       }
     }
     return response.respond(Status.OK_200);
   }
 
-  /// Previews jobs that depend on each other. Returns an empty list if there are none, or if a
-  /// batch that isn't atomic can't be previewed as a whole.
-  private List<JobService.Preview> previewGraph(boolean atomic) {
+  /// Previews jobs that depend on each other. Returns an empty list if there are none, or if the
+  /// batch can't be previewed as a whole.
+  private List<JobService.Preview> previewGraph() {
     if (IntStream.range(0, body.count()).noneMatch(i -> body.text(i).contains("\"after\""))) {
       return List.of();
     }
     try {
       return scheduling.previewAll(drafts(this::parse));
     } catch (ProblemException refusal) {
-      if (atomic) {
-        throw refusal;
-      }
-      return List.of();
+      return List.of(); // The preview of each job reports its own problem.
     }
   }
 

@@ -2,9 +2,9 @@ package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
@@ -23,63 +23,70 @@ final class BatchPreview {
   private final JobService scheduling;
   private final DraftReview review;
   private final BatchResponse response;
-  private final List<JobService.Preview> graph;
+  private Consistency consistency = Consistency.LINEARIZABLE;
+
+  /// The jobs that would be created, by ID.
+  private final Map<String, Created> created = new HashMap<>();
+
+  /// The unique keys that the created jobs would take.
   private final Set<String> uniqueKeys = new HashSet<>();
 
-  /// The fingerprints of the jobs that would be created, by ID.
-  private final Map<String, @Nullable String> created = new HashMap<>();
+  private record Created(@Nullable String fingerprint, @Nullable String uniqueKey) {}
 
-  /// @param graph the previews of all jobs as one graph, or an empty list
-  BatchPreview(
-      JobService scheduling,
-      DraftReview review,
-      BatchResponse response,
-      List<JobService.Preview> graph) {
+  BatchPreview(JobService scheduling, DraftReview review, BatchResponse response) {
     this.scheduling = scheduling;
     this.review = review;
     this.response = response;
-    this.graph = graph;
   }
 
-  /// Adds the result of the next job to the response, or throws its refusal.
-  void add(int index, JobDraft draft, boolean atomic) {
+  /// Adds the result of the next job of a batch that isn't atomic, or throws its refusal.
+  ///
+  /// @param linked the job's preview in the graph of the whole batch, or null if there is none
+  void add(int index, JobDraft draft, JobService.@Nullable Preview linked) {
+    JobService.CreatePreview create = scheduling.previewCreate(draft, 1, consistency);
+    if (draft.get(JobSchema.UNIQUE_KEY) != null) {
+      consistency = Consistency.LOCAL;
+    }
     boolean needsOthers =
-        atomic || draft.get(JobSchema.AFTER, List.of()).stream().anyMatch(created::containsKey);
-    JobService.Preview preview =
-        needsOthers && !graph.isEmpty() ? graph.get(index) : scheduling.preview(draft, 1);
-    review.previewedCreation(preview);
+        draft.get(JobSchema.AFTER, List.of()).stream().anyMatch(created::containsKey);
+    addChecked(
+        index,
+        draft,
+        needsOthers && linked != null
+            ? new JobService.CreatePreview(create.found(), () -> linked)
+            : create);
+  }
+
+  /// Adds the result of the next job, which `create` has checked against the stored jobs.
+  void addChecked(int index, JobDraft draft, JobService.CreatePreview create) {
     JobId id = draft.id();
-    boolean exists = review.exists(draft) || (id != null && repeats(id, draft));
-    boolean isDuplicate = exists ? holdsOwnKey(draft) : isDuplicate(draft);
-    if (id != null && !exists && !isDuplicate) {
-      created.put(id.name(), draft.fingerprint());
+    String uniqueKey = draft.get(JobSchema.UNIQUE_KEY);
+    Created earlier = id == null ? null : created.get(id.name());
+    Reply.Stored found = create.found();
+    boolean isDuplicate;
+    if (id != null && earlier != null) {
+      isDuplicate = uniqueKey != null && uniqueKey.equals(earlier.uniqueKey);
+      if (!isDuplicate && !Objects.equals(earlier.fingerprint, draft.fingerprint())) {
+        throw new ProblemException(
+            Problem.of(
+                Problem.Code.JOB_EXISTS,
+                "job \"" + id.name() + "\" appears earlier in the batch with different content"));
+      }
+    } else {
+      isDuplicate = found == null ? uniqueKeys.contains(uniqueKey) : found.isDuplicate();
+    }
+    JobService.Preview preview = create.preview().get();
+    review.previewedCreation(preview);
+    var _ = review.foundOwnJob(draft, found);
+    boolean exists = earlier != null || found != null;
+    if (!exists && !isDuplicate) {
+      if (id != null) {
+        created.put(id.name(), new Created(draft.fingerprint(), uniqueKey));
+      }
+      if (uniqueKey != null) {
+        uniqueKeys.add(uniqueKey);
+      }
     }
     response.previewed(index, id, preview, exists, isDuplicate);
-  }
-
-  private boolean holdsOwnKey(JobDraft draft) {
-    Job holder = scheduling.uniqueHolder(draft, Consistency.LOCAL);
-    return holder != null && holder.id().equals(draft.id());
-  }
-
-  private boolean repeats(JobId id, JobDraft draft) {
-    if (!created.containsKey(id.name()) || uniqueKeys.contains(draft.get(JobSchema.UNIQUE_KEY))) {
-      return false;
-    }
-    if (!Objects.equals(created.get(id.name()), draft.fingerprint())) {
-      throw new ProblemException(
-          Problem.of(
-              Problem.Code.JOB_EXISTS,
-              "job \"" + id.name() + "\" appears earlier in the batch with different content"));
-    }
-    return true;
-  }
-
-  /// Returns whether a stored job or an earlier one of this dry run has the draft's unique key.
-  private boolean isDuplicate(JobDraft draft) {
-    String uniqueKey = draft.get(JobSchema.UNIQUE_KEY);
-    Consistency consistency = uniqueKeys.isEmpty() ? Consistency.LINEARIZABLE : Consistency.LOCAL;
-    return uniqueKey != null
-        && (!uniqueKeys.add(uniqueKey) || scheduling.uniqueHolder(draft, consistency) != null);
   }
 }

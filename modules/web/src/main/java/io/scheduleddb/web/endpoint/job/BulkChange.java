@@ -10,7 +10,6 @@ import io.scheduleddb.api.job.Uniqueness;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
-import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.SelectedJob;
 import io.scheduleddb.web.http.ApiRequest;
@@ -23,7 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Applies a bulk action to one job, or predicts the result for a dry run. In either case, a
+/// Applies a bulk action to one job, or checks it for a dry run. In either case, a
 /// [ProblemException] is thrown if the job's state doesn't allow the action.
 record BulkChange(
     ApiRequest request,
@@ -70,51 +69,38 @@ record BulkChange(
     }
   }
 
-  /// Predicts whether the action would succeed, by repeating the scheduler's status checks.
-  /// `DryRunTest` verifies that both give the same result. The caller has already waited for this
-  /// node to catch up. Returns the job.
+  /// Throws the refusal that the action would get, and otherwise returns the job. That is null for
+  /// the deletion of a purged job. The caller has already waited for this node to catch up.
   ///
   /// @param takenKeys the unique keys that earlier jobs of the request would take
-  Job check(JobId id, Set<String> takenKeys) {
-    Job job = jobs.job(id, Consistency.LOCAL);
-    JobStatus status = job.status();
-    boolean allowed =
-        switch (form.action()) {
-          case DELETE, RETRY, REASSIGN -> true;
-          case RESUME -> status == JobStatus.PAUSED;
-          case PAUSE -> status != JobStatus.CANCELLED && isActive(job);
-          case TRIGGER -> status != JobStatus.CANCELLED;
-          case CANCEL -> status == JobStatus.CANCELLED || isActive(job);
-          case MOVE -> isMovable(job);
-        };
-    if (!allowed) {
-      String detail = "the job's status is " + status.text();
-      throw switch (form.action()) {
-        case MOVE -> notMovable();
-        case PAUSE, CANCEL -> new ProblemException(Problem.of(Problem.Code.JOB_FINISHED, detail));
-        case RESUME, TRIGGER, RETRY, DELETE, REASSIGN ->
-            new ProblemException(Problem.Kind.CONFLICT, detail);
-      };
+  @Nullable Job check(JobId id, Set<String> takenKeys) {
+    Job job = JobReplaceEndpoints.find(id, jobs, Consistency.LOCAL);
+    if (job == null) {
+      if (form.action() != BulkForm.Action.DELETE) {
+        throw new ProblemException(Problem.jobNotFound(id.value()));
+      }
+      jobs.previewDelete(id);
+      return null;
     }
-    ExecutionService executions = request.parts().services().executions();
     switch (form.action()) {
       case PAUSE -> {
+        request.parts().pauses().previewPause(job);
         pauser.review(job);
         losses.previewPause(job);
       }
-      case RESUME -> losses.previewResume(job);
+      case RESUME -> {
+        request.parts().pauses().previewResume(job);
+        losses.previewResume(job);
+      }
       case TRIGGER -> {
-        executions.previewTrigger(job);
+        jobs.previewTrigger(job);
         takeUniqueKey(job, takenKeys);
       }
-      case RETRY -> executions.previewRetry(job, true, null);
-      case MOVE -> {
-        if (request.parts().services().steps().childKey(job) != null) {
-          throw new ProblemException(Problem.Kind.CONFLICT, "a child job can't be moved");
-        }
-      }
+      case RETRY -> request.parts().services().executions().previewRetry(id, true, null);
+      case CANCEL -> jobs.previewCancel(job);
+      case DELETE -> {}
       case REASSIGN -> new Reassignment(request, form).check(id);
-      case CANCEL, DELETE -> {}
+      case MOVE -> JobReplaceEndpoints.previewPatch(request, id, this::movePatch, (_, _) -> {});
     }
     return job;
   }
@@ -126,10 +112,6 @@ record BulkChange(
           Problem.of(
               Problem.Code.UNIQUE_KEY_HELD, Uniqueness.CONFLICT + "another job of this request"));
     }
-  }
-
-  private boolean isActive(Job job) {
-    return !job.status().isFinal() || jobs.earlierExecution(job) != null;
   }
 
   private String movePatch(Job job) {

@@ -126,6 +126,9 @@ public final class BulkEndpoints {
       Consumer<JobId> check =
           id -> {
             Job job = change.check(id, takenKeys);
+            if (job == null) {
+              return;
+            }
             affected.add(job.spec());
             if (node.services().executions().sleep(job) != null) {
               sleeping.add(id);

@@ -159,15 +159,14 @@ public final class DraftReview {
     return stored;
   }
 
-  /// Returns whether the create of a dry run would find its job stored, and warns as it would.
-  ///
-  /// @throws io.scheduleddb.api.ProblemException if a different job has the ID
-  boolean exists(JobDraft draft) {
-    Reply.Stored same = scheduling.previewSameId(draft);
-    if (same != null) {
-      var _ = created(same);
+  /// Returns whether the dry run of a create has found its own job, and not the holder of its
+  /// unique key. If so, warns as the create would.
+  boolean foundOwnJob(JobDraft draft, Reply.@Nullable Stored found) {
+    if (found == null || (found.isDuplicate() && !found.job().id().equals(draft.id()))) {
+      return false;
     }
-    return same != null;
+    var _ = created(found);
+    return true;
   }
 
   /// Warns about the result that the dry run of a create predicts.

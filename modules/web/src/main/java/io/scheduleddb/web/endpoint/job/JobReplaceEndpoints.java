@@ -63,9 +63,10 @@ public final class JobReplaceEndpoints {
             ? draft.with(JobSchema.UNTIL_NEXT_EXECUTION, true)
             : draft;
     review.check(kept);
+    IdempotencyKey key = exchange.key(body);
     if (exchange.query().bool("dry_run")) {
       JobService.Preview preview =
-          scheduling.previewReplacement(kept, expected, JobWriteEndpoints.PREVIEWED);
+          scheduling.previewReplacement(kept, key, expected, JobWriteEndpoints.PREVIEWED);
       Job current = find(id, scheduling, Consistency.LOCAL);
       if (current != null) {
         review.previewedReplacement(current, preview);
@@ -82,7 +83,6 @@ public final class JobReplaceEndpoints {
                   ? List.of()
                   : JobWarnings.ofIgnoredPause(body, current));
     }
-    IdempotencyKey key = exchange.key(body);
     review.replacing(id);
     Reply.Stored stored =
         TakeoverBarrier.replace(
@@ -198,10 +198,7 @@ public final class JobReplaceEndpoints {
         throw new ProblemException(violation);
       }
       String changes = patch.apply(job);
-      JobDraft draft = draft(JobPatch.apply(changes, job.spec()), id, JobFields.READER);
-      if (!exchange.rights().seesHeaders()) {
-        MaskedPatchCheck.require(exchange.shown(job).spec(), changes, draft);
-      }
+      JobDraft draft = patchedDraft(exchange, job, changes);
       JobDraft kept = PolicyPatch.keepRetryRule(draft, changes, job.spec());
       check.accept(job, kept);
       try {
@@ -216,16 +213,24 @@ public final class JobReplaceEndpoints {
     }
   }
 
-  /// Throws if the caller's rights or the job's state don't allow a patch that keeps the job's
-  /// URLs.
-  static void previewPatch(ApiRequest exchange, JobId id, Function<Job, String> patch) {
+  /// Throws the refusal that [#patched] would get.
+  static void previewPatch(
+      ApiRequest exchange, JobId id, Function<Job, String> patch, BiConsumer<Job, JobDraft> check) {
     JobService scheduling = exchange.unmaskedJobs();
     Job job = scheduling.job(id, Consistency.LOCAL);
     String changes = patch.apply(job);
-    JobDraft draft = draft(JobPatch.apply(changes, job.spec()), id, JobFields.READER);
-    JobDraft kept = PolicyPatch.keepRetryRule(draft, changes, job.spec());
-    exchange.identityCheck().require(kept);
+    JobDraft kept =
+        PolicyPatch.keepRetryRule(patchedDraft(exchange, job, changes), changes, job.spec());
+    check.accept(job, kept);
     var _ = scheduling.previewReplacement(kept, Precondition.none(), 1);
+  }
+
+  private static JobDraft patchedDraft(ApiRequest exchange, Job job, String changes) {
+    JobDraft draft = draft(JobPatch.apply(changes, job.spec()), job.id(), JobFields.READER);
+    if (!exchange.rights().seesHeaders()) {
+      MaskedPatchCheck.require(exchange.shown(job).spec(), changes, draft);
+    }
+    return draft;
   }
 
   /// Stores `draft`, or `fallback` if a rolling upgrade doesn't allow that yet.

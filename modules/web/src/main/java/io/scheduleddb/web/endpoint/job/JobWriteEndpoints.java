@@ -65,10 +65,14 @@ public final class JobWriteEndpoints {
     JobService scheduling = exchange.parts().scheduling();
     DraftReview review = new DraftReview(exchange);
     review.check(draft);
-    if (isStandIn(draft, scheduling) || !review.exists(draft)) {
+    JobService.CreatePreview create =
+        isStandIn(draft, scheduling)
+            ? new JobService.CreatePreview(null, () -> scheduling.preview(draft, PREVIEWED))
+            : scheduling.previewCreate(draft, PREVIEWED, Consistency.LINEARIZABLE);
+    if (!review.foundOwnJob(draft, create.found())) {
       review.previewed(draft, scheduling);
     }
-    Preview preview = scheduling.preview(draft, PREVIEWED);
+    Preview preview = create.preview().get();
     review.previewedCreation(preview);
     return review.warned(
         preview(scheduling, preview, out -> writeStandInHealth(draft, scheduling, out)));

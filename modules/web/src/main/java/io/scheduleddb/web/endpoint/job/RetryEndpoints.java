@@ -38,26 +38,27 @@ public final class RetryEndpoints {
     if (!request.rights().seesPayloads()) {
       request.rights().require(Permission.READ);
     }
-    Job job = job(request);
-    Problem violation = request.ifMatch().violation(job.id(), job);
+    Job job = find(request);
+    Problem violation = job == null ? null : request.ifMatch().violation(job.id(), job);
     if (violation != null) {
       throw new ProblemException(violation);
     }
-    return response(request, job, endsSleep(request, job, key));
+    boolean endsSleep = endsSleep(request, key);
+    if (job == null) {
+      throw new ProblemException(Problem.jobNotFound(request.id().value()));
+    }
+    return response(request, job, endsSleep);
   }
 
   private static ApiResponse apply(ApiRequest request, @Nullable IdempotencyKey key) {
     boolean endsSleep = false;
-    ProblemException forecast = null;
+    ProblemException previewed = null;
+    Job job = find(request);
     try {
-      endsSleep = endsSleep(request, job(request), key);
+      endsSleep = job != null && endsSleep(request, key);
     } catch (ProblemException refusal) {
       // The state machine has the last word, because only the leader knows the calls in flight.
-      if (isConflict(refusal)) {
-        forecast = refusal;
-      } else if (refusal.problem().kind() != Problem.Kind.NOT_FOUND) {
-        throw refusal;
-      }
+      previewed = isConflict(refusal) ? refusal : null;
     }
     try {
       DeliveryService deliveries = request.parts().services().deliveries();
@@ -66,8 +67,8 @@ public final class RetryEndpoints {
           deliveries.retryNow(request.id(), !endsSleep, key, request.ifMatch()),
           endsSleep);
     } catch (ProblemException refusal) {
-      // The forecast also explains why no sleep could be ended.
-      throw forecast != null && isConflict(refusal) ? forecast : refusal;
+      // The command was told to keep sleeps, so only the preview says why none could be ended.
+      throw previewed != null && isConflict(refusal) ? previewed : refusal;
     }
   }
 
@@ -75,12 +76,13 @@ public final class RetryEndpoints {
     return refusal.problem().kind() == Problem.Kind.CONFLICT;
   }
 
-  private static Job job(ApiRequest request) {
-    return request.parts().scheduling().job(request.id(), Consistency.LINEARIZABLE);
+  private static @Nullable Job find(ApiRequest request) {
+    return JobReplaceEndpoints.find(
+        request.id(), request.parts().scheduling(), Consistency.LINEARIZABLE);
   }
 
-  private static boolean endsSleep(ApiRequest request, Job job, @Nullable IdempotencyKey key) {
-    return request.parts().services().executions().previewRetry(job, false, key)
+  private static boolean endsSleep(ApiRequest request, @Nullable IdempotencyKey key) {
+    return request.parts().services().executions().previewRetry(request.id(), false, key)
         == ExecutionService.RetryEffect.ENDS_SLEEP;
   }
 

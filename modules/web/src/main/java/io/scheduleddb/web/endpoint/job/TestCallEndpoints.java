@@ -2,7 +2,6 @@ package io.scheduleddb.web.endpoint.job;
 
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.ExecutionService;
 import io.scheduleddb.api.service.JobService;
@@ -24,11 +23,7 @@ public final class TestCallEndpoints {
     DraftReview review = new DraftReview(exchange);
     review.check(draft);
     JobService jobs = exchange.parts().scheduling();
-    JobSpec spec =
-        (draft.id() == null
-                ? jobs.preview(draft, 1)
-                : jobs.previewReplacement(draft, Precondition.none(), 1))
-            .spec();
+    JobSpec spec = draft.id() == null ? jobs.preview(draft, 1).spec() : jobs.specForTest(draft);
     ExecutionService.TestCall test = exchange.parts().services().executions().test(spec);
     exchange.note(spec.id().value());
     JsonBuffer out =

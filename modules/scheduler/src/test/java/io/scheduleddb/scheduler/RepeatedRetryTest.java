@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests what a repeated "retry now" reports.
-class RetryForecastTest {
+class RepeatedRetryTest {
 
   @TempDir Path directory;
 
@@ -37,7 +37,7 @@ class RetryForecastTest {
     IdempotencyKey key = new IdempotencyKey(name, "retry");
     return simulation.askServices(services -> {
       Job job = services.deliveries().retryNow(ObservedJob.ID, key, Precondition.none());
-      return services.executions().previewRetry(job, false, key);
+      return services.executions().previewRetry(job.id(), false, key);
     });
   }
 }
