@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.logging.Handler;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
@@ -66,6 +67,8 @@ abstract class ExplicitCallsFixture {
 
   @BeforeEach
   void startRecording() {
+    // Spring tests in the same JVM raise the level of the root logger.
+    LOG.setLevel(Level.WARNING);
     LOG.addHandler(recorder);
     startWorker();
   }
@@ -74,6 +77,7 @@ abstract class ExplicitCallsFixture {
   void stopRecording() {
     threads.shutdownNow();
     LOG.removeHandler(recorder);
+    LOG.setLevel(null);
     assertEquals(List.of(), warnings);
   }
 
