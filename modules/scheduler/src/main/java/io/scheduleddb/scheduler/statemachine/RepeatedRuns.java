@@ -115,12 +115,16 @@ final class RepeatedRuns {
 
   private static boolean isRunning(long job, Instant due, ReadContext context) {
     return (due.equals(DependentRun.ONCE)
-            ? context.hasOpen(job)
-                || (context.store().job(job) instanceof Job stored && stored.nextDue() != null)
+            ? context.hasOpen(job) || hasNextTime(job, context)
             : context.store().entry(job, due) != null)
         || hasSignals(job, due, context)
         || Stream.ofNullable(context.steps(job, due))
             .anyMatch(records -> records.state().openChildren > 0);
+  }
+
+  private static boolean hasNextTime(long number, ReadContext context) {
+    Job job = context.store().job(number);
+    return job != null && job.nextDue() != null;
   }
 
   private static boolean hasSignals(long job, Instant due, ReadContext context) {

@@ -10,7 +10,6 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
-import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.web.endpoint.common.UnknownNames;
 import io.scheduleddb.web.http.ApiRequest;
@@ -18,7 +17,6 @@ import io.scheduleddb.web.job.BulkForm;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiConsumer;
 
 /// The bulk action `reassign`, which patches the handler or queue of jobs under the rules of
 /// `PATCH`.
@@ -35,7 +33,13 @@ record Reassignment(ApiRequest request, BulkForm form) {
   void apply(JobId id, Precondition expected) {
     try {
       var _ =
-          JobReplaceEndpoints.patched(request, id, null, expected, this::patch, identityCheck());
+          JobReplaceEndpoints.patched(
+              request,
+              id,
+              null,
+              expected,
+              this::patch,
+              (_, draft) -> request.identityCheck().require(draft));
     } catch (ProblemException refusal) {
       throw withRemedy(id, refusal);
     }
@@ -44,14 +48,11 @@ record Reassignment(ApiRequest request, BulkForm form) {
   /// Throws the [ProblemException] that [#apply] would throw now.
   void check(JobId id) {
     try {
-      JobReplaceEndpoints.previewPatch(request, id, this::patch, identityCheck());
+      JobReplaceEndpoints.previewPatch(
+          request, id, this::patch, (_, draft) -> request.identityCheck().require(draft));
     } catch (ProblemException refusal) {
       throw withRemedy(id, refusal);
     }
-  }
-
-  private BiConsumer<Job, JobDraft> identityCheck() {
-    return (_, draft) -> request.identityCheck().require(draft);
   }
 
   /// Adds which worker a job still needs if its state keeps it from moving.
