@@ -6,7 +6,6 @@ import io.scheduleddb.api.job.Declarations;
 import io.scheduleddb.api.job.IdOrigin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.PurgeStage;
 import io.scheduleddb.api.log.HistoryCommand;
@@ -92,29 +91,17 @@ public final class EarlyPurgeTransitions {
     return isUnchanged ? outcome : null;
   }
 
-  /// Returns whether a job goes with its last execution.
-  static boolean isOver(Job job, PurgeStage stage, ApplyContext context) {
-    return (job.status() == JobStatus.COMPLETED
-            || (job.status() == JobStatus.CANCELLED && stage == PurgeStage.CANCELLATIONS))
-        && !job.spec().schedule().recurring()
-        && !context.hasOpen(job.number());
-  }
-
   /// Returns whether a job stays as a marker when it is purged, early or after its retention.
   static boolean leavesDeclarationMarker(Job job, ApplyContext context) {
     return Declarations.needsMarker(job) && context.has(LogFeature.DECLARATION_MARKERS);
-  }
-
-  static IdOrigin origin(Job job, ApplyContext context) {
-    return IdOrigin.of(context.writer().fingerprint(job.number()));
   }
 
   private static void remove(
       Job job, HistoryCommand.Recorded execution, PurgeStage stage, ApplyContext context) {
     EarlyPurgeStore.Writer store = context.writer().earlyPurge();
     store.removeExecution(job.number(), execution.due());
-    boolean isOver = isOver(job, stage, context);
-    IdOrigin origin = isOver ? origin(job, context) : IdOrigin.CALLER;
+    boolean isOver = PurgePins.isOver(job, stage, context);
+    IdOrigin origin = isOver ? PurgePins.origin(job, context) : IdOrigin.CALLER;
     boolean isRemoved =
         isOver && store.removeIfWithoutHistory(job, leavesDeclarationMarker(job, context));
     switch (isRemoved ? origin : IdOrigin.CALLER) {

@@ -129,6 +129,18 @@ final class PurgePins {
             && context.writer().earlyPurge().hasOutcomeSince(job.number(), before));
   }
 
+  /// Returns whether a job goes with its last execution.
+  static boolean isOver(Job job, PurgeStage stage, ApplyContext context) {
+    return (job.status() == JobStatus.COMPLETED
+            || (job.status() == JobStatus.CANCELLED && stage == PurgeStage.CANCELLATIONS))
+        && !job.spec().schedule().recurring()
+        && !context.hasOpen(job.number());
+  }
+
+  static IdOrigin origin(Job job, ApplyContext context) {
+    return IdOrigin.of(context.writer().fingerprint(job.number()));
+  }
+
   private boolean holds(Pin pin, Purge purge, Job job, Instant due, @Nullable Outcome outcome) {
     return switch (pin) {
       case OPEN ->
@@ -168,8 +180,8 @@ final class PurgePins {
 
   /// Returns false for a job that has ended for good, and whose ID no caller can send again.
   private boolean canRunAgain(Job job) {
-    return !EarlyPurgeTransitions.isOver(job, PurgeStage.CANCELLATIONS, context)
-        || EarlyPurgeTransitions.origin(job, context) == IdOrigin.CALLER;
+    return !isOver(job, PurgeStage.CANCELLATIONS, context)
+        || origin(job, context) == IdOrigin.CALLER;
   }
 
   private boolean servesRedelivery(Job job, Instant due, @Nullable Outcome outcome) {
