@@ -140,15 +140,10 @@ final class ChangePlanner {
     ServerResponse stored = stored(job);
     JsonObject before = stored == null ? null : JobDocuments.editable(stored.body());
     JsonObject body = withSetLabel(job, before);
-    // The server recognizes a declaration by this condition, which the real request has too.
-    String[] condition = stored == null ? new String[] {"If-None-Match", "*"} : new String[0];
     JsonObject after =
         graph.followsMoved(body)
             ? previewDependent(body, before)
-            : withCalendarsOf(
-                body,
-                JobDocuments.editable(
-                    preview(job, withoutNewCalendars(body), condition).getJsonObject("job")));
+            : withCalendarsOf(body, previewJob(job, withoutNewCalendars(body), before));
     Change change =
         new Change(
             job.with(body),
@@ -161,6 +156,28 @@ final class ChangePlanner {
     return change;
   }
 
+  private JsonObject previewJob(Resource job, JsonObject body, @Nullable JsonObject before) {
+    // The server recognizes a declaration by this condition, which the real request has too.
+    String[] condition = before == null ? new String[] {"If-None-Match", "*"} : new String[0];
+    try {
+      return JobDocuments.editable(preview(job, body, condition).getJsonObject("job"));
+    } catch (RefusedException e) {
+      // Dependents prevent a change of type, and the server can't know that they will be gone.
+      if (before != null && e.isConflict() && graph.losesDependent(job.name())) {
+        JsonObject asNew = previewCreation(JsonDocuments.without(body, List.of("id")));
+        if (!JsonFields.text(asNew, "type").equals(JsonFields.text(before, "type"))) {
+          return JsonDocuments.JSON.createObjectBuilder(asNew).add("id", job.name()).build();
+        }
+      }
+      throw e;
+    }
+  }
+
+  private JsonObject previewCreation(JsonObject body) {
+    RequestUrl url = dryRun(RequestUrl.of("jobs"), Resource.Kind.JOB);
+    return JobDocuments.editable(server.send("POST", url, body).body().getJsonObject("job"));
+  }
+
   /// Previews a job whose predecessors this `apply` creates or moves.
   private JsonObject previewDependent(JsonObject body, @Nullable JsonObject before) {
     List<String> known = before == null ? List.of() : JobDocuments.names(before, "after");
@@ -169,15 +186,7 @@ final class ChangePlanner {
         server.get(RequestUrl.of("jobs", id));
       }
     }
-    JsonObject preview =
-        server
-            .send(
-                "POST",
-                dryRun(RequestUrl.of("jobs"), Resource.Kind.JOB),
-                JobDocuments.standIn(body))
-            .body();
-    return PlannedGraph.withDependencies(
-        JobDocuments.editable(preview.getJsonObject("job")), body, before);
+    return PlannedGraph.withDependencies(previewCreation(JobDocuments.standIn(body)), body, before);
   }
 
   /// Returns the job with its set label. Without `--set`, a job that already exists stays in its

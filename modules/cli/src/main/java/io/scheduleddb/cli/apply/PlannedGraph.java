@@ -8,6 +8,7 @@ import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -18,12 +19,18 @@ import org.jspecify.annotations.Nullable;
 final class PlannedGraph {
   private final Set<String> created = new HashSet<>();
   private final Set<String> moved = new HashSet<>();
+  private final Set<String> left = new HashSet<>();
 
   /// Notes a planned job, which must come after its predecessors.
   void add(Change change) {
     JsonObject before = change.before();
     if (before == null) {
       created.add(change.resource().name());
+    } else {
+      List<String> kept = JobDocuments.names(change.after(), "after");
+      JobDocuments.names(before, "after").stream()
+          .filter(id -> !kept.contains(id))
+          .forEach(left::add);
     }
     if (before == null
         || followsMoved(change.after())
@@ -35,6 +42,11 @@ final class PlannedGraph {
 
   boolean isCreated(String id) {
     return created.contains(id);
+  }
+
+  /// Returns whether an earlier change removes a dependent from this job.
+  boolean losesDependent(String id) {
+    return left.contains(id);
   }
 
   boolean followsMoved(JsonObject job) {

@@ -88,6 +88,10 @@ public final class RefusedException extends RuntimeException {
     return status == NOT_FOUND;
   }
 
+  public boolean isConflict() {
+    return status == CONFLICT;
+  }
+
   boolean isForbidden() {
     return status == FORBIDDEN;
   }

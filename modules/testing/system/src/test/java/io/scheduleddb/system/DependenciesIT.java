@@ -76,4 +76,31 @@ class DependenciesIT {
           new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     }
   }
+
+  @Test
+  void applyChangesATypeOnlyAfterItHasDetachedTheDependents() throws Exception {
+    String commands =
+        """
+        set +e
+        apply() { echo "$1" | scheduled-db apply -f - 2>&1 | grep -o -E '^job/.*|can.t change between'; }
+        apply '[{id: a, interval: 1h}, {id: b, after: [a]}]'
+        apply '[{id: a, timestamp: "2035-01-01T00:00:00Z"}]'
+        apply '[{id: b, manual: true}, {id: a, timestamp: "2035-01-01T00:00:00Z"}]'
+        scheduled-db jobs list --type one_time -o name
+        """;
+    try (NodeUnderTest node = new NodeUnderTest(folder)) {
+      Process shell =
+          UserShell.of(commands, folder, node.node.url()).redirectErrorStream(true).start();
+      assertEquals(
+          """
+          job/a created
+          job/b created
+          can't change between
+          job/b changed
+          job/a changed
+          a
+          """,
+          new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+    }
+  }
 }
