@@ -1,4 +1,4 @@
-# Tests and publishes a version tag. scripts/publish has the logic and a dry run; docs/releasing.md has the setup.
+# Tests and publishes a version tag. scripts/publish has the logic and a dry run; CONTRIBUTING.md has the setup.
 name: Release
 
 on:
