@@ -108,7 +108,7 @@ trouble_of() {
 
 # Prints why the destination can't be listed. Fails if it can. S3 explains a rejected listing, but not a rejected upload.
 destination_error() {
-  in_backup_pod sh -c 'timeout 10 sh /scripts/backups.sh archives 2>&1' | sed -n 's/^.* ERROR : //p' | grep -m 1 .
+  in_backup_pod sh -c 'timeout 10 sh /scripts/backups.sh archives 2>&1' | sed -En 's/^.* (ERROR |CRITICAL): //p' | grep -m 1 .
 }
 
 backup_trouble() {

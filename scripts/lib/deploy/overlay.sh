@@ -31,8 +31,16 @@ select_overlay() {
 }
 
 render() {
-  kubectl kustomize "$folder" >"$manifests"
+  kubectl kustomize "$folder" >"$manifests" || explain_repeated_components
   query "$manifests" go-template-file=scripts/lib/deploy/installations.tmpl >"$folder/installations"
+}
+
+# Always fails. For a component that is listed twice, Kustomize names only a patch that no longer applies.
+explain_repeated_components() {
+  file=k8s/overlays/$overlay/kustomization.yaml
+  repeated=$(grep -o '^ *- \.\./\.\./components/[a-z0-9-]*' "$file" | sed 's|.*/||' | sort | uniq -d | xargs)
+  [ -z "$repeated" ] || fail "$file lists these components more than once: $repeated; remove the repeated lines"
+  exit 1
 }
 
 select_namespace() {

@@ -172,6 +172,13 @@ record_progress() {
   kube annotate statefulset "$set" --overwrite "$PROGRESS=$*" >/dev/null
 }
 
+# Prints the record of an unfinished restore. It is outdated if the operator has given up, and started the nodes.
+restore_progress() {
+  if [ "$(installed .spec.replicas)" = 0 ] || [ -n "$(kube get pod -l "scheduled-db/volume=$set" -o name)" ]; then
+    installed ".metadata.annotations.$PROGRESS"
+  fi
+}
+
 stop_nodes() {
   record_progress "$replicas" "$stopped"
   kube scale statefulset "$set" --replicas 0
@@ -243,9 +250,8 @@ restore() (
   parse_restore "$@"
   replicas=$(installed .spec.replicas) stopped='' restored='' outcome="this run has changed nothing"
   [ -n "$replicas" ] || fail "namespace $namespace has no StatefulSet $set; install it first, with the same Secrets"
-  progress=$(installed ".metadata.annotations.$PROGRESS")
-  # The annotation is outdated if the operator has abandoned that restore, and started the nodes.
-  if [ -n "$progress" ] && { [ "$replicas" -eq 0 ] || [ -n "$(kube get pod -l "scheduled-db/volume=$set" -o name)" ]; }; then
+  progress=$(restore_progress)
+  if [ -n "$progress" ]; then
     read -r replicas stopped restored <<EOF
 $progress
 EOF
@@ -256,8 +262,9 @@ EOF
     verify_backup
     lacks_secrets_key || echo "The backup can be restored."
     if [ "$trial" = "$set-check" ]; then
-      if lacks_secrets_key; then warn_of_missing_key; fi
-      exit 0
+      lacks_secrets_key || exit 0
+      warn_of_missing_key
+      exit 1
     fi
     confirm_restore
     outcome="the nodes are stopped, but this run has deleted no data; run the same command again"

@@ -16,6 +16,8 @@ print_status() {
     echo "The namespace $namespace has no StatefulSet $set."
     return
   fi
+  [ -z "$(restore_progress)" ] ||
+    missing "the end of a restore, which is running or was interrupted." "scripts/deploy restore $set $namespace BACKUP  # as before"
   runs_nodes || return 0
   release=$(installed '.metadata.annotations.meta\.helm\.sh/release-name')
   create="kubectl --namespace $namespace create secret generic"
@@ -47,9 +49,11 @@ command_to_add() {
   fi
 }
 
-# kubectl prints an age in seconds if it is below two minutes. A new ReplicaSet may not have its pod yet.
-backup_pod_is_new() {
-  kube get replicaset,pod --selector "$(selector_of "$set-backup")" --no-headers 2>/dev/null | grep -q ' [0-9]*s$'
+# kubectl prints an age in seconds if it is below two minutes. A new ReplicaSet may not have its pod yet. A pod whose
+# Secret is missing never starts.
+backup_pod_is_starting() {
+  objects=$(kube get replicaset,pod --selector "$(selector_of "$set-backup")" --no-headers 2>/dev/null)
+  echo "$objects" | grep -q ' [0-9]*s$' && ! echo "$objects" | grep -q CreateContainerConfigError
 }
 
 report_backups() {
@@ -65,7 +69,7 @@ report_backups() {
       missing "a current backup. The newest is $(((now - newest) / 60)) minutes old: $(backup_trouble)" \
         "kubectl --namespace $namespace logs deployment/$set-backup"
     fi
-  elif backup_pod_is_new && ! destination_error >/dev/null; then
+  elif backup_pod_is_starting && ! destination_error >/dev/null; then
     echo "Backups: not checked, because the backup pod has just started. In two minutes, run: scripts/deploy status $set $namespace"
   else
     missing "a backup from the current backup pod: $(backup_trouble)" "kubectl --namespace $namespace logs deployment/$set-backup"
@@ -91,7 +95,7 @@ report_alerts() {
   prometheus=$(kube get deployment --selector "app=prometheus,environment=$(installed .metadata.labels.environment)" --output name)
   if [ -z "$receivers" ] && [ -n "$own" ]; then
     missing "a receiver for alerts. $set-alertmanager isn't ready: $(trouble_of "$set-alertmanager")" \
-      "$create scheduled-db-alerts --from-literal=SLACK_WEBHOOK_URL=URL  # unless it exists"
+      "$create scheduled-db-alerts --from-literal=SLACK_WEBHOOK_URL=URL  # if it exists, delete it first"
   elif [ -z "$prometheus" ]; then
     echo "Alerts: not checked, because they depend on your own Prometheus; see \"Monitoring\" in k8s/operating.md."
   elif [ -n "$receivers" ]; then
@@ -108,10 +112,16 @@ report_secrets_key() {
   case $(run_in "$set-0" 'grep -cz ^SECRETS_KEY_FILE=. /proc/1/environ' 2>/dev/null) in
     0)
       load="kubectl --namespace $namespace rollout restart statefulset/$set"
+      key='[ -s secrets.key ] || openssl rand -hex 32 > secrets.key'
+      # Restored secrets need their own key. Until then, the first node isn't ready, which stops a rolling restart.
+      if [ -z "$(installed .status.readyReplicas)" ]; then
+        load="kubectl --namespace $namespace delete pod $set-0"
+        key='# After a restore, secrets.key must be the key that encrypted the backup.'
+      fi
       [ -n "$(installed '.spec.template.spec.volumes[?(@.name=="setting-files")].name')" ] && [ -z "$release" ] ||
         load=$(command_to_add files files.SECRETS_KEY_FILE.secretName=scheduled-db-files,files.SECRETS_KEY_FILE.key=secrets.key)
       missing "the key for secrets. Jobs can't use stored credentials. Keep a copy of the key outside the cluster." \
-        '[ -s secrets.key ] || openssl rand -hex 32 > secrets.key' "$create scheduled-db-files --from-file=secrets.key" "$load"
+        "$key" "$create scheduled-db-files --from-file=secrets.key" "$load"
       ;;
     '') echo "Key for secrets: not checked, because no command could run in $set-0." ;;
     *) echo "Key for secrets: loaded." ;;

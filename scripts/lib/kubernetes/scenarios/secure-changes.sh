@@ -6,6 +6,10 @@ status() {
   scripts/deploy status "$SET" "$NAMESPACE"
 }
 
+reports() {
+  status | grep -q "$1"
+}
+
 # Adds (-I) or deletes (-D) the rules that a network plugin would derive from the policy, for the first node's Raft port.
 filter_raft_port() {
   first=$(field "pod/$SET-0" .status.podIP)
@@ -45,11 +49,18 @@ in_pod jobs create kept --in 24h
 await 120 "the archive to continue over TLS" has_stored "$(date +%s)"
 
 kubectl delete secret scheduled-db-files
+expect_failure 'has no SECRETS_KEY_FILE' scripts/deploy restore "$SET" "$NAMESPACE" archive --check
 expect_failure "$SET-0 isn't ready" restore_briefly
 sed -n '/DELETES ALL DATA/,/To continue/p' failure.log | grep 'has no SECRETS_KEY_FILE' || fail "the confirmation doesn't warn"
 ! grep 'can be restored' failure.log || fail "the check contradicts its warning"
 sed -n '/^Waiting for/,$p' failure.log | grep token || fail "the restore doesn't show what it is waiting for"
+for line in '^Missing: the end of a restore' "delete pod $SET-0"; do expect_output "$line" status; done
 documented production.md 'create secret generic scheduled-db-files'
 kubectl delete pod "$SET-0"
 scripts/deploy restore "$SET" "$NAMESPACE" archive
 expect_restored 3
+! status | grep 'end of a restore' || fail "the report shows a finished restore"
+
+kubectl patch "deployment/$SET-backup" --patch \
+  '{"spec": {"template": {"spec": {"containers": [{"name": "backup", "envFrom": [{"secretRef": {"name": "absent"}}]}]}}}}'
+await 60 "the report to name the missing Secret" reports '^Missing: a backup.*"absent"'

@@ -110,6 +110,15 @@ class DeployScriptTest {
     assertTrue(failure.getMessage().contains(expected), failure.getMessage());
   }
 
+  @Test
+  void aRepeatedComponentIsNamed() {
+    run(
+        "cp -r k8s/overlays/secure k8s/overlays/twice && printf '  - ../../components/%s\\n'"
+            + " backups-s3 backups-s3 >> k8s/overlays/twice/kustomization.yaml");
+    var failure = assertThrows(IllegalStateException.class, () -> run("scripts/deploy show twice"));
+    assertTrue(failure.getMessage().contains("more than once: backups-s3"), failure.getMessage());
+  }
+
   private static List<String> texts(Rendering rendering, String path) {
     return rendering.manifests().stream().flatMap(each -> each.texts(path).stream()).toList();
   }
