@@ -66,6 +66,7 @@ import io.scheduleddb.scheduler.service.CommandClient;
 import io.scheduleddb.scheduler.service.JobAdmission;
 import io.scheduleddb.scheduler.service.JobCapacity;
 import io.scheduleddb.scheduler.service.JobIdGenerator;
+import io.scheduleddb.scheduler.service.JobMonitor;
 import io.scheduleddb.scheduler.service.LeaseReporter;
 import io.scheduleddb.scheduler.service.ReplicatedApiKeyService;
 import io.scheduleddb.scheduler.service.ReplicatedAuditService;
@@ -202,8 +203,8 @@ public final class Scheduler {
             jobLocks.calls(),
             clock,
             admission,
-            fence.log(),
-            dispatcher::vitals);
+            new JobMonitor(
+                store.reader(), options.slots(), clock, fence.log(), dispatcher::vitals));
     firstFreeTime = jobs::firstFreeTime;
     ReplicatedPauseService pauses =
         new ReplicatedPauseService(commandClient, checks, dueTimes, clock);

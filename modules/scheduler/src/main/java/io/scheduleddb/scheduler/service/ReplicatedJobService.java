@@ -36,12 +36,10 @@ import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
-import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.DeletedTimes;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.InFlightCalls;
 import io.scheduleddb.scheduler.coordination.WebhookIds;
-import io.scheduleddb.scheduler.notification.OpenState;
 import io.scheduleddb.scheduler.policy.DependencyRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.ExecutionTimes;
@@ -62,7 +60,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Serves requests for jobs. Writes become commands, and reads are served from the local store at
@@ -86,11 +83,8 @@ public final class ReplicatedJobService implements JobService {
   private final DeletedTimes deletedTimes = new DeletedTimes();
   private final JobAdmission admission;
   private final ReplaceCommandFactory replaceCommands;
-  private final Supplier<Telemetry.Vitals> vitals;
-  private final BacklogCounter backlog;
-  private final CachedValue<Map<JobHealth.Reason, Long>> unhealthyCounts;
+  private final JobMonitor monitor;
   private final RecentRefusals refusals;
-  private final AppliedLog log;
 
   public ReplicatedJobService(
       CommandClient commandClient,
@@ -100,8 +94,7 @@ public final class ReplicatedJobService implements JobService {
       InFlightCalls calls,
       InstantSource clock,
       JobAdmission admission,
-      AppliedLog log,
-      Supplier<Telemetry.Vitals> vitals) {
+      JobMonitor monitor) {
     this.options = capacity.options();
     this.commandClient = commandClient;
     this.checks = checks;
@@ -115,13 +108,8 @@ public final class ReplicatedJobService implements JobService {
     this.admission = admission;
     this.replaceCommands =
         new ReplaceCommandFactory(admission, dueTimes, reader, options.retention());
-    this.log = log;
-    this.vitals = vitals;
+    this.monitor = monitor;
     this.refusals = new RecentRefusals(clock);
-    this.unhealthyCounts =
-        new CachedValue<>(
-            Duration.ofSeconds(10), clock, () -> reader.health().countNeedingAttention());
-    this.backlog = new BacklogCounter(reader, options.slots(), clock);
   }
 
   /// Returns `now`, or the first millisecond that a deleted job with this ID hasn't used.
@@ -467,7 +455,7 @@ public final class ReplicatedJobService implements JobService {
   }
 
   private JobCommand.ReplaceJob replacement(JobDraft draft, @Nullable Job stored, Instant from) {
-    return log.isKnownToLack(LogFeature.DECLARATION_MARKERS)
+    return checks.isKnownToLack(LogFeature.DECLARATION_MARKERS)
         ? replaceCommands.replacement(draft, stored, from, CommandClient.trace())
         : replaceCommands.declaration(draft, stored, from, CommandClient.trace());
   }
@@ -715,17 +703,17 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public Map<JobHealth.Reason, Long> unhealthyCounts() {
-    return unhealthyCounts.now();
+    return monitor.unhealthyCounts();
   }
 
   @Override
   public Backlog backlog() {
-    return backlog.now();
+    return monitor.backlog();
   }
 
   @Override
   public Telemetry.Vitals vitals() {
-    return vitals.get();
+    return monitor.vitals();
   }
 
   @Override
@@ -735,7 +723,7 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public @Nullable JobHealth health(Job job) {
-    return log.isKnownToLack(LogFeature.JOB_HEALTH) ? null : OpenState.currentHealth(job, reader);
+    return monitor.health(job);
   }
 
   @Override
