@@ -23,22 +23,6 @@ public final class GuideExamples implements AutoCloseable {
   private static final Pattern BLOCK =
       Pattern.compile(
           "(?ms)^(?:<!-- example: (\\S+) -->\\n(?:```\\w+\\n[^`]*```\\n\\n)*)?```java\\n(.*?)^```$");
-  private static final String SOURCE =
-      """
-      import io.scheduleddb.client.*;
-      import io.scheduleddb.sdk.guides.*;
-      import java.time.*;
-      import java.util.*;
-
-      public class Examples implements GuideExamples.Program {
-        public void run(String name, ScheduledDbClient client, Shop shop, GuideExamples.Host host)
-            throws Exception {
-          switch (name) {
-            %s
-          }
-        }
-      }
-      """;
 
   /// What an example needs from the test.
   public interface Host {
@@ -66,13 +50,32 @@ public final class GuideExamples implements AutoCloseable {
     }
     StringBuilder cases = new StringBuilder();
     bodies.forEach((name, body) -> cases.append("case \"%s\" -> {\n%s}\n".formatted(name, body)));
-    Path source = Files.writeString(folder.resolve("Examples.java"), SOURCE.formatted(cases));
+    Path source = Files.writeString(folder.resolve("Examples.java"), program(cases));
     String[] options = {
       "--release", "17", "-proc:none", "-cp", ChildProgram.TEST_CLASS_PATH, source.toString()
     };
     assertEquals(
         0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, options));
     loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, Shop.class.getClassLoader());
+  }
+
+  private static String program(CharSequence cases) {
+    return """
+    import io.scheduleddb.client.*;
+    import io.scheduleddb.sdk.guides.*;
+    import java.time.*;
+    import java.util.*;
+
+    public class Examples implements GuideExamples.Program {
+      public void run(String name, ScheduledDbClient client, Shop shop, GuideExamples.Host host)
+          throws Exception {
+        switch (name) {
+          %s
+        }
+      }
+    }
+    """
+        .formatted(cases);
   }
 
   static String read(String page) throws IOException {
