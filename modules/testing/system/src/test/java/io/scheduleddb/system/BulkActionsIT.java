@@ -117,7 +117,7 @@ class BulkActionsIT {
         cli("failures redeliver --job lost --dry-run"));
     String preview = cli("jobs cancel lost --dry-run");
     assertTrue(preview.contains("0 jobs would be cancelled"), preview);
-    assertTrue(preview.contains("status is failed"), preview);
+    assertTrue(preview.contains("finished with status failed"), preview);
     assertEquals(1, node.receiver.received().stream().filter(c -> c.job().equals("lost")).count());
 
     assertEquals(202, api.post("/executions/redeliver?job=lost", "{}").status());
