@@ -252,8 +252,9 @@ class OutboxIT extends OutboxTestBase {
           connection.commit();
           IO.println("committed");
         }
-        """;
-    Path source = Files.writeString(folder.resolve("Guide.java"), program.formatted(examples));
+        """
+            .formatted(examples);
+    Path source = Files.writeString(folder.resolve("Guide.java"), program);
     String[] urls = {TestDatabase.url(), NODE.url()};
     try (ChildProgram guide =
         ChildProgram.start(folder, ChildProgram.TEST_CLASS_PATH, source.toString(), urls)) {
