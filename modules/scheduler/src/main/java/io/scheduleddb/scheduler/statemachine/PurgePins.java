@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides what keeps an execution from being purged.
 ///
-/// The history is also the record that prevents repeated runs, so many features depend on it. Each
+/// The history is also the record that prevents repeated runs, and many features depend on it. Each
 /// such dependency is a [Pin]. A pin holds against every [Purge] that doesn't list it as
 /// overridden, so a new one protects the history everywhere unless someone decides otherwise.
 ///
@@ -72,7 +72,7 @@ final class PurgePins {
     JOB_LIMIT(Pin.UPCOMING, Pin.DEPENDENTS),
 
     /// Removes a job's last execution near `max_bytes`; the job stays. A skipped predecessor would
-    /// otherwise keep its dependent's history for good. The failure whose redelivery could skip it
+    /// otherwise keep its dependent's history forever. The failure whose redelivery could skip it
     /// again is older, and so goes first.
     QUOTA_LAST(
         Pin.UPCOMING, Pin.UNIQUE_WINDOW, Pin.REPEATED_SIGNAL, Pin.STEP_OPERATION, Pin.NOTIFICATION),
@@ -178,7 +178,7 @@ final class PurgePins {
     return (next != null && !due.isBefore(next)) || !due.isBefore(context.now());
   }
 
-  /// Returns false for a job that has ended for good, and whose ID no caller can send again.
+  /// Returns false for a job that has ended permanently, and whose ID no caller can send again.
   private boolean canRunAgain(Job job) {
     return !isOver(job, PurgeStage.CANCELLATIONS, context)
         || origin(job, context) == IdOrigin.CALLER;
