@@ -308,6 +308,10 @@ public final class ExecutionExplainer {
               .with("created_at", job.createdAt()));
       return Verdict.DID_NOT_RUN;
     }
+    TimedPause pause = TimedPause.of(job, dueTimes);
+    if (pause != null && pause.keeps(at)) {
+      return despitePause(job, pause, at, now, reasons);
+    }
     Reason stopped = stopped(job, at);
     if (stopped != null) {
       reasons.add(stopped);
@@ -379,15 +383,24 @@ public final class ExecutionExplainer {
     return Reason.of(code, reason == null ? text : text + ": " + reason).with("reason", reason);
   }
 
+  private Verdict despitePause(
+      Job job, TimedPause pause, Instant at, Instant now, List<Reason> reasons) {
+    reasons.add(
+        withJobReason(Code.PAUSED, "the job is paused until " + pause.until(), job)
+            .with("since", job.updatedAt()));
+    Instant first = pause.afterFirstKept(at);
+    if (at.isAfter(first) && exceedsMaxOccurrences(job, first, at)) {
+      reasons.add(reachesMaxOccurrences(job));
+      return Verdict.WILL_NOT_RUN;
+    }
+    addDeliveryPause(reasons);
+    queueExplainer.ahead(job, reasons);
+    return at.isAfter(now) ? Verdict.WILL_RUN : Verdict.OPEN;
+  }
+
   private Verdict ahead(Job job, Instant next, Instant at, Instant now, List<Reason> reasons) {
-    long limit = job.spec().bounds().maxOccurrences();
-    long left = limit - job.executions();
-    if (limit > 0 && left < MAX_LOOKAHEAD && isBeyond(job, next, at, (int) left)) {
-      reasons.add(
-          Reason.of(
-                  Code.MAX_OCCURRENCES, "the job will reach max_occurrences (" + limit + ") first")
-              .with("max_occurrences", limit)
-              .with("occurrences", job.executions()));
+    if (exceedsMaxOccurrences(job, next, at)) {
+      reasons.add(reachesMaxOccurrences(job));
       return Verdict.WILL_NOT_RUN;
     }
     addDeliveryPause(reasons);
@@ -398,9 +411,23 @@ public final class ExecutionExplainer {
     return at.isAfter(now) ? Verdict.WILL_RUN : Verdict.OPEN;
   }
 
-  private boolean isBeyond(Job job, Instant next, Instant at, int left) {
-    List<Instant> rest = left <= 0 ? List.of() : dueTimes.next(job.spec(), next, left);
+  /// Returns whether the job ends before `at`, if its next execution is the one at `next`.
+  private boolean exceedsMaxOccurrences(Job job, Instant next, Instant at) {
+    long limit = job.spec().bounds().maxOccurrences();
+    long left = limit - job.executions();
+    if (limit == 0 || left >= MAX_LOOKAHEAD) {
+      return false;
+    }
+    List<Instant> rest = left <= 0 ? List.of() : dueTimes.next(job.spec(), next, (int) left);
     return rest.isEmpty() || rest.getLast().isBefore(at);
+  }
+
+  private static Reason reachesMaxOccurrences(Job job) {
+    long limit = job.spec().bounds().maxOccurrences();
+    return Reason.of(
+            Code.MAX_OCCURRENCES, "the job will reach max_occurrences (" + limit + ") first")
+        .with("max_occurrences", limit)
+        .with("occurrences", job.executions());
   }
 
   private Reason unrecorded(Instant at, Instant now) {
