@@ -38,6 +38,12 @@ class RandomHistoryTest {
         SeedRunner.playWithoutMain(SCHEDULERS, MAIN_SEEDS + 1, OTHER_SEEDS, MAX_FAILURES));
   }
 
+  /// In this history, a queue still has the backlog of a storage hold after the quiet period.
+  @Test
+  void theFinalChecksWaitForABacklogInAQueue() {
+    assertNoFailures(SeedRunner.play(SCHEDULERS, 7_801_822, 7_801_822, MAX_FAILURES));
+  }
+
   private static void assertNoFailures(SeedRunner.Result result) {
     List<FailedHistoryException> failed = result.failures();
     assertTrue(

@@ -2,6 +2,7 @@ package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.delivery.ExecutionState.Untimed;
 import io.scheduleddb.api.delivery.Incident;
+import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.namespace.Quota;
@@ -250,7 +251,7 @@ public final class RandomHistory implements AutoCloseable {
     Duration total = Duration.ZERO;
     for (JobHistory history : users.all()) {
       Job job = leader.reader().job(history.id());
-      Instant next = job == null ? null : job.nextDue();
+      Instant next = job == null ? null : nextToStart(job, leader.reader());
       if (job != null
           && next != null
           && job.spec().schedule().recurring()
@@ -260,6 +261,18 @@ public final class RandomHistory implements AutoCloseable {
       }
     }
     return total;
+  }
+
+  /// Returns the job's oldest scheduled time that hasn't started. A job advances past the times
+  /// that it has put into a queue.
+  private static @Nullable Instant nextToStart(Job job, JobStore.Reader reader) {
+    Stream<Instant> queued =
+        reader.entries(job.number()).stream()
+            .filter(entry -> entry.state() == Untimed.QUEUED)
+            .map(SlotEntry::due);
+    return Stream.concat(queued, Stream.ofNullable(job.nextDue()))
+        .min(Instant::compareTo)
+        .orElse(null);
   }
 
   /// Waits for all pending retries. After repeated failures, the backoff lasts minutes.
