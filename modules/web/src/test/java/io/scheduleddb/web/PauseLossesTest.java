@@ -7,6 +7,7 @@ import jakarta.json.Json;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.StringReader;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,6 +170,45 @@ final class PauseLossesTest extends HealthFixture {
 
     assertEquals(0, http.get("/executions/counts").getInt("failed"));
     assertEquals(3, http.get("/executions/counts?status=failed,missed").getInt("failed"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"webhook,already overdue (a)", "worker,already waiting (a)"})
+  void theDryRunOfABulkPauseWarnsAboutTimesThatAreAlreadyDue(String target, String warning) {
+    create("a", NIGHTLY + (target.equals("worker") ? WORKER : WEBHOOK) + FIRE_ALL);
+    if (target.equals("webhook")) {
+      http.send(200, "POST", "/deliveries/pause", "");
+    }
+    hours(2);
+
+    String pause = "{'action':'pause','ids':['a']}";
+    Report preview = post("/jobs/bulk?dry_run", pause);
+    assertReport(0, warning, preview);
+    assertEquals(preview.warnings, post("/jobs/bulk", pause).warnings);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30,false", "61,false", "150,false", "30,true", "61,true", "150,true"})
+  void theDryRunOfABulkPauseWarnsExactlyAsThePause(int minutes, boolean deliveriesArePaused) {
+    List<String> jobs = new ArrayList<>();
+    for (String schedule : List.of(HOURLY, HOURLY + ",'jitter':'50m'", NIGHTLY, "'delay':'1h'")) {
+      for (String target : List.of(WEBHOOK, WORKER)) {
+        for (String policy : List.of("", FIRE_ALL, FIRE_ALL + ",'overlap_policy':'queue'")) {
+          jobs.add(schedule + target + policy);
+          create("j" + jobs.size(), jobs.getLast());
+        }
+      }
+    }
+    if (deliveriesArePaused) {
+      http.send(200, "POST", "/deliveries/pause", "");
+    }
+    minutes(minutes);
+
+    for (int i = 1; i <= jobs.size(); i++) {
+      String pause = "{'action':'pause','ids':['j" + i + "']}";
+      Report preview = post("/jobs/bulk?dry_run", pause);
+      assertEquals(post("/jobs/bulk", pause).warnings, preview.warnings, jobs.get(i - 1));
+    }
   }
 
   @Test

@@ -43,8 +43,14 @@ public interface PauseService {
   ///   one-time job is delivered.
   Job resume(JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected);
 
+  /// What a pause would do to a job's open executions.
+  ///
+  /// @param skipped the number of waiting executions that it would end
+  /// @param defersNext whether the next execution would be left to the policy of the pause
+  record Preview(int skipped, boolean defersNext) {}
+
   /// Throws the refusal that [#pause] would get for a job that the caller may read.
-  void previewPause(Job job);
+  Preview previewPause(Job job);
 
   /// Throws the refusal that [#resume] would get for a job that the caller may read.
   void previewResume(Job job);

@@ -86,8 +86,8 @@ public record ReplicatedPauseService(
   }
 
   @Override
-  public void previewPause(Job job) {
-    checks.pause(job);
+  public Preview previewPause(Job job) {
+    return checks.pause(job, DueTimes.MAX_AT_ONCE);
   }
 
   @Override

@@ -11,7 +11,9 @@ import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.log.ManualRunCommand;
+import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.Slots;
@@ -133,8 +135,14 @@ public final class CommandChecks {
     accepted(ReplacementRules.earlyReply(replace, stored, context()));
   }
 
-  public void pause(Job job) {
-    accepted(PauseTransitions.pauseRefusal(job, context()));
+  /// Returns what a pause would do to the job's first `limit` open executions.
+  public PauseService.Preview pause(Job job, int limit) {
+    ReadContext context = context();
+    accepted(PauseTransitions.pauseRefusal(job, context));
+    var pause =
+        (PauseCommand.PauseJob)
+            jobLocks.withInFlight(new PauseCommand.PauseJob(job.id(), null, List.of(), null));
+    return PausedExecutions.preview(job, pause.inFlight(), limit, context);
   }
 
   public void cancel(Job job) {

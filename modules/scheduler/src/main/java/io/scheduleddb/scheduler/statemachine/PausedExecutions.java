@@ -20,6 +20,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.StoredReason;
 import io.scheduleddb.api.log.LogFeature;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.scheduler.policy.OverlapRules;
 import io.scheduleddb.scheduler.policy.PauseRules;
 import io.scheduleddb.scheduler.statemachine.core.ApplyContext;
@@ -36,6 +37,7 @@ import io.scheduleddb.scheduler.statemachine.core.ExecutionPhase.Waiting;
 import io.scheduleddb.scheduler.statemachine.core.ExecutionTransitions;
 import io.scheduleddb.scheduler.statemachine.core.OneTimeOverlapTransitions;
 import io.scheduleddb.scheduler.statemachine.core.ParkedExecutions;
+import io.scheduleddb.scheduler.statemachine.core.ReadContext;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -90,6 +92,25 @@ final class PausedExecutions {
         previous = entry;
       }
     }
+  }
+
+  /// Returns what [#suspend] would do to the first `limit` open executions. Only dry runs call
+  /// this.
+  static PauseService.Preview preview(
+      Job job, List<Instant> inFlight, int limit, ReadContext context) {
+    List<SlotEntry> unstarted =
+        context.entries(job).stream()
+            .limit(limit)
+            .filter(entry -> entry.state() != HELD)
+            .filter(entry -> {
+              ExecutionPhase phase = ExecutionPhase.of(job, entry, inFlight, context);
+              return phase instanceof Scheduled || phase instanceof Waiting;
+            })
+            .toList();
+    return new PauseService.Preview(
+        (int) unstarted.stream().filter(entry -> isSkipped(job, entry)).count(),
+        unstarted.stream()
+            .anyMatch(entry -> entry.due().equals(job.nextDue()) && !isSkipped(job, entry)));
   }
 
   private static void stopLater(SlotEntry entry, boolean isListed, ApplyContext context) {

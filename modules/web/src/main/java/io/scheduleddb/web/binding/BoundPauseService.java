@@ -30,8 +30,8 @@ record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseServi
   }
 
   @Override
-  public void previewPause(Job job) {
-    all.previewPause(job);
+  public Preview previewPause(Job job) {
+    return all.previewPause(job);
   }
 
   @Override

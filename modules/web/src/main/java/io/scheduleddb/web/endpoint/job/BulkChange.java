@@ -84,9 +84,9 @@ record BulkChange(
     }
     switch (form.action()) {
       case PAUSE -> {
-        request.parts().pauses().previewPause(job);
+        var preview = request.parts().pauses().previewPause(job);
         pauser.review(job);
-        losses.previewPause(job);
+        losses.previewPause(job, preview);
       }
       case RESUME -> {
         request.parts().pauses().previewResume(job);

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.api.service.PauseService;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
@@ -79,8 +80,19 @@ final class PauseLosses {
   }
 
   /// Notes the warnings that a pause without an end and without a policy would cause.
-  void previewPause(Job job) {
-    reviewPause(job.with(null), 0, 0);
+  void previewPause(Job job, PauseService.Preview preview) {
+    reviewPause(job.with(null), preview.skipped(), 0);
+    // The next execution is still stored, so it would count as started in a paused job. If the
+    // pause would defer it,
+    // count as after a resume.
+    Instant now = node.clock().instant();
+    Job after =
+        preview.defersNext()
+            ? job.with(new Pause(now.minus(job.spec().offset()), null))
+            : job.as(JobStatus.PAUSED).with(new Pause(now, null));
+    if (job.status() != JobStatus.PAUSED && droppedTimes(after, 1) > 0) {
+      warn(Warning.ALREADY_OVERDUE, job);
+    }
   }
 
   /// Notes what a resume without a policy would drop now.
