@@ -82,9 +82,8 @@ final class PauseLosses {
   /// Notes the warnings that a pause without an end and without a policy would cause.
   void previewPause(Job job, PauseService.Preview preview) {
     reviewPause(job.with(null), preview.skipped(), 0);
-    // The next execution is still stored, so it would count as started in a paused job. If the
-    // pause would defer it,
-    // count as after a resume.
+    // A paused job's next execution counts as started while it is stored. A dry run leaves it
+    // stored even if the pause would defer it, so in that case count as after a resume.
     Instant now = node.clock().instant();
     Job after =
         preview.defersNext()
