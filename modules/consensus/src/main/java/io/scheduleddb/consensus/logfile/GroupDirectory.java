@@ -2,7 +2,6 @@ package io.scheduleddb.consensus.logfile;
 
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.jspecify.annotations.Nullable;
 
 /// The directory in which Ratis stores the data of one cluster: `<raftDirectory>/<cluster id>`. Use
@@ -45,10 +45,35 @@ public record GroupDirectory(Path raftDirectory, UUID cluster) {
     if (!Files.exists(configurationFile())) {
       return null;
     }
-    try (InputStream in = Files.newInputStream(configurationFile())) {
-      LogEntryProto entry = LogEntryProto.parseFrom(in);
-      return entry.hasConfigurationEntry() ? entry : null;
+    try {
+      return parseConfiguration(Files.readAllBytes(configurationFile()));
     } catch (IOException e) {
+      return null;
+    }
+  }
+
+  /// Deletes the configuration file if it is damaged, so that Ratis takes the members from the log
+  /// instead of failing to start. Without a log, the file stays, because the node would otherwise
+  /// look blank and could found a second cluster.
+  ///
+  /// @return whether the file was deleted
+  public boolean discardDamagedConfiguration() {
+    Path file = configurationFile();
+    try {
+      return Files.exists(file)
+          && parseConfiguration(Files.readAllBytes(file)) == null
+          && containsFile(current(), "log_")
+          && Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot check " + file, e);
+    }
+  }
+
+  private static @Nullable LogEntryProto parseConfiguration(byte[] content) {
+    try {
+      LogEntryProto entry = LogEntryProto.parseFrom(content);
+      return entry.hasConfigurationEntry() ? entry : null;
+    } catch (InvalidProtocolBufferException e) {
       return null;
     }
   }

@@ -101,6 +101,12 @@ public final class RaftNode implements AutoCloseable {
     segments = options.segments();
     keptEntries = options.limits().keptEntries();
     group = RaftGroupId.valueOf(options.cluster());
+    GroupDirectory directory = GroupDirectory.of(options);
+    if (directory.discardDamagedConfiguration()) {
+      LOG.warn(
+          "deleted {} because it was damaged; using the members in the log",
+          directory.configurationFile());
+    }
     RaftProperties properties = RatisSettings.of(options);
     try {
       server =
