@@ -20,10 +20,10 @@ install_without_services() (
   DEBIAN_FRONTEND=noninteractive apt-get install -q -y --no-install-recommends "$@"
 )
 
-# Debian 12's Node.js is too old for the TypeScript SDK.
+# Debian 12's Node.js is too old.
 install_node() {
   if ! { has_tool node && has_tool npm; } && command -v micromamba >/dev/null; then
-    micromamba create -q -y -p "$PWD/target/node" -c conda-forge 'nodejs>=20'
+    micromamba create -q -y -p "$PWD/target/node" -c conda-forge 'nodejs>=26'
     PATH=$PWD/target/node/bin:$PATH
   fi
 }

@@ -1,11 +1,11 @@
 # Sourced from the top of the project: finds the optional tools that this machine lacks.
 # shellcheck shell=sh
 
-# Succeeds if $1 is an existing file or a program on the path. Node.js counts only from version 20.
+# Succeeds if $1 is an existing file or a program on the path. Node.js counts only from version 26.
 has_tool() {
   case $1 in
     /*) [ -e "$1" ] ;;
-    node) node -e 'process.exit(parseInt(process.versions.node) >= 20 ? 0 : 1)' 2>/dev/null ;;
+    node) node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null ;;
     *) command -v "$1" >/dev/null ;;
   esac
 }
@@ -24,7 +24,7 @@ missing_packages() {
 
 # Prints the conda-forge packages of the missing tools in the given lists on one line.
 missing_conda_packages() {
-  missing_tools "$@" | awk 'sub(/^conda:/, "", $2) { printf "%s%s", separator, $2; separator = " " }'
+  missing_tools "$@" | awk 'sub(/^conda:/, "", $2) && !seen[$2]++ { printf "%s%s", separator, $2; separator = " " }'
 }
 
 # Describes the missing tools in the given lists, and the commands that install them.

@@ -13,7 +13,7 @@ import { recipe, SECRET, signedCall } from './support/recipes.js';
 import { closedUrl, suiteNode } from './support/servers.js';
 import { until } from './support/until.js';
 
-const PACKAGES = 'next@16 react react-dom @types/react @types/node@20 typescript@5 tsx esbuild workerd'.split(' ');
+const PACKAGES = 'next@16 react react-dom @types/react @types/node@26 typescript@5 tsx esbuild workerd'.split(' ');
 const greet = defineTask<{ user: string }, string>({ name: 'greet', queue: 'mail' });
 
 describe('real hosts', { skip: !process.env.TEST_HOSTS && 'TEST_HOSTS is not set' }, () => {
