@@ -57,46 +57,45 @@
     <!-- A fixed timestamp makes builds reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <helidon.version>4.5.0</helidon.version>
+    <helidon.version>4.5.5</helidon.version>
     <micrometer.version>1.15.12</micrometer.version>
-    <parsson.version>1.1.9</parsson.version>
-    <ratis.version>3.3.0</ratis.version>
-    <ratis-thirdparty.version>1.1.0</ratis-thirdparty.version>
+    <ratis.version>3.3.1</ratis.version>
+    <ratis-thirdparty.version>1.1.2</ratis-thirdparty.version>
     <netty.version>4.1.142.Final</netty.version>
     <mock-oauth2-server.version>6.0.2</mock-oauth2-server.version>
-    <kotlin.version>2.2.21</kotlin.version>
-    <okhttp.version>5.4.0</okhttp.version>
-    <okio.version>3.17.0</okio.version>
-    <jgroups.version>5.5.7.Final</jgroups.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <okhttp.version>5.5.1</okhttp.version>
+    <okio.version>3.19.0</okio.version>
+    <jgroups.version>5.5.9.Final</jgroups.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
-    <protobuf.version>4.35.1</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <quartz.version>2.5.2</quartz.version>
-    <spring.version>7.0.2</spring.version>
+    <spring.version>7.1.1</spring.version>
     <!-- The starter supports these two lines of Spring Boot. The first one uses this version of Spring. -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
-    <spring-boot4.version>4.2.0</spring-boot4.version>
+    <spring-boot4.version>4.2.1</spring-boot4.version>
     <spring6.version>6.2.19</spring6.version>
     <lib-recur.version>0.17.1</lib-recur.version>
     <rfc5545-datetime.version>0.3</rfc5545-datetime.version>
-    <selenium.version>4.53.0</selenium.version>
-    <axe-core.version>4.11.1</axe-core.version>
+    <selenium.version>4.55.0</selenium.version>
+    <axe-core.version>4.14.1</axe-core.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <htm.version>3.1.1</htm.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <!-- Matches the version that the JSON schema validator uses. -->
-    <jackson.version>3.1.8</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <junit.version>5.14.4</junit.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <junit.version>5.14.5</junit.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <error-prone.version>2.52.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- The modules that may call native code during tests. A module with a native dependency overrides this. -->
@@ -125,7 +124,6 @@
     <!-- JUnit tag expressions that select the unit tests and the tests of the image (*IT). Empty selects all. -->
     <test.unit.tags/>
     <test.system.tags/>
-    <jar.plugin.version>3.5.0</jar.plugin.version>
   </properties>
 
   <dependencyManagement>
@@ -145,14 +143,19 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- These two modules don't resolve at helidon.version. See docs/security/advisories.md. -->
       <dependency>
-        <!-- Overrides Helidon's version: 1.1.7 has CVE-2026-9563. -->
-        <groupId>org.eclipse.parsson</groupId>
-        <artifactId>parsson</artifactId>
-        <version>${parsson.version}</version>
+        <groupId>io.helidon.health</groupId>
+        <artifactId>helidon-health</artifactId>
+        <version>4.5.0</version>
       </dependency>
       <dependency>
-        <!-- Overrides Helidon's version: 1.15.2 has CVE-2026-40983 and CVE-2026-40984. -->
+        <groupId>io.helidon.logging</groupId>
+        <artifactId>helidon-logging-jul</artifactId>
+        <version>4.5.0</version>
+      </dependency>
+      <dependency>
+        <!-- Only Helidon calls Micrometer, so this is the latest release of the line that Helidon is built for. -->
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-bom</artifactId>
         <version>${micrometer.version}</version>
@@ -386,6 +389,11 @@
         <version>${ratis.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.apache.ratis</groupId>
+        <artifactId>ratis-thirdparty-misc</artifactId>
+        <version>${ratis-thirdparty.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.jgroups</groupId>
         <artifactId>jgroups</artifactId>
         <version>${jgroups.version}</version>
@@ -436,19 +444,19 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <executions>
             <execution>
               <!-- Only scripts/coverage runs this. -->
@@ -484,12 +492,12 @@
           <version>3.2.0</version>
         </plugin>
         <plugin>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.2.0</version>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -513,7 +521,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm} ${test.common}</argLine>
             <environmentVariables>
@@ -526,7 +534,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm} ${test.common} ${test.modules} ${test.reads} ${test.opens} --enable-native-access=${test.native.access} --sun-misc-unsafe-memory-access=allow</argLine>
             <systemPropertyVariables>
@@ -544,7 +552,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>${jar.plugin.version}</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <!-- pom.properties would end in the linked image and differ from build to build. -->
@@ -558,7 +566,7 @@
           <!-- Removes the parent POM, so that users don't have to resolve it and its managed versions. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <executions>
             <execution>
               <id>flatten</id>
@@ -575,7 +583,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -606,7 +614,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -621,7 +629,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.3</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.moditect</groupId>
@@ -636,6 +644,27 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -704,34 +733,6 @@
         <module>jlink/portable</module>
         <module>jlink/dev</module>
       </modules>
-    </profile>
-    <profile>
-      <!-- When Maven runs on an older JDK, find a JDK 25 on this machine for javac, tests and jlink. Newer versions of
-           the jar plugin run the older JDK's jar tool, which can't read our module-info.class; 3.0.2 only zips. -->
-      <id>toolchain</id>
-      <activation>
-        <jdk>(,25)</jdk>
-      </activation>
-      <properties>
-        <jar.plugin.version>3.0.2</jar.plugin.version>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[25,26)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <profile>
       <!-- Used by scripts/check: checks that are too slow for every build, or too strict for work in progress. -->

@@ -18,10 +18,8 @@
     <test.reads>${test.modules}</test.reads>
     <!-- The image under test. Override it with -Dscheduled-db.image=... -->
     <scheduled-db.image>${image.directory}</scheduled-db.image>
-    <jlink.executable>${java.home}/bin/jlink</jlink.executable>
-    <java.executable>${java.home}/bin/java</java.executable>
     <!-- The source of the image's time zone data. None of its code is shipped. -->
-    <joda-time.version>2.15.1</joda-time.version>
+    <joda-time.version>2.15.2</joda-time.version>
     <!-- The build fails if the image's time zone data would be older than this IANA release. -->
     <tzdata.minimum>2026f</tzdata.minimum>
     <!-- The only native library that is shipped, as a directory in the sqlite-jdbc jar. -->
@@ -427,7 +425,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${jlink.executable}</executable>
+              <executable>${java.home}/bin/jlink</executable>
               <arguments>
                 <argument>-J-XX:+UseSerialGC</argument>
                 <argument>-J-XX:TieredStopAtLevel=1</argument>
@@ -459,7 +457,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${java.executable}</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -549,17 +547,6 @@
       </activation>
       <properties>
         <sqlite.native>Linux/aarch64</sqlite.native>
-      </properties>
-    </profile>
-    <profile>
-      <id>toolchain</id>
-      <activation>
-        <jdk>(,25)</jdk>
-      </activation>
-      <properties>
-        <!-- The exec plugin finds these in the selected JDK toolchain. -->
-        <jlink.executable>jlink</jlink.executable>
-        <java.executable>java</java.executable>
       </properties>
     </profile>
   </profiles>

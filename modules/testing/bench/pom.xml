@@ -17,7 +17,7 @@
     <test.modules>--add-modules=java.sql,java.management</test.modules>
     <test.reads>--add-reads=${module.name}=java.sql,java.management,ALL-UNNAMED</test.reads>
     <db-scheduler.version>16.12.0</db-scheduler.version>
-    <hikaricp.version>5.1.0</hikaricp.version>
+    <hikaricp.version>7.1.0</hikaricp.version>
   </properties>
 
   <dependencies>

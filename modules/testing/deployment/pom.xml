@@ -18,9 +18,9 @@
     <!-- The everyday suite omits this module, so the remaining suite runs all of it. -->
     <test.unit.tags/>
     <test.system.tags/>
-    <kubernetes-client.version>27.0.0</kubernetes-client.version>
-    <gson.version>2.14.0</gson.version>
-    <snakeyaml.version>2.6</snakeyaml.version>
+    <kubernetes-client.version>27.0.1</kubernetes-client.version>
+    <gson.version>2.15.0</gson.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
   </properties>
 
   <dependencies>

@@ -21,7 +21,7 @@
     <!-- Starters have no classes, so the analysis would report them as unused. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
     <!-- The version in this Spring Boot release, which replaces the one that the parent manages. -->
-    <spring.version>7.1.0</spring.version>
+    <spring.version>7.1.1</spring.version>
   </properties>
 
   <dependencyManagement>

@@ -36,7 +36,7 @@
         <!-- Spring Boot 3.5 manages Hibernate 6, which is under the LGPL. Hibernate 7 is under Apache-2.0. -->
         <groupId>org.hibernate.orm</groupId>
         <artifactId>hibernate-core</artifactId>
-        <version>7.4.15.Final</version>
+        <version>7.4.18.Final</version>
       </dependency>
       <dependency>
         <groupId>jakarta.persistence</groupId>
