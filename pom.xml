@@ -86,8 +86,8 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
-    <!-- Matches the version that the JSON schema validator uses. -->
-    <jackson.version>3.3.1</jackson.version>
+    <!-- The line that Spring Boot 4 and the JSON schema validator use. -->
+    <jackson.version>3.1.10</jackson.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <postgresql.version>42.7.15</postgresql.version>
     <slf4j.version>2.0.20</slf4j.version>

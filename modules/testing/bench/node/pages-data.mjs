@@ -61,7 +61,7 @@ export class Dataset {
       retry: QUICK_RETRY,
     }));
     for (let run = 0; run < RUNS_PER_SCHEDULE; run++) {
-      for (let cursor = ''; cursor !== undefined; ) {
+      for (let cursor = ''; cursor !== undefined;) {
         const path = `/jobs/bulk?type=recurring${cursor && `&cursor=${cursor}`}`;
         cursor = (await this.request(path, { action: 'trigger' })).next_cursor;
       }

@@ -99,7 +99,7 @@ export class StepRequests {
    */
   async addChildren(group: string, use: number, children: EncodedChild[]): Promise<boolean> {
     const fields = JSON.stringify({ name: group, use: wireUse(use) }).slice(1, -1);
-    for (let from = 0, limit = MAX_CHUNK_JOBS, refusals = 0; from < children.length; ) {
+    for (let from = 0, limit = MAX_CHUNK_JOBS, refusals = 0; from < children.length;) {
       this.pass.throwIfFailed();
       const chunk = chunkOf(children.slice(from, from + limit));
       try {

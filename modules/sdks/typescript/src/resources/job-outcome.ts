@@ -60,7 +60,7 @@ export async function awaitJob(
   if (isResult(expected)) {
     return expected;
   }
-  for (let misses = 0; ; ) {
+  for (let misses = 0; ;) {
     const job = await transport.send<Job>('GET', path`/jobs/${id}`, options);
     if (job.type !== 'one_time') {
       throw new TypeError(
