@@ -120,7 +120,7 @@ record TokenRequest(OAuthClient client, CallContext context) {
               case NULL, OBJECT, ARRAY -> {}
             }
           });
-      return members;
+      return Map.copyOf(members);
     } catch (RuntimeException _) {
       // Parsson reports exceeded limits with plain runtime exceptions.
       return Map.of();

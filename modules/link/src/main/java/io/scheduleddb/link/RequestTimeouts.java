@@ -69,7 +69,7 @@ final class RequestTimeouts implements AutoCloseable {
     if (shortest != Long.MAX_VALUE) {
       checkBy(now + shortest);
     }
-    return expired;
+    return List.copyOf(expired);
   }
 
   private static void timeOut(CompletableFuture<?> request) {

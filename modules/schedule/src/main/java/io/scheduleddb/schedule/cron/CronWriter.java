@@ -86,7 +86,7 @@ record CronWriter(int min, int max) {
         from++;
       }
     }
-    return parts;
+    return List.copyOf(parts);
   }
 
   /// Returns whether consecutive numbers are all `step` apart.

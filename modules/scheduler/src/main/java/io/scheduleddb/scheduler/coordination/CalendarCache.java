@@ -150,7 +150,7 @@ public final class CalendarCache {
     if (own != null) {
       all.add(ExcludedTimes.of(own));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   private @Nullable ExcludedTimes find(String name) {

@@ -36,7 +36,7 @@ record AbsentWorkers(WorkerPolls polls, JobStore.Reader reader) {
         absent.add(handler);
       }
     }
-    return absent;
+    return List.copyOf(absent);
   }
 
   private List<QueueHandler> watchedHandlers(List<QueueTicket> tickets) {

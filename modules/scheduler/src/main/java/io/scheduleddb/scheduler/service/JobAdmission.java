@@ -158,7 +158,7 @@ public final class JobAdmission {
       if (spec.schedule() instanceof Schedule.Cron cron) {
         warnings.addAll(ScheduleCalculator.warnings(cron, spec.id()));
       }
-      return warnings;
+      return List.copyOf(warnings);
     } catch (ProblemException e) {
       return List.of(); // The request that stores the draft reports the problem.
     }

@@ -130,7 +130,7 @@ final class CreateBatcher {
     }
     inFlight += calls.isEmpty() ? 0 : 1;
     callsInFlight += calls.size();
-    return calls;
+    return List.copyOf(calls);
   }
 
   private synchronized void setTimer() {

@@ -152,7 +152,7 @@ final class ReportSender {
       List<JsonObject> halves = new ArrayList<>();
       halves.addAll(request(batch.subList(0, batch.size() / 2), timeLimit));
       halves.addAll(request(batch.subList(batch.size() / 2, batch.size()), timeLimit));
-      return halves;
+      return List.copyOf(halves);
     }
   }
 }

@@ -20,7 +20,7 @@ record Readme(Map<String, String> pages) {
   ///
   /// @param page the name of its file
   /// @param language its language, or empty if it has none
-  /// @param where `here` or `cluster`, or null if unspecified
+  /// @param where "here" or "cluster", or null if unspecified
   record Block(String page, String language, @Nullable String where, String text) {
     @Override
     public String toString() {

@@ -23,7 +23,7 @@ import java.util.Set;
 /// it tries each Unicode encoding, accepts lenient syntax, ignores the case of names and keeps
 /// every duplicate.
 ///
-/// @param namespaces the values of the top-level member `namespace`
+/// @param namespaces the values of the top-level member "namespace"
 /// @param imitatesEnvelope whether the body also has the envelope's distinctive members
 record BodyClaim(Set<NamespaceName> namespaces, boolean imitatesEnvelope) {
   private static final BodyClaim NONE = new BodyClaim(Set.of(), false);

@@ -56,6 +56,7 @@ class ConnectionDetailsIT {
   }
 
   @Test
+  @SuppressWarnings("removal") // Spring Boot 3.5 lacks the replacement of ConnectionPorts.get.
   void connectsToAComposeService() {
     RunningService service = Mockito.mock(RunningService.class, Mockito.RETURNS_DEEP_STUBS);
     Mockito.when(service.image()).thenReturn(ImageReference.of("scheduled-db:1.5.0"));

@@ -9,6 +9,7 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.testkit.model.PurgedSuccesses;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -181,7 +182,7 @@ public final class DependentsFollow extends Promise {
       byDue.put(execution.due(), Objects.requireNonNull(execution.outcome()));
     }
     if (job.spec().schedule().recurring() || byDue.isEmpty()) {
-      return byDue;
+      return Collections.unmodifiableMap(byDue);
     }
     check(byDue.size() == 1, "a one-time job was released twice", job.id());
     return Map.of(Instant.EPOCH, byDue.values().iterator().next());

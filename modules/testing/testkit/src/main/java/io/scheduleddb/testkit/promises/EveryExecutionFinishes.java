@@ -12,6 +12,7 @@ import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -78,7 +79,7 @@ public final class EveryExecutionFinishes extends Promise {
         addUnfinished(job, store, left);
       }
     }
-    return left;
+    return Collections.unmodifiableSet(left);
   }
 
   private void addUnfinished(Job job, JobStore.Reader store, Set<Object> left) {
