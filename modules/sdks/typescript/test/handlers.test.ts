@@ -52,7 +52,10 @@ describe('observing handlers', () => {
           for (let page = 1; page <= 20_000; page++) {
             job.log('page %d', page);
           }
-          await fetch(url);
+          // In Node.js 26.15, the error of fetch has no frames of its own.
+          await fetch(url).catch((cause: unknown) => {
+            throw new Error('no page', { cause });
+          });
         },
       },
       QUIET,
@@ -60,7 +63,10 @@ describe('observing handlers', () => {
     await create('a', ONCE);
     await node().advance('1s');
     const [attempt] = (await execution('a')).attempts;
-    assert.match(attempt?.error_message ?? '', /^TypeError: fetch failed; caused by connect ECONNREFUSED/);
+    assert.match(
+      attempt?.error_message ?? '',
+      /^no page; caused by TypeError: fetch failed; caused by connect ECONNREFUSED/,
+    );
     assert.match(attempt?.stack_trace?.join('\n') ?? '', /handlers\.test.*\nCaused by: Error: connect/s);
     assert.equal(attempt?.log?.at(-1), 'page 20000');
   });
