@@ -57,7 +57,7 @@ function NodeBox({ node: { x, y, jobs }, current }) {
     <g class="node ${statusColor(state)} ${job.id === current ? 'current' : ''}" transform="translate(${x} ${y})">
       <rect width=${NODE_WIDTH} height=${NODE_HEIGHT} rx="8" />
       <text x="12" y="21">${name.slice(0, MAX_NAME_CHARS).join('')}${name.length > MAX_NAME_CHARS && '…'}</text>
-      <circle cx="16" cy="35" r="4" /><text class="detail" x="26" y="39">${statusLabel(state)}</text>
+      <circle cx="16" cy="35" r="4" /> <text class="detail" x="26" y="39">${statusLabel(state)}</text>
     </g>`;
   const label = [`${job.name || job.id}: ${statusLabel(state)}`, detailOf(job)].filter(Boolean).join('. ');
   return jobs.length > 1 ? box : html`<a href=${hrefOf(job)} aria-label=${label}><title>${label}</title>${box}</a>`;
