@@ -181,14 +181,14 @@ public final class Main {
   private static void run(List<String> arguments) {
     ProcessHalt failStop = new ProcessHalt();
     try {
-      // These come first, because reading the other settings needs the time zone data and the CA
+      shortenDnsCaching();
+      // These come early, because reading the other settings needs the time zone data and the CA
       // certificates.
       ZoneDataChoice zoneData = ZoneDataChoice.of(arguments, System.getenv());
       zoneData.install();
       SystemTrust trust = SystemTrust.install(System.getenv());
       Configuration configuration = Configuration.of(new SettingSource(arguments, System.getenv()));
       LoggingSetup.setUp(configuration.logging(), configuration.node());
-      shortenDnsCaching();
       Logger log = Logger.getLogger("scheduled-db");
       configuration.warnings().forEach(log::warning);
       CompletableFuture<Node> started = new CompletableFuture<>();
@@ -219,7 +219,8 @@ public final class Main {
     }
   }
 
-  /// Shortens DNS caching, because a rescheduled node keeps its name but gets a new address.
+  /// Shortens DNS caching, because a rescheduled node keeps its name but gets a new address. The
+  /// JVM reads these properties only once, so this must precede the first lookup.
   private static void shortenDnsCaching() {
     Security.setProperty("networkaddress.cache.ttl", "5");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
