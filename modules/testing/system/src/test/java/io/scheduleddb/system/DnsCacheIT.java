@@ -47,8 +47,9 @@ class DnsCacheIT {
   /// Calls `url` once, and returns the job's final status.
   private static String call(ApiClient api, String id, String url) throws Exception {
     String job =
-        "{\"id\":\"%s\",\"delay\":\"0s\",\"webhook_url\":\"%s\",\"retry\":{\"max_attempts\":1}}";
-    ApiClient.Response created = api.post("/jobs", job.formatted(id, url));
+        "{\"id\":\"%s\",\"delay\":\"0s\",\"webhook_url\":\"%s\",\"retry\":{\"max_attempts\":1}}"
+            .formatted(id, url);
+    ApiClient.Response created = api.post("/jobs", job);
     assertEquals(201, created.status(), created.body());
     return Await.LONG.untilValue(
         "the job has ended",
