@@ -20,6 +20,7 @@ module io.scheduleddb.testkit {
   exports io.scheduleddb.testkit.fuzzing;
   exports io.scheduleddb.testkit.monitoring;
   exports io.scheduleddb.testkit.receiver;
+  exports io.scheduleddb.testkit.releases;
   exports io.scheduleddb.testkit.simulation;
   exports io.scheduleddb.testkit.store;
   exports io.scheduleddb.testkit.trial;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.scheduleddb.testkit.releases.UpgradeSteps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the programs that were recorded from each release, and compares their effects. See
 /// `src/test/effects/README.md`.
 class ReleasedEffectsIT {
-  private static final Path UPGRADING = Path.of("../../../docs/upgrading.md");
+  private static final Path CHANGELOG = Path.of("../../../CHANGELOG.md");
 
   private static TestNodeProcess node;
 
@@ -45,9 +46,8 @@ class ReleasedEffectsIT {
       Differences differences = new Differences(recordings);
       Corrections corrections =
           new Corrections(
-              release.version(),
               Files.readString(release.corrections()),
-              Files.readString(UPGRADING));
+              UpgradeSteps.from(release.version(), Files.readString(CHANGELOG)));
       Set<String> unknown = new TreeSet<>(corrections.programs());
       for (Recording recording : recordings) {
         String name = recording.program().name();
@@ -71,7 +71,7 @@ class ReleasedEffectsIT {
     assertTrue(
         unlisted.isEmpty(),
         () ->
-            "%s has other effects than in release %s. Restore them, or list a correction in %s:%n%s"
+            "%s has other effects than in release %s. Restore them, or list them with their upgrade step in %s:%n%s"
                 .formatted(
                     program.name(),
                     release.version(),
