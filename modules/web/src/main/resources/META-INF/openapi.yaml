@@ -3072,6 +3072,9 @@ paths:
       tags: [cluster]
       operationId: handOver
       summary: Transfer leadership
+      description: |
+        If the member isn't a voter, or is down, far behind or short of disk space, the transfer is refused with
+        status 409 before it interrupts any work. A transfer that times out also has status 409.
       security: [{apiKey: []}]
       requestBody:
         required: false
@@ -3088,6 +3091,7 @@ paths:
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -6009,6 +6013,7 @@ components:
         servers:
           type: array
           items: {$ref: '#/components/schemas/ClusterMember'}
+        failure_tolerance: {type: integer, format: int32, description: 'How many more voters can fail before the cluster stops. Only voters that are `up` count. Absent while the status of a voter is `unknown`'}
         job_count: {type: integer, format: int64}
         content: {$ref: '#/components/schemas/ContentDigest'}
         storage: {$ref: '#/components/schemas/NodeStorage'}
@@ -6042,6 +6047,7 @@ components:
         address: {type: string, description: The node's Raft address}
         http_address: {type: string, description: The address of the node's HTTP API}
         role: {$ref: '#/components/schemas/Role'}
+        status: {type: string, x-extensible-enum: [up, behind, low_disk, down, unknown], description: '`up`, `behind`, `low_disk`, `down` or `unknown`, as the leader last determined it; see docs/operations/cluster.md'}
         match_index: {type: integer, format: int64}
         last_contact: {type: string, example: PT30S}
     ContentDigest:

@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Member;
 import io.scheduleddb.api.log.ClusterView.Role;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.api.log.Membership;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Replicator;
@@ -31,6 +32,7 @@ public final class SimulatedMembers {
   private final Map<String, Member> members = new LinkedHashMap<>();
   private final Set<String> silent = new TreeSet<>();
   private final Map<String, List<Member>> remembered = new LinkedHashMap<>();
+  private final Map<String, MemberStatus> statuses = new LinkedHashMap<>();
   private @Nullable String leader;
   private volatile boolean deaf;
 
@@ -46,13 +48,25 @@ public final class SimulatedMembers {
   private synchronized void put(Peer peer, Role role) {
     members.put(
         peer.id(),
-        new Member(peer.id(), peer.raftAddress(), peer.httpAddress(), role, 0, Duration.ZERO));
+        new Member(
+            peer.id(),
+            peer.raftAddress(),
+            peer.httpAddress(),
+            role,
+            MemberStatus.UP,
+            0,
+            Duration.ZERO));
   }
 
   /// Makes every later change fail.
   SimulatedMembers deaf() {
     deaf = true;
     return this;
+  }
+
+  /// Sets the status that a member has while it is connected.
+  public synchronized void report(String id, MemberStatus status) {
+    statuses.put(id, status);
   }
 
   /// Disconnects a member from all others.
@@ -82,6 +96,9 @@ public final class SimulatedMembers {
                 m.address(),
                 m.httpAddress(),
                 m.id().equals(leader) ? Role.LEADER : m.role(),
+                silent.contains(m.id())
+                    ? MemberStatus.DOWN
+                    : statuses.getOrDefault(m.id(), m.status()),
                 m.matchIndex(),
                 silent.contains(m.id()) ? Duration.ofMinutes(1) : Duration.ZERO))
         .toList();

@@ -10,6 +10,7 @@ import io.scheduleddb.consensus.leadership.EntryClock;
 import io.scheduleddb.consensus.leadership.FenceWindow;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import io.scheduleddb.consensus.leadership.KnownCommitIndex;
+import io.scheduleddb.consensus.leadership.KnownMemberStatuses;
 import io.scheduleddb.consensus.leadership.LeaderChangeListener;
 import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.leadership.RoleReport;
@@ -55,6 +56,7 @@ final class LocalReplica {
   final LeaderChangeListener leaderChanges;
   final RaftNode raft;
   final KnownCommitIndex committed = new KnownCommitIndex();
+  final KnownMemberStatuses statuses = new KnownMemberStatuses(System::nanoTime);
 
   LocalReplica(RatisReplicatorBuilder builder, LogExtent log) {
     ConsensusOptions options = builder.options;

@@ -1,6 +1,7 @@
 package io.scheduleddb.consensus;
 
 import io.scheduleddb.api.cluster.PeerLink;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.consensus.config.ConsensusOptions;
@@ -14,6 +15,7 @@ import io.scheduleddb.consensus.quorum.MemberPoll;
 import io.scheduleddb.consensus.quorum.MemberPollLoop;
 import io.scheduleddb.consensus.quorum.MemberResponses;
 import io.scheduleddb.consensus.quorum.MemberStanding;
+import io.scheduleddb.consensus.quorum.MemberStatusWatch;
 import io.scheduleddb.consensus.quorum.PollQuestion;
 import io.scheduleddb.consensus.quorum.PollResponder;
 import io.scheduleddb.consensus.quorum.PolledState;
@@ -25,6 +27,7 @@ import io.scheduleddb.consensus.replication.Proposer;
 import io.scheduleddb.consensus.replication.ReplicaCheckTimer;
 import java.util.List;
 import java.util.function.Consumer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,7 @@ final class MemberPolling {
   private final VoterClocks clocks;
   private final QuorumCheck quorum;
   private final MemberPoll poll;
+  private final MemberStatusWatch statuses;
 
   MemberPolling(
       ConsensusOptions options,
@@ -52,7 +56,13 @@ final class MemberPolling {
     responses = new MemberResponses(division, replica.formats);
     polled =
         new PolledState(
-            replica.clock, replica.committed, replica.check, replica.formats, replica.deadlines);
+            replica.clock,
+            replica.committed,
+            replica.check,
+            replica.formats,
+            replica.deadlines,
+            replica.statuses,
+            replica::appliedIndex);
     PollQuestion question =
         new PollQuestion(options, division, polled, replica.gate, replica.capacity);
     clocks = new VoterClocks(options.clock(), replica.gate, responses);
@@ -60,6 +70,14 @@ final class MemberPolling {
     poll =
         new MemberPoll(
             replica.leadership, replica.fenceWindow, quorum, responses, clocks, replica.check);
+    statuses =
+        new MemberStatusWatch(
+            division, replica.leadership, responses, quorum, replica.capacity, replica.statuses);
+  }
+
+  /// See [MemberStatusWatch#current].
+  MemberStatus currentStatus(RaftPeerId peer) {
+    return statuses.current(peer);
   }
 
   ReadIndex newReadIndex() {
@@ -75,6 +93,10 @@ final class MemberPolling {
   PollResponder newResponder(Capacity capacity) {
     return new PollResponder(
         options, replica.raft.division(), polled, capacity, replica.standing, contact);
+  }
+
+  private boolean mayLead(RaftPeerId peer) {
+    return !statuses.current(peer).isImpaired();
   }
 
   /// Starts the loop that polls the members and runs the periodic checks.
@@ -95,11 +117,12 @@ final class MemberPolling {
             System::nanoTime);
     LeaderClockWatch leaderClock =
         new LeaderClockWatch(
-            leadership, replica.gate, () -> transfer.accept(clocks.closestToMedian()));
+            leadership, replica.gate, () -> transfer.accept(clocks.closestToMedian(this::mayLead)));
     return new MemberPollLoop(
         leadership,
         List.of(
             health::look,
+            statuses::look,
             poll::ask,
             () -> standing.look(replica.committed.index(), leadership.term() != Leadership.NONE),
             () -> proposer.abandonEndedTerms(leadership::term),

@@ -100,9 +100,10 @@ class LeadershipTransferTest {
   void aLeaderAcceptsWritesAndTransfersAfterATransferThatFailedImmediately() throws Exception {
     failingRequests = Integer.MAX_VALUE;
     ExecutorService original = replaceServerExecutor(new SameThreadExecutor());
-    assertUnavailable(
-        "connection refused",
-        () -> membership.transfer(successor.self.id(), Duration.ofSeconds(1)));
+    // The caller's timeout is longer, and a conflict isn't retried.
+    Problem problem = assertThrows(ProblemException.class, () -> transferTo(successor)).problem();
+    assertEquals(Problem.Kind.CONFLICT, problem.kind());
+    assertTrue(problem.detail().matches(".*after 3000 ms.*connection refused"), problem.detail());
     replaceServerExecutor(original).shutdown();
     failingRequests = 0;
 

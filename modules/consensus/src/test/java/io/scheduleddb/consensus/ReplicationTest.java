@@ -217,7 +217,8 @@ class ReplicationTest {
                   committed,
                   PeerMessages.Formats.UNREPORTED,
                   0,
-                  PeerMessages.Room.UNKNOWN));
+                  PeerMessages.Room.UNKNOWN,
+                  Map.of()));
       follower.linkHandler().respond(PeerLink.Topic.PULSE, pulse).join();
       assertEquals(committed, follower.view().commitIndex());
       assertTrue(follower.view().appliedIndex() < committed);

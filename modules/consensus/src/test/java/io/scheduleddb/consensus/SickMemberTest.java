@@ -1,19 +1,27 @@
 package io.scheduleddb.consensus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.JobCommand;
+import io.scheduleddb.api.log.MemberStatus;
+import io.scheduleddb.api.log.Membership;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +76,8 @@ class SickMemberTest {
     cluster.awaitWritten(healthy.self.id(), 5);
     assertEquals(List.of(), sick.machine.deleted());
     assertTrue(sick.replicator().submit(DELETION).isCompletedExceptionally());
+    awaitStatus(MemberStatus.LOW_DISK, 0);
+    assertTransferIsRefused("is short of disk space");
 
     sick.isFull = false;
     cluster.awaitWritten(sick.self.id(), 5);
@@ -81,6 +91,58 @@ class SickMemberTest {
     cluster.awaitWritten(sick.self.id(), 11);
     awaitReady(sick);
     assertEquals(Capacity.FULL, sick.replicator().localCapacity().shortage());
+  }
+
+  @Test
+  void everyNodeKnowsWhoIsDownOrBehindAndATransferToItInterruptsNothing() throws Exception {
+    awaitStatus(MemberStatus.UP, 1);
+    cluster.kill(sick.self.id());
+
+    assertTransferIsRefused("did not acknowledge a log entry");
+    awaitStatus(MemberStatus.DOWN, 0);
+    assertTransferIsRefused(sick.self.node() + " is down");
+
+    cluster.link.restore(sick.self.httpAddress());
+    // The state machine can't apply anything while this lock is held.
+    synchronized (sick.machine.commands) {
+      sick.start(false);
+      awaitStatus(MemberStatus.BEHIND, 0);
+      assertTransferIsRefused("is far behind");
+    }
+    awaitStatus(MemberStatus.UP, 1);
+  }
+
+  /// Waits until the other two nodes report this status for the sick one.
+  private void awaitStatus(MemberStatus status, int failureTolerance) {
+    for (TestCluster.Node node : List.of(leader, healthy)) {
+      Await.SHORT.untilValue(
+          node.self.id() + " reports " + status,
+          () -> node.replicator().view(),
+          view ->
+              Objects.requireNonNull(view.member(sick.self.id())).status() == status
+                  && view.failureTolerance().equals(OptionalInt.of(failureTolerance)));
+    }
+  }
+
+  /// A transfer asks whether the calls are recorded as soon as it has suspended them, and it
+  /// suspends writes only after that.
+  private void assertTransferIsRefused(String cause) {
+    AtomicBoolean suspended = new AtomicBoolean();
+    leader
+        .replicator()
+        .handOverWhen(() -> {
+          suspended.set(true);
+          return true;
+        });
+    Membership membership = leader.replicator().membership();
+    Problem problem =
+        assertThrows(
+                ProblemException.class,
+                () -> membership.transfer(sick.self.id(), TestCluster.WAIT_TIMEOUT))
+            .problem();
+    assertFalse(suspended.get(), "calls were suspended");
+    assertEquals(Problem.Kind.CONFLICT, problem.kind());
+    assertTrue(problem.detail().contains(cause), problem.detail());
   }
 
   @Test

@@ -188,6 +188,12 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
+  /// Stops a node without a leadership transfer, and makes its HTTP address unreachable.
+  public void kill(String id) throws Exception {
+    link.cut(node(id).self.httpAddress());
+    node(id).crash();
+  }
+
   void add(String id, @Nullable String instead) {
     leader().replicator().membership().add(node(id).self, true, instead, WAIT_TIMEOUT);
   }

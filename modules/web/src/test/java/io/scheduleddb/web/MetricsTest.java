@@ -9,6 +9,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Role;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -195,7 +196,8 @@ final class MetricsTest {
     expect(Map.of(SILENCE + "{member=\"n2\"}", 0.03));
     ClusterView.Member own = StubReplicator.MEMBERS.getFirst();
     ClusterView.Member late =
-        new ClusterView.Member("n3~c", "n3:7000", null, Role.FOLLOWER, 40, Duration.ofSeconds(75));
+        new ClusterView.Member(
+            "n3~c", "n3:7000", null, Role.FOLLOWER, MemberStatus.DOWN, 40, Duration.ofSeconds(75));
     see(Role.LEADER, "n1~a", List.of(own, late), null);
     Scrape scrape = Scrape.of(server);
     assertEquals(75, scrape.value(SILENCE + "{member=\"n3\"}"));
@@ -207,7 +209,8 @@ final class MetricsTest {
     assertTrue(Scrape.of(server).text().contains(SILENCE));
     List<ClusterView.Member> unheard =
         StubReplicator.MEMBERS.stream()
-            .map(m -> new ClusterView.Member(m.id(), m.address(), null, m.role(), -1, null))
+            .map(m ->
+                new ClusterView.Member(m.id(), m.address(), null, m.role(), m.status(), -1, null))
             .toList();
     see(Role.FOLLOWER, "n2~b", unheard, null);
     String text = Scrape.of(server).text();

@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -17,9 +18,16 @@ import org.jspecify.annotations.Nullable;
 public final class StubReplicator implements Replicator {
   public static final List<ClusterView.Member> MEMBERS =
       List.of(
-          new ClusterView.Member("n1~a", "n1:7000", "n1:8080", ClusterView.Role.LEADER, 42, null),
           new ClusterView.Member(
-              "n2~b", "n2:7000", "n2:8080", ClusterView.Role.FOLLOWER, 41, Duration.ofMillis(30)));
+              "n1~a", "n1:7000", "n1:8080", ClusterView.Role.LEADER, MemberStatus.UP, 42, null),
+          new ClusterView.Member(
+              "n2~b",
+              "n2:7000",
+              "n2:8080",
+              ClusterView.Role.FOLLOWER,
+              MemberStatus.LOW_DISK,
+              41,
+              Duration.ofMillis(30)));
 
   public volatile ClusterView view =
       new ClusterView(

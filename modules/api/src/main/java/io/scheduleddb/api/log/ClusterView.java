@@ -1,7 +1,9 @@
 package io.scheduleddb.api.log;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// One node's view of the cluster at a point in time.
@@ -53,6 +55,7 @@ public record ClusterView(
       String address,
       @Nullable String httpAddress,
       Role role,
+      MemberStatus status,
       long matchIndex,
       @Nullable Duration lastContact) {
     /// Returns the member's node name.
@@ -84,6 +87,17 @@ public record ClusterView(
   /// Returns the number of voting members.
   public long voters() {
     return members.stream().filter(Member::votes).count();
+  }
+
+  /// Returns how many more voters can fail before the cluster lacks a majority, or empty if the
+  /// status of a voter is unknown. Only voters that are [up][MemberStatus#UP] count.
+  public OptionalInt failureTolerance() {
+    List<MemberStatus> voters = members.stream().filter(Member::votes).map(Member::status).toList();
+    if (voters.isEmpty() || voters.contains(MemberStatus.UNKNOWN)) {
+      return OptionalInt.empty();
+    }
+    int majority = voters.size() / 2 + 1;
+    return OptionalInt.of(Math.max(0, Collections.frequency(voters, MemberStatus.UP) - majority));
   }
 
   /// Returns how many log entries the slowest member is behind; 0 unless this node is the leader.

@@ -24,6 +24,8 @@ public interface Membership {
   /// Demotes a voter other than the leader to a listener.
   void demote(String id, Duration timeout);
 
-  /// Transfers leadership to the voter `id`, or to the most up-to-date voter if `id` is null.
+  /// Transfers leadership to the voter `id`, or to the best candidate if `id` is null. Fails with
+  /// `CONFLICT`, without interrupting calls or writes, if that member can't take over. A transfer
+  /// suspends writes for at most `timeout`, and never for more than a few seconds.
   void transfer(@Nullable String id, Duration timeout);
 }

@@ -55,7 +55,7 @@ final class ScaleDownRules {
 
   private @Nullable MembershipMove handOver() {
     return staying.stream()
-        .filter(quorum::reaches)
+        .filter(each -> quorum.reaches(each) && !each.status().isImpaired())
         .max(Comparator.comparingLong(Member::matchIndex))
         .map(each -> new MembershipMove.HandOver(each.id()))
         .orElse(null);

@@ -72,9 +72,14 @@ final class VoterRules {
       return null;
     }
     String last = voters.getLast().id();
-    return last.equals(view.peer())
-        ? new MembershipMove.HandOver(voters.getFirst().id())
-        : new MembershipMove.Demote(last);
+    if (!last.equals(view.peer())) {
+      return new MembershipMove.Demote(last);
+    }
+    return voters.stream()
+        .filter(each -> !each.id().equals(last) && !each.status().isImpaired())
+        .findFirst()
+        .map(each -> new MembershipMove.HandOver(each.id()))
+        .orElse(null);
   }
 
   /// Returns the listener to promote before `member` is removed, so that three working voters don't

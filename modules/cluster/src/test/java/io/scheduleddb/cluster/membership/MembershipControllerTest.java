@@ -9,6 +9,7 @@ import io.scheduleddb.api.Problem.Kind;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLink.JoinRequest;
 import io.scheduleddb.api.log.ClusterView.Role;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.cluster.FoundingNodes;
 import io.scheduleddb.cluster.SimulatedMembers;
@@ -243,5 +244,14 @@ class MembershipControllerTest {
     String next = log.changes.getFirst().replace("transfer to ", "");
     pass(controller(next), 12);
     assertEquals(List.of("transfer to " + next, "remove s-2"), log.changes);
+  }
+
+  @Test
+  void aScaledDownLeaderChoosesASuccessorThatCanTakeOver() {
+    log.with(Role.FOLLOWER, "s-2", "s-0", "s-1");
+    log.report("s-0", MemberStatus.LOW_DISK);
+    network.gone = Set.of("s-2");
+    pass(controller("s-2"), 12);
+    assertEquals(List.of("transfer to s-1"), log.changes);
   }
 }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.cluster.PeerLink.JoinRequest;
 import io.scheduleddb.api.cluster.PeerStatus;
 import io.scheduleddb.api.log.ClusterView.Role;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.cluster.FoundingNodes;
 import io.scheduleddb.cluster.SimulatedMembers;
 import io.scheduleddb.cluster.SimulatedPeers;
@@ -167,6 +168,14 @@ class VoterRulesTest {
     Cluster cluster = new Cluster("d", "a", "b", "c");
     cluster.settle();
     assertEquals(List.of("transfer to a", "demote d"), cluster.log.changes);
+  }
+
+  @Test
+  void aSurplusLeaderChoosesASuccessorThatCanTakeOver() {
+    Cluster cluster = new Cluster("d", "a", "b", "c");
+    cluster.log.report("a", MemberStatus.LOW_DISK);
+    cluster.settle();
+    assertEquals(List.of("transfer to b", "demote d"), cluster.log.changes);
   }
 
   @Test

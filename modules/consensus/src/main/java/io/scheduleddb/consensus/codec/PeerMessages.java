@@ -8,9 +8,11 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.CommandCodec;
 import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.MemberStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,7 @@ public final class PeerMessages {
 
   /// @param time the leader's time, or the epoch if the leader hasn't verified its clock
   /// @param nanos see `CommandDeadlines`
+  /// @param statuses the members' statuses by peer ID; empty before release 2.0
   public record Pulse(
       String cluster,
       long term,
@@ -59,7 +62,8 @@ public final class PeerMessages {
       long committed,
       Formats formats,
       long nanos,
-      Room room) {}
+      Room room,
+      Map<String, MemberStatus> statuses) {}
 
   /// What the leader has decided about the members' disks.
   ///
@@ -91,6 +95,7 @@ public final class PeerMessages {
   /// @param reads the newest log format that the member can read
   /// @param limitPermille its disk usage, in thousandths of its storage limit
   /// @param lacksContact whether its own requests don't reach the leader
+  /// @param applied its applied index; -1 before release 2.0
   public record PulseResponse(
       String peer,
       long term,
@@ -101,7 +106,8 @@ public final class PeerMessages {
       boolean diskPressure,
       Headroom headroom,
       int limitPermille,
-      boolean lacksContact) {}
+      boolean lacksContact,
+      long applied) {}
 
   /// A digest of the store's content at a log index. Only digests with the same index and schema
   /// can be compared.
@@ -286,6 +292,7 @@ public final class PeerMessages {
     pulse.room.excluded.forEach(peer -> out.text(16, peer));
     pulse.room.stopped.forEach(peer -> out.text(17, peer));
     out.number(18, pulse.room.storeBytes);
+    MemberStatusCodec.write(out, 19, pulse.statuses);
     return out.toBytes();
   }
 
@@ -306,7 +313,8 @@ public final class PeerMessages {
             in.flag(15),
             Set.copyOf(in.all(16, ProtoReader::text)),
             Set.copyOf(in.all(17, ProtoReader::text)),
-            in.number(18)));
+            in.number(18)),
+        MemberStatusCodec.read(in, 19));
   }
 
   public static byte[] write(PulseResponse response) {
@@ -322,6 +330,7 @@ public final class PeerMessages {
     out.number(12, response.headroom.freeBytes());
     out.number(13, response.limitPermille);
     out.flag(14, response.lacksContact);
+    out.number(15, response.applied + 1);
     return out.toBytes();
   }
 
@@ -337,7 +346,8 @@ public final class PeerMessages {
         in.flag(10),
         new Headroom(in.number(11), in.number(12)),
         in.small(13),
-        in.flag(14));
+        in.flag(14),
+        in.number(15) - 1);
   }
 
   private static int format(ProtoFields in, int field) {

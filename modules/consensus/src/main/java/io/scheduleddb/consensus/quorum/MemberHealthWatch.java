@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// thread-safe.
 public final class MemberHealthWatch {
   /// A member is caught up if it has the entries that were committed this long ago.
-  private static final Duration MAX_LAG = Duration.ofSeconds(5);
+  static final Duration MAX_LAG = Duration.ofSeconds(5);
 
   /// The time that the members get to answer a new leader.
   private static final Duration FIRST_RESPONSES = Duration.ofSeconds(1);

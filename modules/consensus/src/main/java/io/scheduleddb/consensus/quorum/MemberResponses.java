@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 
 /// The members' recent responses to this leader's poll. Thread-safe.
 public final class MemberResponses {
@@ -21,6 +22,17 @@ public final class MemberResponses {
   private final RaftServer.Division division;
   private final FormatNegotiation formats;
   private final Map<RaftPeerId, Response> newest = new ConcurrentHashMap<>();
+  private final Map<RaftPeerId, Contact> contacts = new ConcurrentHashMap<>();
+
+  /// The last poll to which a member responded, however slowly.
+  ///
+  /// @param sent the `System.nanoTime` at which the request was sent
+  /// @param applied see [PulseResponse#applied]
+  record Contact(long sent, long applied) {
+    Duration age() {
+      return Duration.ofNanos(System.nanoTime() - sent);
+    }
+  }
 
   /// @param at the estimated `System.nanoTime` at which the member read its clock
   record Response(PulseResponse pulse, long at) {
@@ -40,12 +52,14 @@ public final class MemberResponses {
     this.formats = formats;
   }
 
-  /// Records a response. If the response was slow, only the member's log format is recorded,
-  /// because the delay makes the reported time too imprecise.
+  /// Records a response. If the response was slow, only the contact and the member's log format are
+  /// recorded, because the delay makes the reported time too imprecise.
   ///
   /// @param sent the `System.nanoTime` at which the request was sent
   void add(RaftPeerId peer, PulseResponse response, long sent) {
     formats.heard(peer.toString(), response.reads());
+    contacts.merge(
+        peer, new Contact(sent, response.applied()), (a, b) -> b.sent - a.sent > 0 ? b : a);
     long took = System.nanoTime() - sent;
     if (took < ClusterClock.TOLERANCE.toNanos()) {
       newest.put(peer, new Response(response, sent + took / 2));
@@ -55,7 +69,13 @@ public final class MemberResponses {
   /// Discards the responses of an earlier term.
   void forget() {
     newest.clear();
+    contacts.clear();
     formats.begin();
+  }
+
+  /// Returns null if the member hasn't responded in this term.
+  @Nullable Contact lastContact(RaftPeerId peer) {
+    return contacts.get(peer);
   }
 
   /// Returns the current voters, including this node.

@@ -7,8 +7,8 @@ import io.scheduleddb.consensus.leadership.ClockGate;
 import java.time.Instant;
 import org.apache.ratis.server.RaftServer;
 
-/// Builds the leader's poll request, which also carries the time and the commit index.
-/// [PollResponder] handles it. Thread-safe.
+/// Builds the leader's poll request, which also carries the time, the commit index and the members'
+/// statuses. [PollResponder] handles it. Thread-safe.
 public final class PollQuestion {
   private final ConsensusOptions options;
   private final RaftServer.Division division;
@@ -46,6 +46,7 @@ public final class PollQuestion {
             index,
             new PeerMessages.Formats(LogFormat.NEWEST, state.formats().used()),
             state.deadlines().now(),
-            capacity.room()));
+            capacity.room(),
+            state.statuses().in(term)));
   }
 }

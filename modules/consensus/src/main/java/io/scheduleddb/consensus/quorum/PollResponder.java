@@ -52,12 +52,14 @@ public final class PollResponder {
         capacity.isUnderPressure(),
         capacity.headroom(),
         (int) Math.ceil(1000 * capacity.limitUsage()),
-        contact.trouble() != null);
+        contact.trouble() != null,
+        state.appliedIndex().getAsLong());
   }
 
   private void learn(Pulse question) {
     state.deadlines().observe(question.term(), question.nanos());
     standing.observe(question.room());
+    state.statuses().observe(question.term(), question.statuses());
     state.replicaCheck().agreed(question.agreed());
     // A node that has installed a snapshot hasn't seen the newest entry's timestamp, so take it
     // from the poll.

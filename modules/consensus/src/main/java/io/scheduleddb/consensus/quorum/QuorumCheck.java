@@ -70,6 +70,11 @@ public final class QuorumCheck {
     return round.confirmed;
   }
 
+  /// Polls one member, and completes when its response has been recorded.
+  CompletableFuture<?> poll(RaftPeerId peer, long term) {
+    return ask(peer, question.write(term), new Round(term, division.getRaftConf()));
+  }
+
   /// Returns whether this node is in `term`, and is a majority together with `peer`.
   public boolean isConfirmedBy(String peer, long term) {
     if (peer.isEmpty()) {

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +43,11 @@ public final class VoterClocks {
   }
 
   /// Returns the voter, other than this node, whose clock is closest to the median of the known
-  /// clocks, or null if no voter has reported its time. That voter takes over if this node's clock
-  /// is skewed.
-  public @Nullable String closestToMedian() {
+  /// clocks, or null if no such voter has reported its time. That voter takes over if this node's
+  /// clock is skewed.
+  ///
+  /// @param mayLead selects the voters that can be returned; every voter counts toward the median
+  public @Nullable String closestToMedian(Predicate<RaftPeerId> mayLead) {
     Map<RaftPeerId, Duration> ahead = new LinkedHashMap<>();
     polled.of(polled.voters()).forEach((peer, one) -> ahead.put(peer, one.ahead(clock)));
     List<Duration> sorted = new ArrayList<>(ahead.values());
@@ -52,6 +55,7 @@ public final class VoterClocks {
     sorted.sort(null);
     Duration median = sorted.get(sorted.size() / 2);
     return ahead.entrySet().stream()
+        .filter(each -> mayLead.test(each.getKey()))
         .min(Comparator.comparing(each -> each.getValue().minus(median).abs()))
         .map(each -> each.getKey().toString())
         .orElse(null);

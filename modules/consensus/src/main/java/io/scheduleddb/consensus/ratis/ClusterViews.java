@@ -3,9 +3,11 @@ package io.scheduleddb.consensus.ratis;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Member;
 import io.scheduleddb.api.log.ClusterView.Role;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.KnownCommitIndex;
+import io.scheduleddb.consensus.leadership.KnownMemberStatuses;
 import io.scheduleddb.consensus.leadership.LeaderContact;
 import io.scheduleddb.consensus.replication.LogApplier;
 import io.scheduleddb.consensus.replication.ReplicaCheck;
@@ -31,6 +33,7 @@ public final class ClusterViews {
   private final KnownCommitIndex committed;
   private final ReplicaCheck replicaCheck;
   private final LeaderContact contact;
+  private final KnownMemberStatuses statuses;
 
   public ClusterViews(
       ConsensusOptions options,
@@ -40,7 +43,9 @@ public final class ClusterViews {
       NodeTrouble nodeTrouble,
       RemovalSignal removal,
       ReplicaCheck replicaCheck,
-      LeaderContact contact) {
+      LeaderContact contact,
+      KnownMemberStatuses statuses) {
+    this.statuses = statuses;
     this.contact = contact;
     this.node = options.self().node();
     this.raft = raft;
@@ -73,7 +78,7 @@ public final class ClusterViews {
         info.getCurrentTerm(),
         Math.max(division.getRaftLog().getLastCommittedIndex(), committed.index()),
         applier.applied().index(),
-        members(division, info),
+        members(division, info, leader == null ? Map.of() : statuses.in(info.getCurrentTerm())),
         content(),
         nodeTrouble.find(info, noContact),
         noContact == null);
@@ -87,33 +92,38 @@ public final class ClusterViews {
             != null;
   }
 
-  private List<Member> members(RaftServer.Division division, DivisionInfo info) {
+  private List<Member> members(
+      RaftServer.Division division, DivisionInfo info, Map<String, MemberStatus> reported) {
     Map<String, FollowerProgress.Known> followers = FollowerProgress.of(info);
     RaftConfiguration now = division.getRaftConf();
     List<RaftPeer> peers = new ArrayList<>(now.getAllPeers(RaftPeerRole.FOLLOWER));
     now.getAllPeers(RaftPeerRole.LISTENER).stream()
         .filter(each -> peers.stream().noneMatch(voter -> voter.getId().equals(each.getId())))
         .forEach(peers::add);
-    return peers.stream().map(peer -> member(division, info, peer, followers)).toList();
+    return peers.stream().map(peer -> member(division, info, peer, followers, reported)).toList();
   }
 
   private Member member(
       RaftServer.Division division,
       DivisionInfo info,
       RaftPeer peer,
-      Map<String, FollowerProgress.Known> followers) {
+      Map<String, FollowerProgress.Known> followers,
+      Map<String, MemberStatus> reported) {
     String id = peer.getId().toString();
     FollowerProgress.Known known = followers.get(id);
     boolean self = peer.getId().equals(division.getId());
     if (self && info.isLeader()) {
       known = new FollowerProgress.Known(division.getRaftLog().getFlushIndex(), Duration.ZERO);
     }
+    MemberStatus status = reported.getOrDefault(id, MemberStatus.UNKNOWN);
     String http = peer.getClientAddress();
     return new Member(
         id,
         peer.getAddress(),
         http == null || http.isEmpty() ? null : http,
         self ? role(info.getCurrentRole()) : roleOf(peer, info.getLeaderId()),
+        // A node that has just restarted hears from the leader before the leader hears from it.
+        self && status == MemberStatus.DOWN ? MemberStatus.UNKNOWN : status,
         known == null ? -1 : known.matchIndex(),
         known == null ? null : known.lastContact());
   }

@@ -8,12 +8,12 @@ import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.server.DivisionInfo;
 
 /// The leader's view of its followers, including nodes that are being added.
-final class FollowerProgress {
+public final class FollowerProgress {
   private FollowerProgress() {}
 
   /// @param matchIndex the highest index that the follower is known to have, or -1
   /// @param lastContact the time since the last contact
-  record Known(long matchIndex, Duration lastContact) {
+  public record Known(long matchIndex, Duration lastContact) {
     private static final Duration RECENT = Duration.ofSeconds(2);
 
     boolean isResponsive() {
@@ -23,7 +23,7 @@ final class FollowerProgress {
 
   /// Returns the progress by peer ID, or an empty map if this node isn't the leader. Relies on
   /// Ratis listing the followers and their indexes in the same order.
-  static Map<String, Known> of(DivisionInfo info) {
+  public static Map<String, Known> of(DivisionInfo info) {
     Map<String, Known> byId = new LinkedHashMap<>();
     if (!info.isLeader()) {
       return byId;

@@ -10,13 +10,12 @@ import io.scheduleddb.consensus.logfile.SingleVoterConfiguration;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -37,13 +36,17 @@ import org.jspecify.annotations.Nullable;
 /// class also toggles the members' priorities. All members have the same priority, and it serves no
 /// other purpose here.
 public final class RatisMembership implements Membership {
+  /// Writes and calls wait during a transfer. A successor that has just acknowledged an entry needs
+  /// only milliseconds, so a transfer that takes this long has failed.
+  private static final Duration MAX_TRANSFER_TIME = Duration.ofSeconds(3);
+
   private final ClientId client = ClientId.randomId();
   private final Peer self;
   private final RaftServer.Division division;
   private final TransferGate transferGate;
   private final LeadershipTransfer handover;
-  private final Runnable appendEmptyEntry;
-  private final Supplier<Optional<RaftPeerId>> successor;
+  private final SuccessorSelector selector;
+  private final SuccessorCheck check;
   private final Admission admission;
 
   /// Admits only nodes that can read the log.
@@ -53,21 +56,19 @@ public final class RatisMembership implements Membership {
     void admit(Peer peer, Runnable change);
   }
 
-  /// @param appendEmptyEntry appends an empty entry
-  /// @param successor supplies the best candidate for the next leader
   public RatisMembership(
       Peer self,
       RaftNode raft,
       LeadershipTransfer handover,
-      Runnable appendEmptyEntry,
-      Supplier<Optional<RaftPeerId>> successor,
+      SuccessorSelector selector,
+      SuccessorCheck check,
       Admission admission) {
     this.self = self;
     this.division = raft.division();
     this.transferGate = raft.transferGate();
     this.handover = handover;
-    this.appendEmptyEntry = appendEmptyEntry;
-    this.successor = successor;
+    this.selector = selector;
+    this.check = check;
     this.admission = admission;
   }
 
@@ -254,33 +255,23 @@ public final class RatisMembership implements Membership {
 
   @Override
   public void transfer(@Nullable String id, Duration timeout) {
-    RaftPeerId to = id == null ? bestSuccessor() : RaftPeerId.valueOf(id);
-    handover.run(() -> handOver(to, timeout));
+    check.requireLeadership();
+    if (self.id().equals(id)) {
+      return;
+    }
+    transferGate.requireNoMembershipChange(division.getInfo().getCurrentTerm());
+    RaftPeerId to =
+        check.firstFit(id == null ? selector.ranked() : List.of(RaftPeerId.valueOf(id)));
+    handover.run(() -> handOver(to, Collections.min(List.of(timeout, MAX_TRANSFER_TIME))));
   }
 
-  /// Transfers leadership. The successor must be known to have the whole log, but Ratis learns a
-  /// follower's position only by sending entries. In an idle cluster, Ratis would never learn the
-  /// position of a restarted follower, so an empty entry is appended if necessary.
   private void handOver(RaftPeerId to, Duration timeout) {
-    FollowerProgress.Known known = FollowerProgress.of(division.getInfo()).get(to.toString());
-    if (known != null && known.matchIndex() + 1 < division.getRaftLog().getNextIndex()) {
-      appendEmptyEntry.run();
-    }
     long term = division.getInfo().getCurrentTerm();
     new SuccessorElection(division, transferGate, to, term).run(timeout);
     Event.of("leadership-handed-over")
         .with("term", term)
         .with("to", Peer.nodeOf(to.toString()))
         .info("this node transferred leadership");
-  }
-
-  private RaftPeerId bestSuccessor() {
-    return successor
-        .get()
-        .orElseThrow(() ->
-            new ProblemException(
-                Problem.Kind.UNAVAILABLE,
-                "this node is not the leader, or there is no other voter to take over"));
   }
 
   private static void await(CompletableFuture<RaftClientReply> change, Duration timeout) {

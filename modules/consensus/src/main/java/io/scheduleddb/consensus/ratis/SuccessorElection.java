@@ -49,9 +49,6 @@ final class SuccessorElection {
     if (!leads()) {
       throw failure("this node is not the leader");
     }
-    if (successor.equals(division.getId())) {
-      return;
-    }
     var transfer = new TransferGate.Transfer(term, successor);
     gate.beginTransfer(transfer);
     try {
@@ -66,14 +63,20 @@ final class SuccessorElection {
     return division.getInfo().isLeaderReady() && division.getInfo().getCurrentTerm() == term;
   }
 
-  private void checkConfiguration() {
+  /// Returns whether the log has an unfinished membership change. The gate doesn't know of one that
+  /// the previous leader began.
+  static boolean isChangingMembers(RaftServer.Division division) {
     RaftConfiguration configuration = division.getRaftConf();
-    // The gate doesn't know of a change that the previous leader began.
-    if (!configuration.getPreviousPeers().isEmpty()
-        || configuration.getLogEntryIndex() > division.getRaftLog().getLastCommittedIndex()) {
+    return !configuration.getPreviousPeers().isEmpty()
+        || configuration.getLogEntryIndex() > division.getRaftLog().getLastCommittedIndex();
+  }
+
+  /// The configuration may have changed since the [SuccessorCheck], which doesn't hold the gate.
+  private void checkConfiguration() {
+    if (isChangingMembers(division)) {
       throw failure("a membership change is in progress");
     }
-    if (configuration.getPeer(successor) == null) {
+    if (division.getRaftConf().getPeer(successor) == null) {
       throw failure("it is not a voter");
     }
   }
@@ -82,7 +85,9 @@ final class SuccessorElection {
     long deadline = System.nanoTime() + timeout.toNanos();
     while (!isElected()) {
       if (System.nanoTime() - deadline > 0) {
+        // Callers retry `UNAVAILABLE`, and each retry by this leader would suspend its work again.
         throw failure(
+            leads() ? Problem.Kind.CONFLICT : Problem.Kind.UNAVAILABLE,
             "timed out after %d ms because %s".formatted(timeout.toMillis(), timeoutReason));
       }
       if (Thread.currentThread().isInterrupted()) {
@@ -142,7 +147,10 @@ final class SuccessorElection {
   }
 
   private ProblemException failure(String reason) {
-    return new ProblemException(
-        Problem.Kind.UNAVAILABLE, "cannot transfer leadership to " + successor + ": " + reason);
+    return failure(Problem.Kind.UNAVAILABLE, reason);
+  }
+
+  private ProblemException failure(Problem.Kind kind, String reason) {
+    return new ProblemException(kind, "cannot transfer leadership to " + successor + ": " + reason);
   }
 }

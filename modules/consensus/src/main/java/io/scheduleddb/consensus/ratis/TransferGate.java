@@ -50,12 +50,17 @@ final class TransferGate {
     membershipChanges.remove(Long.valueOf(term));
   }
 
+  /// Throws if a membership change that began in `term` is in progress.
+  synchronized void requireNoMembershipChange(long term) {
+    if (membershipChanges.contains(term)) {
+      throw new ProblemException(Problem.Kind.UNAVAILABLE, "a membership change is in progress");
+    }
+  }
+
   /// Registers a transfer, or throws if a membership change or a transfer to a different successor
   /// is in progress.
   synchronized void beginTransfer(Transfer transfer) {
-    if (membershipChanges.contains(transfer.term)) {
-      throw new ProblemException(Problem.Kind.UNAVAILABLE, "a membership change is in progress");
-    }
+    requireNoMembershipChange(transfer.term);
     transferIn(transfer.term)
         .filter(other -> !other.equals(transfer))
         .ifPresent(TransferGate::rejectBecauseOf);

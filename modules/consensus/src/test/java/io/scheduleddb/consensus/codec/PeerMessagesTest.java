@@ -11,6 +11,7 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.log.Headroom;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.consensus.LogSamples;
 import io.scheduleddb.consensus.LogSchema;
 import io.scheduleddb.consensus.address.PeerAddresses;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.apache.ratis.thirdparty.com.google.protobuf.DynamicMessage;
@@ -98,7 +100,8 @@ class PeerMessagesTest {
             4711,
             FORMATS,
             99,
-            new PeerMessages.Room(true, Set.of("n2~b", "n3~c"), Set.of("n3~c"), 7));
+            new PeerMessages.Room(true, Set.of("n2~b", "n3~c"), Set.of("n3~c"), 7),
+            Map.of("n1~a", MemberStatus.UP, "n3~c", MemberStatus.LOW_DISK));
     assertFits("Pulse", PeerMessages.write(pulse));
     assertEquals(pulse, PeerMessages.readPulse(PeerMessages.write(pulse)));
     for (String shortage : new String[] {null, "", "limit: 80 %"}) {
@@ -114,7 +117,8 @@ class PeerMessagesTest {
               shortage != null,
               shortage == null ? Headroom.UNUSED : new Headroom(9, 5),
               875,
-              true);
+              true,
+              shortage == null ? 0 : 4711);
       assertFits("PulseResponse", PeerMessages.write(response));
       assertEquals(response, PeerMessages.readPulseResponse(PeerMessages.write(response)));
     }
@@ -136,9 +140,11 @@ class PeerMessagesTest {
             4711,
             FORMATS,
             0,
-            PeerMessages.Room.UNKNOWN);
+            PeerMessages.Room.UNKNOWN,
+            Map.of());
     PulseResponse response =
-        new PulseResponse("n2~b", 3, MINUTE, null, content, 4, false, Headroom.UNUSED, 0, false);
+        new PulseResponse(
+            "n2~b", 3, MINUTE, null, content, 4, false, Headroom.UNUSED, 0, false, -1);
     assertEquals(Set.of(1, 2, 3, 4, 7, 8, 9, 11, 12, 13), fields(PeerMessages.write(pulse)));
     assertEquals(Set.of(1, 2, 3, 8, 9), fields(PeerMessages.write(response)));
     ProtoWriter old = new ProtoWriter();
@@ -148,6 +154,22 @@ class PeerMessagesTest {
     assertEquals(Content.NONE, PeerMessages.readPulseResponse(old.toBytes()).content());
     assertEquals(PeerMessages.Formats.UNREPORTED, PeerMessages.readPulse(old.toBytes()).formats());
     assertEquals(LogFormat.FIRST, PeerMessages.readPulseResponse(old.toBytes()).reads());
+  }
+
+  @Test
+  void otherReleasesMayReportNoStatusOrAnUnknownOne() {
+    assertEquals(Map.of(), PeerMessages.readPulse(new byte[0]).statuses());
+    assertEquals(-1, PeerMessages.readPulseResponse(new byte[0]).applied());
+    ProtoWriter newer = new ProtoWriter();
+    newer.message(
+        19,
+        "DRAINING",
+        (out, status) -> {
+          out.text(1, "n2~b");
+          out.text(2, status);
+        });
+    assertEquals(
+        Map.of("n2~b", MemberStatus.UNKNOWN), PeerMessages.readPulse(newer.toBytes()).statuses());
   }
 
   private static Set<Integer> fields(byte[] message) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Member;
 import io.scheduleddb.api.log.ClusterView.Role;
+import io.scheduleddb.api.log.MemberStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,9 @@ class FollowerWatchTest {
           _ -> false);
 
   private ClusterView view() {
-    Member silent = new Member("n2~a", "n2:7000", "n2:80", Role.FOLLOWER, matchIndex, silence);
+    Member silent =
+        new Member(
+            "n2~a", "n2:7000", "n2:80", Role.FOLLOWER, MemberStatus.DOWN, matchIndex, silence);
     return new ClusterView("n1", "n1~a", role, "n1~a", 1, 9, 9, List.of(silent), null, null, true);
   }
 

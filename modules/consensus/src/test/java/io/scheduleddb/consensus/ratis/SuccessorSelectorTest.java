@@ -51,6 +51,12 @@ class SuccessorSelectorTest {
       cut("n1~a", "n2~a");
       cluster.leader().replicator().membership().transfer(null, TestCluster.WAIT_TIMEOUT);
       assertEquals("n2~a", cluster.leader().self.id());
+
+      // A voter that has just died doesn't count as down yet, and has the whole log.
+      restore();
+      cluster.kill("n1~a");
+      cluster.leader().replicator().membership().transfer(null, TestCluster.WAIT_TIMEOUT);
+      assertEquals("n3~a", cluster.leader().self.id());
     }
   }
 }

@@ -6,6 +6,7 @@ import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
@@ -112,7 +113,13 @@ public final class SingleNodeLog implements Replicator {
     ClusterView.Role leads = ClusterView.Role.LEADER;
     ClusterView.Member member =
         new ClusterView.Member(
-            self.id(), self.raftAddress(), self.httpAddress(), leads, index, Duration.ZERO);
+            self.id(),
+            self.raftAddress(),
+            self.httpAddress(),
+            leads,
+            MemberStatus.UP,
+            index,
+            Duration.ZERO);
     return new ClusterView(
         self.node(),
         self.id(),

@@ -127,6 +127,7 @@ public final class SecretKeyWatch implements AutoCloseable {
   private void transferLeadership() {
     MemberKeys.ask(cluster, replicator.view(), link, KEYS_TIMEOUT).stream()
         .filter(other -> other.member().votes() && other.canDecrypt())
+        .filter(other -> !other.member().status().isImpaired())
         .findFirst()
         .ifPresent(
             other -> replicator.membership().transfer(other.member().id(), TRANSFER_TIMEOUT));

@@ -12,6 +12,7 @@ import io.scheduleddb.api.cluster.PeerStatus;
 import io.scheduleddb.api.log.ClusterView.Member;
 import io.scheduleddb.api.log.ClusterView.Role;
 import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.log.MemberStatus;
 import io.scheduleddb.api.log.Peer;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -71,7 +72,8 @@ class PeerCertificatesTest {
   }
 
   private void addMember(String host) {
-    members.add(new Member(host, host + ":7000", host + ":8080", Role.FOLLOWER, -1, null));
+    members.add(
+        new Member(host, host + ":7000", host + ":8080", Role.FOLLOWER, MemberStatus.UP, -1, null));
   }
 
   private static boolean accepts(PeerCertificates peers, List<X509Certificate> chain) {

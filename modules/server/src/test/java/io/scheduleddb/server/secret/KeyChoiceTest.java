@@ -8,6 +8,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.ClusterView.Member;
 import io.scheduleddb.api.log.ClusterView.Role;
+import io.scheduleddb.api.log.MemberStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,8 @@ class KeyChoiceTest {
   private static final List<String> ROTATING = List.of("new", "old");
 
   private static Member member(String node) {
-    return new Member(node + "~a", node + ":7000", node + ":8080", Role.FOLLOWER, -1, null);
+    return new Member(
+        node + "~a", node + ":7000", node + ":8080", Role.FOLLOWER, MemberStatus.UP, -1, null);
   }
 
   private static MemberKeys with(String node, String... keys) {

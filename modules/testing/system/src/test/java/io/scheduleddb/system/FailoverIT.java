@@ -8,6 +8,7 @@ import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.WorkHandler;
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.Operator;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.Receiver;
@@ -71,11 +72,28 @@ class FailoverIT {
                 JobStatus.COMPLETED,
                 () -> client.jobs().get("report").status());
       }
+      for (ServerProcess survivor : followers) {
+        assertKnowsThatItIsDown(survivor, leader);
+      }
 
       assertEquals(1, runs.get());
       assertEquals(1, receiver.received().size());
       String body = receiver.received().getFirst().body();
       assertTrue(body.contains("orders.csv"), body);
     }
+  }
+
+  private static void assertKnowsThatItIsDown(ServerProcess asked, ServerProcess dead)
+      throws Exception {
+    Await.within(WAIT_TIMEOUT)
+        .untilValue(
+            asked.node() + " reports a member as down",
+            () -> asked.api().get("/debug/cluster").body(),
+            it -> it.contains("\"status\":\"down\"") && it.contains("\"failure_tolerance\":0"));
+    Await.within(WAIT_TIMEOUT)
+        .untilValue(
+            asked.node() + " refuses a transfer to that member",
+            () -> new Operator(asked.api()).lead(dead.node()),
+            it -> it.status() == 409 && it.body().contains(dead.node() + " is down"));
   }
 }

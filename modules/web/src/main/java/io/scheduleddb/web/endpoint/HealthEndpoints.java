@@ -116,7 +116,9 @@ public record HealthEndpoints(
     out.name("servers").open('[');
     view.members().forEach(member -> write(member, out));
     long jobs = exchange.parts().scheduling().counts().values().stream().mapToLong(n -> n).sum();
-    out.close(']').name("job_count").number(jobs);
+    out.close(']');
+    view.failureTolerance().ifPresent(count -> out.name("failure_tolerance").number(count));
+    out.name("job_count").number(jobs);
     out.name("zone_data").text(ZoneData.VERSION);
     write(exchange.parts().storage().get(), out);
     writeCertificates(out);
@@ -160,6 +162,7 @@ public record HealthEndpoints(
     out.name("address").text(member.address());
     out.maybeText("http_address", member.httpAddress());
     out.name("role").text(Scalars.word(member.role()));
+    out.name("status").text(Scalars.word(member.status()));
     if (member.matchIndex() >= 0) {
       out.name("match_index").number(member.matchIndex());
     }

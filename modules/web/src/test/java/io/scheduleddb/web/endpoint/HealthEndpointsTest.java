@@ -65,10 +65,12 @@ final class HealthEndpointsTest {
         "{\"node_id\":\"n1\",\"peer_id\":\"n1~a\",\"is_leader\":true,\"leader\":\"n1\",\"raft_state\":\"leader\","
             + "\"term\":3,\"commit_index\":42,\"applied_index\":42,\"servers\":["
             + "{\"id\":\"n1\",\"peer_id\":\"n1~a\",\"address\":\"n1:7000\","
-            + "\"http_address\":\"n1:8080\",\"role\":\"leader\",\"match_index\":42},"
+            + "\"http_address\":\"n1:8080\",\"role\":\"leader\",\"status\":\"up\","
+            + "\"match_index\":42},"
             + "{\"id\":\"n2\",\"peer_id\":\"n2~b\",\"address\":\"n2:7000\","
-            + "\"http_address\":\"n2:8080\",\"role\":\"follower\",\"match_index\":41,"
-            + "\"last_contact\":\"PT0.03S\"}],\"job_count\":1,\"zone_data\":\""
+            + "\"http_address\":\"n2:8080\",\"role\":\"follower\",\"status\":\"low_disk\","
+            + "\"match_index\":41,"
+            + "\"last_contact\":\"PT0.03S\"}],\"failure_tolerance\":0,\"job_count\":1,\"zone_data\":\""
             + ZoneData.VERSION
             + "\",\"storage\":{\"bytes\":4096,\"wal_bytes\":1024,\"disk_used\":0.25,"
             + "\"disk_limit\":0.8,\"full\":false},\"certificates\":[]}",
