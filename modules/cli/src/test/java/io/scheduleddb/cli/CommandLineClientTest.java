@@ -17,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks the requests and the output of commands.
 class CommandLineClientTest extends CommandLineTest {
@@ -256,8 +258,32 @@ class CommandLineClientTest extends CommandLineTest {
             + "[{\"id\":\"n1\",\"role\":\"leader\",\"match_index\":7,\"last_contact\":\"PT0S\","
             + "\"http_address\":\"h:1\"}]}");
     assertEquals(0, run("cluster", "status"), this::err);
-    assertTrue(out().contains("n1     leader   0"), this::out);
+    assertTrue(out().matches("(?s).*n1 +leader +(- +)?0 .*"), this::out);
     assertEquals("1 job; the leader is n1\n", err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "follower, up, 1, The cluster tolerates the failure of 1 voter.",
+    "follower, up, 0, The cluster needs every voter.",
+    "follower, down, 0, Node n2 is down. One more failure would stop the cluster.",
+    "follower, behind, 1, Node n2 is far behind the leader. The cluster tolerates 1 more failure.",
+    "listener, down, 1, Node n2 is down. The cluster tolerates the failure of 1 voter.",
+    "follower, unknown, -1, This node has no recent report from a leader on some voters."
+  })
+  void theClusterIsShownWithItsFailureTolerance(
+      String role, String status, int tolerance, String summary) {
+    responses.put(
+        "GET /debug/cluster",
+        """
+        {"is_leader":true,"leader":"n1","job_count":1,%s"servers":[
+          {"id":"n1","role":"leader","status":"up"},{"id":"n2","role":"%s","status":"%s"}]}
+        """
+            .formatted(
+                tolerance < 0 ? "" : "\"failure_tolerance\":" + tolerance + ",", role, status));
+    assertEquals(0, run("cluster", "status"), this::err);
+    assertTrue(out().contains(role + "   " + status), this::out);
+    assertEquals("1 job; the leader is n1 " + summary, err().strip().replace('\n', ' '));
   }
 
   @Test

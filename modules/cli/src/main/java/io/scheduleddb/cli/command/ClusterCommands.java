@@ -23,7 +23,8 @@ final class ClusterCommands {
 
   static List<CommandSpec> all() {
     return List.of(
-        CommandBuilder.named("status", "Show the nodes with their roles and replication lag.")
+        CommandBuilder.named(
+                "status", "Show the nodes with their roles, statuses and replication lag.")
             .printing()
             .runsAgainstServer(ClusterCommands::status),
         CommandBuilder.named("lead", "Transfer leadership to another node.")
@@ -50,6 +51,7 @@ final class ClusterCommands {
             List.of(
                 TableColumn.field("NODE", "id"),
                 TableColumn.field("ROLE", "role"),
+                TableColumn.field("STATUS", "status"),
                 TableColumn.of("BEHIND", node -> lag(node, committed)),
                 TableColumn.of("LAST-HEARD", ClusterCommands::lastContact),
                 TableColumn.field("ADDRESS", "http_address")));
@@ -63,6 +65,7 @@ final class ClusterCommands {
             CountText.of(JsonFields.number(cluster, "job_count"), "job")
                 + "; "
                 + (leader.isEmpty() ? "no known leader" : "the leader is " + leader));
+    MemberSummary.of(cluster).forEach(invocation.terminal()::say);
     if (!leader.isEmpty() && !JsonFields.isTrue(cluster, "is_leader")) {
       invocation.terminal().say("To see replication lag, run this command against " + leader + ".");
     }
