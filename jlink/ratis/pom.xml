@@ -206,7 +206,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Only the module descriptor and the support for listeners are compiled here. -->
+          <!-- Only the module descriptor and our corrections to Ratis are compiled here. -->
           <compilerArgs combine.self="override"/>
           <annotationProcessorPaths combine.self="override"/>
           <showWarnings>false</showWarnings>

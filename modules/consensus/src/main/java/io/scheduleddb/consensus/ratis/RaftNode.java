@@ -43,6 +43,7 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.server.impl.LeaderRequests;
 import org.apache.ratis.server.impl.ListenerSupport;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -339,7 +340,7 @@ public final class RaftNode implements AutoCloseable {
     request
         .getNotificationBuilder()
         .setFirstAvailableTermIndex(TermIndex.valueOf(term, first).toProto());
-    var _ = server.installSnapshot(request.build());
+    var _ = LeaderRequests.installSnapshot(server, request.build());
   }
 
   /// Discards the channel to a peer, so that the next message resolves its address and reconnects.

@@ -103,7 +103,7 @@ public final class RatisSettings {
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
     // If enabled, this option would chain a follower's appends, so that one failed append would
-    // fail all later ones.
+    // fail all later ones. It would also append on another thread, without LeaderRequests' lock.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // If enabled, this option would add an entry, with its own syncs and messages, after each
     // commit. Our entries record the commit index instead (see SegmentScan).

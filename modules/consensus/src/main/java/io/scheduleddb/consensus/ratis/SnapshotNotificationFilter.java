@@ -22,6 +22,8 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 /// This filter rewrites the notification so that the leader's log appears to begin one entry later,
 /// which is effectively true. Ratis then installs a snapshot ([SnapshotInstaller]). Later
 /// notifications for the same index are rewritten too, because Ratis compares them. Thread-safe.
+///
+/// RATIS-2500 is fixed on the leader's side, so only a leader of release 1.4 or earlier needs this.
 final class SnapshotNotificationFilter implements ServerInterceptor {
   private final LongSupplier applied;
   private volatile long rewrittenIndex = -1;

@@ -1,6 +1,7 @@
 package org.apache.ratis.server.impl;
 
 import java.util.List;
+import org.apache.ratis.internal.PrivateFields;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -12,7 +13,9 @@ import org.apache.ratis.protocol.RaftPeerId;
 /// configuration, and fails on a member that is both. No leader could then ever finish the change.
 /// While the appenders are created, such a member is therefore listed only as a voter. The voters
 /// stay the same, and Ratis holds its lock and appends nothing meanwhile.
-final class JointLeaderStart extends RoleInfo {
+///
+/// A group has only one `RoleInfo`, so this class extends the other replacement for it.
+final class JointLeaderStart extends LockedElections {
   JointLeaderStart(RaftPeerId id) {
     super(id);
   }

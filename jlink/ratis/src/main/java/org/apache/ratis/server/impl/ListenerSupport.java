@@ -1,6 +1,7 @@
 package org.apache.ratis.server.impl;
 
 import java.lang.reflect.Method;
+import org.apache.ratis.internal.PrivateFields;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
@@ -44,7 +45,8 @@ public final class ListenerSupport {
     return ((RaftConfigurationImpl) configuration).containsInConf(id, RaftPeerRole.LISTENER);
   }
 
-  /// Prepares `division` for changes of role. Must be called before it starts.
+  /// Prepares `division` for changes of role, and installs [LockedElections]. Must be called before
+  /// it starts.
   public static void install(RaftServer.Division division) {
     PrivateFields.set(division, "info", new DerivedRole((RaftServerImpl) division));
     PrivateFields.set(division, "role", new JointLeaderStart(division.getId()));
