@@ -55,9 +55,9 @@ it('the time limits of one key do not add up during an outage', async (t) => {
 it('silent idle connections to the only URL are all replaced after one timeout', async (t) => {
   const silent = new Set<unknown>();
   const methods: unknown[] = [];
-  const url = await serve(t, ({ method, socket }, response) => {
+  const url = await serve(t, ({ method, socket, url: path }, response) => {
     methods.push(method);
-    if (method === 'GET') {
+    if (method === 'GET' && path === '/jobs') {
       silent.add(socket);
     }
     if (method === 'GET' || !silent.has(socket)) {
@@ -69,7 +69,7 @@ it('silent idle connections to the only URL are all replaced after one timeout',
   for (let i = 0; i < 3; i++) {
     await db.jobs.enqueue({ queue: 'q', handler: 'run' }, { timeoutMs: 1500 });
   }
-  assert.deepEqual([silent.size, methods.length], [5, 5 + 1 + 3]);
+  assert.deepEqual([silent.size, methods.length], [5, 5 + 1 + 1 + 3]);
 });
 
 it("the application's own long poll gets its whole time limit", async (t) => {

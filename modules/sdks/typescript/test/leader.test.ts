@@ -28,7 +28,7 @@ async function fakeCluster(t: TestContext, leases: object[] = []) {
       const poll = request.url === '/queues/q/leases' ? JSON.parse(body) : undefined;
       node[isProbe ? 'probes' : 'requests']++;
       node.polls.push(...(poll ? [poll] : []));
-      if (!node.isFrozen && poll?.wait !== '10s') {
+      if (!node.isFrozen && poll?.wait !== '4s') {
         response.writeHead(isProbe ? 200 : node.status, node.claim ? { 'scheduled-db-leader': node.claim } : {});
         response.end(JSON.stringify({ index, leases: poll ? leases.splice(0) : [], results: [{}] }));
       }
@@ -107,7 +107,7 @@ it('a worker polls the leader only while it gets jobs, and ends an idle poll on 
   await until('an idle poll is open', () => own.polls[1], Boolean);
   await worker.stop();
   const waits = (node: FakeNode) => node.polls.map((poll) => poll.wait);
-  assert.deepEqual([waits(own), waits(first)], [['0s', '10s', '0s'], ['1s']]);
+  assert.deepEqual([waits(own), waits(first)], [['0s', '4s', '0s'], ['1s']]);
   assert.equal(own.polls[2]?.request_id, own.polls[1]?.request_id);
 });
 

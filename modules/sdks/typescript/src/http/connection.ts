@@ -1,5 +1,6 @@
 import http from 'node:http';
 import https from 'node:https';
+import type { Socket } from 'node:net';
 import { performance } from 'node:perf_hooks';
 import type { TLSSocket } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
@@ -19,19 +20,41 @@ export interface HttpRequest {
   method: string;
   target: string;
   headers: Record<string, string>;
-  body: string | undefined;
+  body?: string | undefined;
   /** A poll or a lease report, which must neither occupy nor wait for one of the limited connections. */
   urgent: boolean;
   /** Whether waiting for a connection counts toward the time limit even while the node serves other requests. */
   countsQueueTime: boolean;
-  signal: AbortSignal | undefined;
 }
 
-export type HttpResult =
-  | { kind: 'response'; status: number; headers: http.IncomingHttpHeaders; warnings: string[]; body: string }
-  | { kind: 'failure'; reason: string; mayHaveArrived: boolean; timedOut: boolean };
+export interface HttpResponse {
+  kind: 'response';
+  status: number;
+  headers: http.IncomingHttpHeaders;
+  warnings: string[];
+  body: string;
+}
 
-/** The connections to one node. */
+export type HttpResult = HttpResponse | { kind: 'failure'; reason: string; mayHaveArrived: boolean };
+
+export interface OpenAttempt {
+  /** Never rejects. `queuedMs` is the time spent waiting for a connection that doesn't count toward the limit. */
+  result: Promise<HttpResult & { queuedMs: number }>;
+  abort(): void;
+}
+
+/** Is told when an attempt has had no response for `afterMs`. The attempt stays open. */
+export interface SilenceListener {
+  afterMs: number;
+  onSilence(queuedMs: number): void;
+}
+
+/** Returns whether a node or a proxy is temporarily unavailable. */
+export function isUnavailable(status: number): boolean {
+  return status === 502 || status === 503 || status === 504;
+}
+
+/** The connections to one URL. */
 export class Connection {
   readonly url: string;
   /** Passing the URL itself would convert it again for each request. */
@@ -45,6 +68,8 @@ export class Connection {
   readonly #urgentAgent: http.Agent;
   /** When a request on one of the limited connections last succeeded. */
   #lastServed = 0;
+  /** How many requests use or await one of the limited connections. */
+  #limitedRequests = 0;
 
   constructor(url: string, { ca, cert, key, proxy: proxyUrl, createAgent }: ClientOptions) {
     const base = URL.canParse(url) ? new URL(url) : undefined;
@@ -92,65 +117,96 @@ export class Connection {
     this.#urgentAgent = create(options);
   }
 
-  /** Makes one attempt, which ends after `timeoutMs` or when the request's signal is aborted. */
-  send(
-    { method, target, headers: own, body, urgent, countsQueueTime, signal }: HttpRequest,
-    timeoutMs: number,
-  ): Promise<HttpResult & { queuedMs: number }> {
-    return new Promise((resolve) => {
-      const { protocol, hostname, port } = this.#address;
-      const isSecure = protocol === 'https:';
-      const path = this.#prefix + target;
-      const headers = this.#proxyHeaders ? { ...this.#proxyHeaders, ...own } : own;
-      const agent = urgent ? this.#urgentAgent : this.#agent;
-      const request = (isSecure ? https : http).request({ protocol, hostname, port, method, path, headers, agent });
-      // The requests of workerd have no socket that shows when they are sent.
-      let mayHaveArrived = IS_WORKERD;
-      const created = performance.now();
-      let fixedStart = urgent || countsQueueTime ? created : undefined;
-      const start = () => fixedStart ?? Math.max(created, this.#lastServed);
-      const finish = (result: HttpResult) => {
-        cancelTimer();
-        signal?.removeEventListener('abort', abort);
-        resolve(Object.assign(result, { queuedMs: start() - created }));
-        if (!urgent && result.kind === 'response' && result.status < 429) {
-          this.#lastServed = performance.now();
-        }
-      };
-      const fail = (reason: string, timedOut = false) => {
-        finish({ kind: 'failure', reason: reason + this.#route, mayHaveArrived, timedOut });
-        request.destroy();
-      };
-      const abort = () => fail('aborted');
-      const cancelTimer = startResponseTimer(timeoutMs, start, () => {
-        if (request.reusedSocket) {
-          this.#closeIdle();
-        }
-        fail(
-          `no ${request.socket || IS_WORKERD ? 'response' : 'free connection'} within ${Math.round(timeoutMs)} ms`,
-          true,
-        );
-      });
-      signal?.addEventListener('abort', abort);
-      request.on('socket', (socket) => {
-        fixedStart = start();
-        // The socket of a tunnel is never `connecting`, so only its handshake shows whether it is open.
-        mayHaveArrived =
-          request.reusedSocket ||
-          (isSecure && this.#route ? Boolean((socket as TLSSocket).getFinished()) : !socket.connecting);
-        if (!mayHaveArrived) {
-          socket.once(isSecure ? 'secureConnect' : 'connect', () => {
-            mayHaveArrived = true;
-          });
-        }
-      });
-      request.on('error', (error: NodeJS.ErrnoException) => fail(error.message || error.code || error.name));
-      request.on('response', (response) => read(response, finish, fail));
-      request.end(body);
-    });
+  /** Whether a request that isn't urgent would have to wait for a connection. */
+  get isSaturated(): boolean {
+    return this.#limitedRequests >= this.#agent.maxSockets;
   }
 
-  /** A NAT or a load balancer that has forgotten one idle connection has usually forgotten the others, too. */
+  /** Starts one attempt, which fails after `timeoutMs`, or if it has no connection yet when it counts as silent. */
+  send(own: HttpRequest, timeoutMs: number, silence?: SilenceListener): OpenAttempt {
+    const { urgent, countsQueueTime } = own;
+    const request = this.#create(own);
+    let resolve: (result: HttpResult & { queuedMs: number }) => void;
+    const result: OpenAttempt['result'] = new Promise((settle) => {
+      resolve = settle;
+    });
+    // The requests of workerd have no socket that shows when they are sent.
+    let mayHaveArrived = IS_WORKERD;
+    let isOver = false;
+    const created = performance.now();
+    let fixedStart = urgent || countsQueueTime ? created : undefined;
+    const start = () => fixedStart ?? Math.max(created, this.#lastServed);
+    const finish = (ended: HttpResult) => {
+      if (!isOver) {
+        isOver = true;
+        cancelTimer();
+        resolve(Object.assign(ended, { queuedMs: start() - created }));
+        this.#onEnd(request, urgent, ended);
+      }
+    };
+    const fail = (reason: string) => {
+      finish({ kind: 'failure', reason: reason + this.#route, mayHaveArrived });
+      request.destroy();
+    };
+    const expire = (afterMs: number) => {
+      const hasConnection = request.socket || IS_WORKERD;
+      if (request.reusedSocket && afterMs === firstMs) {
+        this.#closeIdle();
+      }
+      if (hasConnection && afterMs < timeoutMs) {
+        cancelTimer = startResponseTimer(timeoutMs, start, () => expire(timeoutMs));
+        silence?.onSilence(start() - created);
+      } else {
+        fail(`no ${hasConnection ? 'response' : 'free connection'} within ${Math.round(afterMs)} ms`);
+      }
+    };
+    const firstMs = Math.min(timeoutMs, silence?.afterMs ?? Infinity);
+    let cancelTimer = startResponseTimer(firstMs, start, () => expire(firstMs));
+    request.on('socket', (socket) => {
+      fixedStart = start();
+      this.#whenOpen(request, socket, () => {
+        mayHaveArrived = true;
+      });
+    });
+    request.on('error', (error: NodeJS.ErrnoException) => fail(error.message || error.code || error.name));
+    request.on('response', (response) => read(response, finish, fail));
+    request.end(own.body);
+    this.#limitedRequests += urgent ? 0 : 1;
+    return { result, abort: () => fail('aborted') };
+  }
+
+  #create({ method, target, headers: own, urgent }: HttpRequest): http.ClientRequest {
+    const { protocol, hostname, port } = this.#address;
+    const path = this.#prefix + target;
+    const headers = this.#proxyHeaders ? { ...this.#proxyHeaders, ...own } : own;
+    const agent = urgent ? this.#urgentAgent : this.#agent;
+    return (protocol === 'https:' ? https : http).request({ protocol, hostname, port, method, path, headers, agent });
+  }
+
+  #whenOpen(request: http.ClientRequest, socket: Socket, action: () => void): void {
+    const isSecure = this.#address.protocol === 'https:';
+    // The socket of a tunnel is never `connecting`, so only its handshake shows whether it is open.
+    const isOpen =
+      request.reusedSocket ||
+      (isSecure && this.#route ? Boolean((socket as TLSSocket).getFinished()) : !socket.connecting);
+    isOpen ? action() : socket.once(isSecure ? 'secureConnect' : 'connect', action);
+  }
+
+  #onEnd(request: http.ClientRequest, urgent: boolean, result: HttpResult): void {
+    this.#limitedRequests -= urgent ? 0 : 1;
+    if (result.kind === 'failure') {
+      return;
+    }
+    if (!urgent && result.status < 429) {
+      this.#lastServed = performance.now();
+    } else if (isUnavailable(result.status) && !IS_WORKERD) {
+      // A load balancer chooses another node only for a new connection.
+      request.socket?.destroy();
+      this.#closeIdle();
+    }
+  }
+
+  /** The idle connections may lead to the same node, or through a NAT or a load balancer that has forgotten them. */
   #closeIdle(): void {
     for (const { freeSockets = {} } of [this.#agent, this.#urgentAgent]) {
       for (const socket of Object.values(freeSockets).flat()) {

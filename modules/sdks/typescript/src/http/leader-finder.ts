@@ -74,11 +74,9 @@ export class LeaderFinder {
   }
 
   async #leads(node: Connection): Promise<boolean> {
-    const probe = { method: 'GET', target: '/health/ready', headers: this.#headers, body: undefined };
-    const result = await node
-      .send({ ...probe, urgent: true, countsQueueTime: true, signal: undefined }, PROBE_TIMEOUT_MS)
-      .catch(() => undefined);
-    return result?.kind === 'response' && result.status === 200 && claimOf(result) === 'true';
+    const probe = { method: 'GET', target: '/health/ready', headers: this.#headers };
+    const result = await node.send({ ...probe, urgent: true, countsQueueTime: true }, PROBE_TIMEOUT_MS).result;
+    return result.kind === 'response' && result.status === 200 && claimOf(result) === 'true';
   }
 
   #choose(index: number): void {

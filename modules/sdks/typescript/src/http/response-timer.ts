@@ -28,7 +28,7 @@ export function startResponseTimer(timeoutMs: number, start: () => number, expir
       setImmediate(() => timer && expire());
     }
   };
-  wait(timeoutMs);
+  wait(Math.max(1, start() + timeoutMs - performance.now()));
   return () => {
     clearTimeout(timer);
     timer = undefined;

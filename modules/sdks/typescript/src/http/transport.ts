@@ -1,21 +1,18 @@
-import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type ApiRequest, headersOf, inRange, path, queryString } from '../api/request.js';
-import type { Problem } from '../api/schemas.js';
-import { apiError, ScheduledDbError, UnavailableError } from '../errors/errors.js';
+import { apiError, ScheduledDbError } from '../errors/errors.js';
 import { decode, encodeRequest } from '../json/json.js';
 import { currentSpan } from '../runtime/trace-context.js';
 import { boundedWarnings } from '../runtime/warnings.js';
 import type { ClientOptions } from './client-options.js';
-import { Connection, type HttpRequest, type HttpResult } from './connection.js';
-import { LeaderFinder } from './leader-finder.js';
+import { Connection, type HttpRequest } from './connection.js';
+import { Exchange, type RetryPlan, type Served } from './exchange.js';
+import { NodeChoice } from './node-choice.js';
+import { problemOf } from './refusals.js';
 
 export const MAX_TIMEOUT_MS = 86_400_000;
-/** The length of a long poll. It stays below 15 seconds, a common response timeout of proxies. */
+/** The length of a long poll for a result. It stays below 15 seconds, a common response timeout of proxies. */
 export const WAIT_MS = 10_000;
-const FIRST_BACKOFF_MS = 50;
-const MAX_BACKOFF_MS = 2000;
-const UNAVAILABLE = [502, 503, 504];
 
 export interface TransportRequest extends ApiRequest {
   /** The body, if it is already encoded. */
@@ -35,6 +32,8 @@ export interface TransportRequest extends ApiRequest {
   prefersLeader?: boolean;
   /** Doesn't wait for one of the connections that the application's requests share. Implied by `waitMs`. */
   urgent?: boolean;
+  /** Responds with counts, which a repeat gets wrong. It is repeated only after the delay that an election can cause. */
+  isBulk?: boolean;
   /** Omits the namespace from the path. */
   global?: boolean;
 }
@@ -45,10 +44,8 @@ export interface Answer<T> {
   body: T;
 }
 
-type Response = Extract<HttpResult, { kind: 'response' }>;
-
 /**
- * Sends requests to a cluster. It tries the nodes in turn, and backs off after each full round.
+ * Sends requests to a cluster.
  *
  * A request starts at the leader, if that is known, unless a silent node would cost it more than one short attempt. So
  * long polls and requests that can't be repeated stay on the client's own node, and a frozen leader doesn't hold all.
@@ -57,29 +54,25 @@ export class Transport {
   readonly timeoutMs: number;
   /** Is the same for all clients that have the same nodes. */
   readonly cluster: string;
-  readonly #nodes: Connection[];
   readonly #prefix: string;
   readonly #headers: Record<string, string> = { accept: 'application/json', 'user-agent': 'scheduled-db-typescript' };
   readonly onWarning: (message: string) => void;
-  readonly #finder: LeaderFinder;
-  /** The client's own node, which changes when it fails. The random start spreads clients over the nodes. */
-  #preferred: number;
+  readonly #choice: NodeChoice;
 
   constructor(options: ClientOptions) {
     const { SCHEDULED_DB_URL, SCHEDULED_DB_KEY, SCHEDULED_DB_NAMESPACE } = process.env;
     const urls = [options.url ?? (SCHEDULED_DB_URL || 'http://localhost:8080')].flat();
-    this.#nodes = urls.flatMap((url) => url.split(',')).map((url) => new Connection(url.trim(), options));
-    if (this.#nodes.length === 0) {
+    const nodes = urls.flatMap((url) => url.split(',')).map((url) => new Connection(url.trim(), options));
+    if (nodes.length === 0) {
       throw new TypeError('url is an empty list; expected at least one node');
     }
-    this.cluster = this.#nodes
+    this.cluster = nodes
       .map(({ url }) => url)
       .sort()
       .join();
     for (const [name, value] of Object.entries(options.headers ?? {})) {
       this.#headers[name.toLowerCase()] = value;
     }
-    this.#preferred = Math.floor(Math.random() * this.#nodes.length);
     const namespace = options.namespace ?? (SCHEDULED_DB_NAMESPACE || 'default');
     this.#prefix = namespace === 'default' ? '' : path`/namespaces/${namespace}`;
     const apiKey = (options.apiKey ?? SCHEDULED_DB_KEY)?.trim();
@@ -88,11 +81,11 @@ export class Transport {
     }
     this.timeoutMs = inRange('timeoutMs', options.timeoutMs ?? 10_000, 1, MAX_TIMEOUT_MS);
     this.onWarning = options.onWarning ?? boundedWarnings();
-    this.#finder = new LeaderFinder(this.#nodes, this.#headers);
+    this.#choice = new NodeChoice(nodes, this.#headers);
   }
 
   get knowsLeader(): boolean {
-    return this.#finder.leader !== undefined;
+    return this.#choice.leader !== undefined;
   }
 
   async send<T>(method: string, route: string, request: TransportRequest = {}): Promise<T> {
@@ -100,54 +93,19 @@ export class Transport {
   }
 
   async exchange<T>(method: string, route: string, request: TransportRequest): Promise<Answer<T>> {
-    const { signal, waitMs = 0 } = request;
     const http = this.#prepare(method, route, request);
-    const timeoutMs = inRange('timeoutMs', request.timeoutMs ?? this.timeoutMs, 1, MAX_TIMEOUT_MS);
-    let deadline = performance.now() + timeoutMs;
-    const repeatable = request.repeatable ?? (method !== 'POST' || request.idempotencyKey !== undefined);
-    // Silence must leave time for another node, or for a new connection to the only URL.
-    const isOnlyUrl = this.#nodes.length === 1;
-    let attemptMs = repeatable && !(isOnlyUrl && hasOwnWait(request)) ? timeoutMs / 3 : Infinity;
-    const failures: Record<string, string> = {};
-    let mayHaveBeenApplied = false;
-    const prefersLeader = request.prefersLeader ?? (repeatable && request.waitMs === undefined && !hasOwnWait(request));
-    const leader = prefersLeader ? this.#finder.leader : undefined;
-    for (let attempt = 1, index = leader ?? this.#preferred; ; attempt++, index = (index + 1) % this.#nodes.length) {
-      signal?.throwIfAborted();
-      const node = this.#nodes[index] as Connection;
-      const start = performance.now();
-      const result = await node.send(http, Math.max(1, Math.min(attemptMs, deadline - start)) + waitMs);
-      deadline += result.queuedMs + Math.min(waitMs, performance.now() - start);
-      signal?.throwIfAborted();
-      if (result.kind === 'response' && result.status !== 429 && !UNAVAILABLE.includes(result.status)) {
-        this.#preferred = leader === undefined ? index : this.#preferred;
-        this.#finder.onResponse(index, result);
-        return { status: result.status, body: this.#read(result, node, mayHaveBeenApplied) as T };
-      }
-      if (isOnlyUrl && result.kind === 'failure' && result.timedOut) {
-        // The node may only be slow.
-        attemptMs = Infinity;
-      }
-      const quota = result.kind === 'response' && result.status === 429 ? problemOf(result) : undefined;
-      failures[node.url] = result.kind === 'failure' ? result.reason : problemOf(result).detail;
-      mayHaveBeenApplied ||= method !== 'GET' && (result.kind === 'failure' ? result.mayHaveArrived : !quota);
-      if (!quota) {
-        this.#onFailure(index);
-      }
-      // A quota applies on all nodes, so trying the next one at once wouldn't help.
-      const pauseMs = quota || attempt % this.#nodes.length === 0 ? backoffMs(attempt, result) : 0;
-      if ((mayHaveBeenApplied && !repeatable) || performance.now() + pauseMs + timeoutMs / 20 >= deadline) {
-        throw quota ? apiError(quota, mayHaveBeenApplied) : new UnavailableError(failures, mayHaveBeenApplied);
-      }
-      await pause(pauseMs, signal);
-    }
+    const served = await new Exchange(this.#choice, http, this.#plan(method, request)).run();
+    return { status: served.response.status, body: this.#read(served) as T };
   }
 
-  #onFailure(index: number): void {
-    this.#finder.onFailure(index);
-    if (this.#preferred === index) {
-      this.#preferred = (index + 1) % this.#nodes.length;
-    }
+  #plan(method: string, request: TransportRequest): RetryPlan {
+    const { signal, waitMs } = request;
+    const timeoutMs = inRange('timeoutMs', request.timeoutMs ?? this.timeoutMs, 1, MAX_TIMEOUT_MS);
+    const repeatable = request.repeatable ?? (method !== 'POST' || request.idempotencyKey !== undefined);
+    const detectsSilence = repeatable && !hasOwnWait(request);
+    const patience = !detectsSilence ? 1 : request.isBulk ? 2 / 3 : 1 / 3;
+    const prefersLeader = request.prefersLeader ?? (detectsSilence && waitMs === undefined);
+    return { timeoutMs, repeatable, patience, waitMs, prefersLeader, signal };
   }
 
   #prepare(method: string, route: string, request: TransportRequest): HttpRequest {
@@ -176,18 +134,10 @@ export class Transport {
     if (request.traceparents) {
       headers['scheduled-traceparents'] = request.traceparents.join();
     }
-    return {
-      method,
-      target,
-      headers,
-      body,
-      urgent,
-      countsQueueTime: request.timeoutMs !== undefined,
-      signal: request.signal,
-    };
+    return { method, target, headers, body, urgent, countsQueueTime: request.timeoutMs !== undefined };
   }
 
-  #read(response: Response, node: Connection, mayHaveBeenApplied: boolean): unknown {
+  #read({ response, url, mayHaveBeenApplied }: Served): unknown {
     if (response.status >= 300) {
       throw apiError(problemOf(response), mayHaveBeenApplied);
     }
@@ -197,7 +147,7 @@ export class Transport {
     try {
       return response.status === 204 ? undefined : decode(response.body);
     } catch (cause) {
-      throw new ScheduledDbError(`The response from ${node.url} is not JSON. Is this a Scheduled-DB node?`, { cause });
+      throw new ScheduledDbError(`The response from ${url} is not JSON. Is this a Scheduled-DB node?`, { cause });
     }
   }
 }
@@ -212,24 +162,4 @@ export async function pause(ms: number, signal: AbortSignal | undefined): Promis
   if (ms > 0) {
     await sleep(ms, undefined, { signal }).catch(() => {});
   }
-}
-
-/** Returns the problem in an error response, or describes the response if it comes from a proxy. */
-function problemOf({ status, body }: Response): Problem {
-  try {
-    const problem = JSON.parse(body) as Problem;
-    if (typeof problem.detail === 'string') {
-      return { ...problem, status };
-    }
-  } catch {
-    // The body is described below.
-  }
-  return { type: 'about:blank', title: `Status ${status}`, status, detail: `status ${status} ${body.slice(0, 200)}` };
-}
-
-/** Returns an exponential backoff with jitter, which is at least the response's `Retry-After`. */
-function backoffMs(attempt: number, result: HttpResult): number {
-  const retryAfterMs = result.kind === 'response' ? Number(result.headers['retry-after']) * 1000 || 0 : 0;
-  const half = Math.min(MAX_BACKOFF_MS, FIRST_BACKOFF_MS * 2 ** attempt) / 2;
-  return Math.max(retryAfterMs, half) + Math.random() * half;
 }

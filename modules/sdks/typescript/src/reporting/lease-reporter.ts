@@ -7,7 +7,7 @@ import { within } from '../http/timing.js';
 import { pause, type Transport } from '../http/transport.js';
 import { encode } from '../json/json.js';
 
-/** A hung node must not use up the shortest `heartbeat_timeout`, which is 5 s. Each node gets a third of this. */
+/** A hung node must not use up the shortest `heartbeat_timeout`, which is 5 s. Silence is noticed after a third of this. */
 const TIMEOUT_MS = 6000;
 const RETRY_PAUSE_MS = 500;
 /** How long starting handlers may hold reports back, and how long the next handler then waits for them. */

@@ -115,7 +115,8 @@ export class Executions extends Resource {
     body?: Api.BulkRedeliveryRequest,
     options?: RequestOptions,
   ): Promise<Api.Redelivered> {
-    return this.transport.send('POST', '/executions/redeliver', { ...options, query: filter, body, repeatable: true });
+    const request = { ...options, query: filter, body, repeatable: true, isBulk: true };
+    return this.transport.send('POST', '/executions/redeliver', request);
   }
 
   /** Starts the pending retries of up to 250 executions now. */

@@ -180,7 +180,7 @@ export class Jobs extends Resource {
   /** Applies one action to a page of the matching jobs. Repeat it with `cursor` while there is a `next_cursor`. */
   async bulk(body: Api.BulkRequest, filter?: Api.ChangeJobsQuery, options?: RequestOptions): Promise<Api.BulkResult> {
     const repeatable = filter?.dry_run || !['trigger', 'retry', 'move'].includes(body.action);
-    return this.transport.send('POST', '/jobs/bulk', { ...options, query: filter, body, repeatable });
+    return this.transport.send('POST', '/jobs/bulk', { ...options, query: filter, body, repeatable, isBulk: true });
   }
 
   /** Returns the upcoming scheduled times. */

@@ -63,7 +63,7 @@ export class Queues extends NamedResources<Api.QueueRequest, Api.QueueSettings, 
     let cancelled = 0;
     let cursor = filter?.cursor;
     do {
-      const request = { ...options, query: { ...filter, cursor }, body, repeatable: true };
+      const request = { ...options, query: { ...filter, cursor }, body, repeatable: true, isBulk: true };
       const step = await this.transport.send<Api.EmptiedQueue>('POST', path`/queues/${name}/empty`, request);
       cancelled += step.cancelled;
       cursor = step.next_cursor;
