@@ -5,6 +5,7 @@ import re
 import subprocess
 import threading
 import time
+from contextlib import closing
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
@@ -14,6 +15,7 @@ from sqlalchemy.orm import Session
 from support import PATIENCE, python
 
 from scheduled_db import ApiError, App, UnavailableError, WebhookVerificationError, WebhookVerifier, current_job
+from scheduled_db._channel import Request
 from scheduled_db._connections import Connections
 from scheduled_db.testing import TestNode
 
@@ -31,15 +33,9 @@ class Relay(BaseHTTPRequestHandler):
             self.send_header("Retry-After", "3600")
             self.end_headers()
             return
-        response = relay.node.send(
-            "POST",
-            re.sub("^http://[^/]+", "", self.path),
-            dict(self.headers),
-            body,
-            timeout=PATIENCE,
-            wait=0,
-            may_reuse=False,
-        )
+        with closing(relay.node.take(may_reuse=False)) as channel:
+            request = Request("POST", re.sub("^http://[^/]+", "", self.path), dict(self.headers), body)
+            response = channel.send(request, PATIENCE)
         if len(relay.requests) > relay.losses:
             self.send_response(response.status)
             self.end_headers()

@@ -133,4 +133,4 @@ def test_a_worker_polls_the_leader_only_while_it_gets_jobs(fake):
             await responses.get()
 
     asyncio.run(poll_three_times())
-    assert (fake.own.waits, fake.first.waits) == (["0s", "10s"], ["1s"])
+    assert (fake.own.waits, fake.first.waits) == (["0s", "4s"], ["1s"])

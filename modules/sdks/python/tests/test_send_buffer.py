@@ -1,6 +1,7 @@
 import signal
 import subprocess
 import threading
+from contextlib import closing
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
@@ -8,6 +9,7 @@ from sqlalchemy.orm import Session
 from support import PATIENCE, python, until
 
 from scheduled_db import App, JobFailedError, UnavailableError, WaitTimeoutError, _send_buffer, current_job
+from scheduled_db._channel import Request
 from scheduled_db._connections import Connections
 from scheduled_db.testing import TestNode
 
@@ -28,8 +30,8 @@ class Proxy(BaseHTTPRequestHandler):
         if not is_dry_run:
             proxy.requests.append((self.headers, body))
         if not status or proxy.applies:
-            options = {"timeout": PATIENCE, "wait": 0, "may_reuse": False}
-            response = proxy.node.send(self.command, self.path, dict(self.headers), body, **options)
+            with closing(proxy.node.take(may_reuse=False)) as channel:
+                response = channel.send(Request(self.command, self.path, dict(self.headers), body), PATIENCE)
         self.send_response(status or response.status)
         self.send_header("Retry-After", "3600")  # The client gives up at once.
         self.end_headers()

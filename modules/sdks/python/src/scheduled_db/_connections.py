@@ -1,4 +1,4 @@
-"""The pooled HTTP connections to one node."""
+"""The pooled HTTP connections to one URL."""
 
 import base64
 import http.client
@@ -6,23 +6,16 @@ import ssl
 import urllib.request
 import weakref
 from collections import deque
-from typing import NamedTuple
 from urllib.parse import unquote, urlsplit
 
+from ._channel import Channel, Request
 from ._clock import monotonic
-from ._errors import UnavailableError
 from ._threads import PerProcess
 
 _MAX_IDLE_CONNECTIONS = 32
 _MAX_IDLE_SECONDS = 30
 _DEFAULT_ADDRESSES = (("localhost", 8080), ("127.0.0.1", 8080))
 _Idle = deque[tuple[http.client.HTTPConnection, float]]
-
-
-class Response(NamedTuple):
-    status: int
-    headers: http.client.HTTPMessage
-    body: bytes
 
 
 def _close_all(idle: _Idle) -> None:
@@ -68,6 +61,10 @@ class Connections(PerProcess):
     def _reset(self) -> None:
         _close_all(self._idle)
 
+    def take(self, may_reuse: bool) -> Channel:
+        """Return an idle connection, or one that opens with its first request."""
+        return Channel(self, self._take(may_reuse))
+
     def _take(self, may_reuse: bool) -> http.client.HTTPConnection:
         try:
             while may_reuse:
@@ -84,45 +81,21 @@ class Connections(PerProcess):
             connection.set_tunnel(*self._address, headers=self._proxy_headers)
         return connection
 
-    def send(
-        self,
-        method: str,
-        target: str,
-        headers: dict[str, str],
-        body: bytes | None,
-        *,
-        timeout: float,
-        wait: float,
-        may_reuse: bool,
-    ) -> Response:
-        """Make one attempt. The node may hold the request for `wait` seconds, in addition to `timeout`."""
-        connection, is_sent, is_kept = self._take(may_reuse), False, False
-        try:
-            if connection.sock is None:
-                connection.timeout = timeout
-                connection.connect()
-            connection.sock.settimeout(timeout + wait)
-            is_sent = True
-            connection.request(
-                method, self._prefix + target, body, headers if self._tls else {**headers, **self._proxy_headers}
-            )
-            with connection.getresponse() as response:
-                result = Response(response.status, response.headers, response.read())
-            is_kept = len(self._idle) < _MAX_IDLE_CONNECTIONS
-            return result
-        except (OSError, http.client.HTTPException) as error:
-            # Whatever broke this connection has probably broken the idle ones too.
-            _close_all(self._idle)
-            reason = str(error) or type(error).__name__
-            if (
-                self._address in _DEFAULT_ADDRESSES
-                and not is_sent
-                and not isinstance(error, TimeoutError | ssl.SSLError)
-            ):
-                reason += '. To start a node, run "scheduled-db"; to use another one, set SCHEDULED_DB_URL'
-            raise UnavailableError(reason, is_sent) from error
-        finally:
-            if is_kept:
-                self._idle.append((connection, monotonic()))
-            else:
-                connection.close()
+    def write(self, connection: http.client.HTTPConnection, request: Request) -> None:
+        headers = request.headers if self._tls else {**request.headers, **self._proxy_headers}
+        connection.request(request.method, self._prefix + request.target, request.body, headers)
+
+    def describe(self, error: Exception, is_sent: bool) -> str:
+        reason = str(error) or type(error).__name__
+        if self._address in _DEFAULT_ADDRESSES and not is_sent and not isinstance(error, TimeoutError | ssl.SSLError):
+            reason += '. To start a node, run "scheduled-db"; to use another one, set SCHEDULED_DB_URL'
+        return reason
+
+    def release(self, connection: http.client.HTTPConnection) -> None:
+        if len(self._idle) < _MAX_IDLE_CONNECTIONS:
+            self._idle.append((connection, monotonic()))
+        else:
+            connection.close()
+
+    def close_idle(self) -> None:
+        _close_all(self._idle)

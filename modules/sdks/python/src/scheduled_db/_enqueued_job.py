@@ -238,4 +238,7 @@ class _OutcomeWait:
         timeout = self._transport.settings.timeout
         if not _hooks.fixture:
             timeout = min(timeout, max(2, self._deadline - monotonic() - held))
-        return cast(Json, self._transport.send("GET", path, query=query, wait=held, timeout=timeout))
+        return cast(
+            Json,
+            self._transport.send("GET", path, query=query, wait=held if query.get("wait") else None, timeout=timeout),
+        )

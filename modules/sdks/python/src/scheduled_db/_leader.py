@@ -2,11 +2,11 @@
 
 import threading
 from collections.abc import Sequence
-from contextlib import suppress
+from contextlib import closing, suppress
 
+from ._channel import Request, Response
 from ._clock import monotonic
-from ._connections import Connections, Response
-from ._errors import UnavailableError
+from ._connections import Connections
 
 # Releases before 1.5 don't send it.
 _HEADER = "Scheduled-Db-Leader"
@@ -65,13 +65,9 @@ class LeaderFinder:
                 self._choose(index)
 
     def _leads(self, node: Connections) -> bool:
-        try:
-            response = node.send(
-                "GET", "/health/ready", self._headers, None, timeout=_PROBE_TIMEOUT_SECONDS, wait=0, may_reuse=True
-            )
-        except UnavailableError:
-            return False
-        return response.status == 200 and response.headers.get(_HEADER) == "true"
+        with closing(node.take(may_reuse=True)) as channel:
+            result = channel.send(Request("GET", "/health/ready", self._headers), _PROBE_TIMEOUT_SECONDS)
+        return isinstance(result, Response) and result.status == 200 and result.headers.get(_HEADER) == "true"
 
     def _choose(self, index: int) -> None:
         if not self._is_avoided(index):

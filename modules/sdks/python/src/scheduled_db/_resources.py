@@ -26,13 +26,15 @@ class Resource:
     def __init__(self, app: Client) -> None:
         self._app = app
 
-    def _send(self, method: str, path: str, body: Json | None = None, *, once: bool = False) -> Json:
+    def _send(
+        self, method: str, path: str, body: Json | None = None, *, once: bool = False, missing_code: str | None = None
+    ) -> Json:
         _hooks.framework.flush_test_commits()
         transport = self._app._transport
         headers = present(traceparent=_hooks.traceparent() or None)
         if once:
             headers["Idempotency-Key"] = transport.retry_key()
-        return cast(Json, transport.send(method, path, body, headers=headers))
+        return cast(Json, transport.send(method, path, body, headers=headers, missing_code=missing_code))
 
     def _pages(self, name: str, query: Mapping[str, object]) -> Iterator[Json]:
         _hooks.framework.flush_test_commits()
@@ -92,7 +94,7 @@ class Jobs(Resource):
 
     def delete(self, job_id: str) -> None:
         """Delete a job with its history."""
-        self._send("DELETE", self._route(job_id))
+        self._send("DELETE", self._route(job_id), missing_code="job_not_found")
 
     def cancel(self, job_id: str, reason: str | None = None, *, session: object = None) -> Json:
         """Cancel a job and its open executions.

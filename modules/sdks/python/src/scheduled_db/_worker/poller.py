@@ -16,12 +16,14 @@ from dataclasses import dataclass
 from .._errors import ScheduledDbError
 from .._logs import info, warn
 from .._threads import WORK, post
-from .._transport import WAIT_SECONDS, Transport
+from .._transport import Transport
 from .._wire import Json, route
 from .manifest import Manifest
 from .schedules import STOPPED
 
 _MAX_PER_POLL = 100
+# How long a poll waits. It is short, because only its end shows whether its node still responds.
+_WAIT_SECONDS = 4
 # How long a poll waits at the leader. An idle worker returns to its own node, so a frozen leader doesn't hold it.
 _LEADER_WAIT_SECONDS = 1
 # Receives the leases that must start at once, and those that may wait.
@@ -102,13 +104,13 @@ class Poller:
             if not source.has_backlog:
                 # An idle source would keep `prefetch` from the others.
                 source.prefetch = prefetch if len(self._sources) == 1 else 0
-                self._open(source, slots if len(self._sources) == 1 else 1, WAIT_SECONDS)
+                self._open(source, slots if len(self._sources) == 1 else 1, _WAIT_SECONDS)
             elif slots > 0:
                 source.reserved, source.prefetch, slots = slots, prefetch, 0
                 self._sources.remove(source)
                 self._sources.append(source)
                 may_wait = len(self._sources) == 1 and source.has_answered
-                self._open(source, source.reserved, WAIT_SECONDS if may_wait else 0)
+                self._open(source, source.reserved, _WAIT_SECONDS if may_wait else 0)
 
     def _open(self, source: _Source, count: int, wait: int) -> None:
         source.open_poll = {

@@ -12,7 +12,7 @@ from .._transport import Transport
 from .._wire import Json, dumps, present
 from .incidents import Incident
 
-# A hung node must not use up the shortest heartbeat_timeout, which is 5 s. Each node gets a third of this.
+# A hung node must not use up the shortest heartbeat_timeout, which is 5 s. Silence is noticed after a third of this.
 _TIMEOUT_SECONDS = 6
 _MAX_REQUESTS = 4
 _MAX_BATCH_REPORTS = 500
