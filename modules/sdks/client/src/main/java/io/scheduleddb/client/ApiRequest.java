@@ -41,6 +41,7 @@ public final class ApiRequest {
   private String generatedIds = "0";
   private boolean mayHaveArrived;
   private @Nullable Duration timeLimit;
+  private @Nullable Duration maxWait;
 
   /** Empty for no trace, and null for that of the thread that sends the request. */
   private @Nullable String traceparent;
@@ -281,7 +282,24 @@ public final class ApiRequest {
     return method;
   }
 
-  boolean isLongPoll() {
+  /**
+   * Declares how long the server may hold the request. That time doesn't count toward the limit.
+   */
+  ApiRequest longPoll(Duration wait) {
+    maxWait = wait;
+    return this;
+  }
+
+  @Nullable Duration maxWait() {
+    return maxWait;
+  }
+
+  /** Returns whether a missing response is suspect. It isn't during the application's own wait. */
+  boolean detectsSilence() {
+    return isRepeatable && (maxWait != null || !isLongPoll());
+  }
+
+  private boolean isLongPoll() {
     return target().replace('?', '&').contains("&wait=")
         || (body instanceof Map<?, ?> given ? given : fields).containsKey("wait");
   }

@@ -1,7 +1,6 @@
 package io.scheduleddb.client;
 
 import io.scheduleddb.client.transaction.DirectSend;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +68,7 @@ public final class AsyncExecutions {
   public CompletableFuture<Execution> await(String jobId, String executionId, Duration timeout) {
     CompletableFuture<Execution> result = new CompletableFuture<>();
     long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(timeout);
-    poll(requests.independent(), jobId, executionId, deadline, false, result);
+    poll(requests.independent(), jobId, executionId, deadline, result);
     return result;
   }
 
@@ -80,7 +79,6 @@ public final class AsyncExecutions {
       String jobId,
       String executionId,
       long deadline,
-      boolean followsSilence,
       CompletableFuture<Execution> result) {
     long leftMs = Math.max(0, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
     Duration wait = Duration.ofMillis(Math.min(leftMs, LONGEST_POLL.toMillis()));
@@ -88,20 +86,15 @@ public final class AsyncExecutions {
         .send(
             ApiRequest.get("/jobs", jobId, "executions", executionId)
                 .parameter("wait", wait)
-                .timeLimit(requests.timeLimitForWaiting(wait)),
+                .longPoll(wait),
             response -> new Execution(response.json(), jobId))
         .whenComplete((execution, thrown) -> {
-          if (!followsSilence
-              && thrown instanceof NoAnswerException
-              && thrown.getCause() instanceof HttpTimeoutException) {
-            // With one URL, the whole time limit has gone to one connection.
-            poll(requests, jobId, executionId, deadline, true, result);
-          } else if (thrown != null) {
+          if (thrown != null) {
             result.completeExceptionally(thrown);
           } else if (execution.outcome().isPresent() || deadline - System.nanoTime() <= 0) {
             result.complete(execution);
           } else if (!result.isCancelled()) {
-            poll(requests, jobId, executionId, deadline, false, result);
+            poll(requests, jobId, executionId, deadline, result);
           }
         });
   }

@@ -14,19 +14,17 @@ import java.util.concurrent.TimeUnit;
 final class HeartbeatLoop {
   private static final long TICK_MS = 100;
 
-  /** This is short, so that a hung node is abandoned well within the shortest heartbeat timeout. */
-  private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
+  /** Silence is noticed after a third of this, well within the shortest heartbeat timeout. */
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(6);
 
   private final Collection<LeaseState> leases;
   private final ReportSender sender;
-  private final Duration timeLimit;
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /** Creates the loop. {@code leases} is a concurrent view of the leases to keep. */
   HeartbeatLoop(Requests requests, Collection<LeaseState> leases) {
     this.leases = leases;
     this.sender = new ReportSender(requests, new ConnectionStatus("Sending heartbeats"));
-    this.timeLimit = ATTEMPT_TIMEOUT.multipliedBy(3);
   }
 
   void start() {
@@ -60,7 +58,7 @@ final class HeartbeatLoop {
         heartbeats.add(heartbeat);
       }
     }
-    List<JsonObject> results = due.isEmpty() ? List.of() : sender.send(heartbeats, timeLimit);
+    List<JsonObject> results = due.isEmpty() ? List.of() : sender.send(heartbeats, TIME_LIMIT);
     for (int i = 0; i < results.size(); i++) {
       JsonObject result = results.get(i);
       if (ReportSender.isRetryable(result)) {

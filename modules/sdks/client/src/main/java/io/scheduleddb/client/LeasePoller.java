@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * not abandoned when the worker closes: the node might lease a job that no handler runs.
  */
 final class LeasePoller {
-  /** This is short, because closing a worker may have to wait for the open poll. */
-  private static final Duration WAIT = Duration.ofSeconds(5);
+  /** This is short, because only the end of a poll shows whether its node still responds. */
+  private static final Duration WAIT = Duration.ofSeconds(4);
 
   /**
    * How long a poll waits at the leader. An idle worker returns to its own node, so a frozen leader
@@ -224,7 +224,7 @@ final class LeasePoller {
             .field("max", poll.plan.max())
             .field("wait", wait.toString())
             .field("request_id", poll.requestId)
-            .timeLimit(wait.isZero() ? requests.timeLimit() : requests.timeLimitForWaiting(wait))
+            .longPoll(wait)
             .waitsAtLeader(poll.prefersLeader)
             .repeatable(),
         response -> response.json().objects("leases"));

@@ -91,11 +91,6 @@ final class Requests {
     return nodes.knowsLeader();
   }
 
-  /** Returns the time limit that lets each attempt of a long poll wait this long. */
-  Duration timeLimitForWaiting(Duration wait) {
-    return nodes.timeLimitForAttempts(wait.plus(timeLimit.dividedBy(2)));
-  }
-
   <T> CompletableFuture<T> send(ApiRequest request, Function<ApiResponse, T> reader) {
     return send(request, timeLimit, reader);
   }
@@ -159,7 +154,8 @@ final class Requests {
             headers,
             request.content(),
             request.isRepeatable(),
-            request.isLongPoll(),
+            request.detectsSilence(),
+            request.maxWait(),
             request.prefersLeader(),
             /* isStreamed= */ false,
             request.timeLimitOr(standard),

@@ -216,8 +216,7 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   private Optional<Execution> poll(Instant due, ResultDeadline deadline) {
     long waitMs = Math.min(deadline.leftMs(), LONGEST_POLL_MS);
     Duration wait = Duration.ofMillis(waitMs);
-    ApiRequest request =
-        executionRequest(due).parameter("wait", wait).timeLimit(requests.timeLimitForWaiting(wait));
+    ApiRequest request = executionRequest(due).parameter("wait", wait).longPoll(wait);
     var answered = requests.independent().send(request, this::completion);
     try {
       return Requests.await(

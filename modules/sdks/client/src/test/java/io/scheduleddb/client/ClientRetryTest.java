@@ -89,11 +89,11 @@ class ClientRetryTest {
   }
 
   @Test
-  void honorsRetryAfterOfTheOnlyNode() throws IOException {
-    try (ScriptedNode node = new ScriptedNode(response(503, "{}", "Retry-After: 1"), JOB)) {
+  void honorsARetryAfterOfMoreThanASecond() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(response(503, "{}", "Retry-After: 2"), JOB)) {
       long start = System.nanoTime();
       client(node.url()).jobs().create(ANY);
-      assertTrue(System.nanoTime() - start >= 1_000_000_000);
+      assertTrue(System.nanoTime() - start >= 2_000_000_000);
     }
   }
 
@@ -180,7 +180,7 @@ class ClientRetryTest {
   /** The node could be suspended, or behind a network that drops all packets. */
   @Test
   void failsOverFromAHungNodeWithinTheTimeLimit() throws IOException {
-    try (ScriptedNode stuck = new ScriptedNode(HANGS);
+    try (ScriptedNode stuck = ScriptedNode.frozen();
         ScriptedNode well = new ScriptedNode(JOB)) {
       for (int i = 0; i < 4; i++) {
         client(Duration.ofMillis(900), stuck.url(), well.url()).jobs().create(ANY);
@@ -217,7 +217,7 @@ class ClientRetryTest {
   }
 
   @Test
-  void doesNotCutALongPollOfTheOnlyUrlShort() throws IOException {
+  void doesNotCutTheApplicationsOwnLongPollShort() throws IOException {
     try (ScriptedNode node = new ScriptedNode(HANGS, JOB)) {
       ApiRequest poll =
           ApiRequest.get("/jobs", "a").parameter("wait", "1s").timeLimit(Duration.ofMillis(300));

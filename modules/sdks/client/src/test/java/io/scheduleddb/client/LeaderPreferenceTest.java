@@ -146,7 +146,7 @@ class LeaderPreferenceTest {
   void aWorkerPollsTheLeaderOnlyWhileItGetsJobs() {
     elect(first);
     try (Worker _ = client.worker("q").handle("h", _ -> {}).start()) {
-      until(() -> nodes.stream().anyMatch(node -> node.waits().contains("PT5S")));
+      until(() -> nodes.stream().anyMatch(node -> node.waits().contains("PT4S")));
     }
     assertEquals(
         List.of(1L, 0L, 0L),

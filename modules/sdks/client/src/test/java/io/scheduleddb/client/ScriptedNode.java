@@ -20,7 +20,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
-/** A fake node that sends scripted responses, disconnects or hangs. */
+/**
+ * A fake node that sends scripted responses, disconnects or hangs. Liveness checks are outside the
+ * script.
+ */
 final class ScriptedNode implements AutoCloseable {
   /** Reads the request and closes the connection, like a node that is killed. */
   static final String DISCONNECTS = "";
@@ -32,6 +35,7 @@ final class ScriptedNode implements AutoCloseable {
   private final Function<Request, String> responder;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
+  private volatile boolean isFrozen;
 
   record Request(String line, Map<String, String> headers, String body) {}
 
@@ -45,6 +49,13 @@ final class ScriptedNode implements AutoCloseable {
     listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
     this.responder = responder;
     Thread.ofVirtual().start(this::listen);
+  }
+
+  /** Returns a node that responds to nothing, not even to a liveness check. */
+  static ScriptedNode frozen() throws IOException {
+    ScriptedNode node = new ScriptedNode(HANGS);
+    node.isFrozen = true;
+    return node;
   }
 
   private static Function<Request, String> inOrder(String... responses) {
@@ -103,9 +114,7 @@ final class ScriptedNode implements AutoCloseable {
     try (socket) {
       InputStream in = new BufferedInputStream(socket.getInputStream());
       for (String line = line(in); !line.isEmpty(); line = line(in)) {
-        Request request = read(line, in);
-        requests.add(request);
-        String response = responder.apply(request);
+        String response = respond(read(line, in));
         if (response.equals(DISCONNECTS)) {
           return;
         }
@@ -118,6 +127,14 @@ final class ScriptedNode implements AutoCloseable {
     } finally {
       open.remove(socket);
     }
+  }
+
+  private String respond(Request request) {
+    if (request.line().startsWith("GET /health/live ")) {
+      return isFrozen ? HANGS : response(200, "{}");
+    }
+    requests.add(request);
+    return responder.apply(request);
   }
 
   private static Request read(String first, InputStream in) throws IOException {

@@ -1,63 +1,81 @@
 package io.scheduleddb.client.http;
 
-import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of a client, which are all given up when one of them doesn't respond. A NAT or a
- * load balancer that has forgotten one idle connection has usually forgotten the others, too.
+ * The connections of a client. Thread-safe.
  *
- * <p>The JDK offers no way to clear its pool, so the whole HTTP client is replaced. The old one
- * finishes its requests, and ends when it is garbage collected.
+ * <p>The JDK offers no way to clear its pool or to choose a connection, so this class works with
+ * whole HTTP clients. First attempts share one, which is replaced when a request gets no response:
+ * its idle connections may lead to the same node, or through a NAT that has forgotten them. A retry
+ * borrows a spare one for itself, so it gets the connection that its own probe has used.
  */
 public final class ConnectionPool {
+  /** Each HTTP client has a thread. */
+  private static final int MAX_BORROWED = 64;
+
   private final Supplier<HttpClient> factory;
-  private volatile Generation current;
 
-  private static final class Generation {
-    final HttpClient http;
+  /** Java 17 can't close an HTTP client, so a spare one is reused until it is collected. */
+  private final Deque<WeakReference<Connections>> spares = new ArrayDeque<>();
 
-    /** Only a connection that has carried a response can be idle. */
-    volatile boolean hasResponded;
-
-    Generation(HttpClient http) {
-      this.http = http;
-    }
-  }
+  private int borrowed;
+  private volatile Connections shared;
 
   /** Creates a pool that gets its HTTP clients from this factory. */
   public ConnectionPool(Supplier<HttpClient> factory) {
     this.factory = factory;
-    current = new Generation(factory.get());
+    shared = new Connections(factory.get());
   }
 
-  <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> handler)
-      throws IOException, InterruptedException {
-    Generation used = current;
-    try {
-      HttpResponse<T> response = used.http.send(request, handler);
-      used.hasResponded = true;
-      return response;
-    } catch (HttpTimeoutException e) {
-      if (FailedAttempt.of(e).isResponseTimeout()) {
-        replace(used);
+  Connections shared() {
+    return shared;
+  }
+
+  /** Records that a request on these connections has had no response for too long. */
+  synchronized void onSilence(Connections silent) {
+    if (silent.hasResponded() && silent.equals(shared)) {
+      shared = new Connections(factory.get());
+    }
+  }
+
+  /** Returns connections that no other request uses, or null if too many are borrowed. */
+  synchronized @Nullable Connections borrow() {
+    if (borrowed == MAX_BORROWED) {
+      return null;
+    }
+    Connections spare = takeSpare();
+    borrowed++;
+    return spare;
+  }
+
+  /**
+   * Takes borrowed connections back.
+   *
+   * @param hasServed whether they have just served a request, which makes them safer to share than
+   *     connections that haven't responded yet
+   */
+  synchronized void giveBack(Connections spare, boolean hasServed) {
+    borrowed--;
+    if (hasServed && !shared.hasResponded()) {
+      shared = spare;
+    } else {
+      spares.push(new WeakReference<>(spare));
+    }
+  }
+
+  private Connections takeSpare() {
+    while (!spares.isEmpty()) {
+      Connections spare = spares.pop().get();
+      if (spare != null) {
+        return spare;
       }
-      throw e;
     }
-  }
-
-  /** Sends a request whose timeout must not cost the connections to other nodes. */
-  HttpResponse<?> probe(HttpRequest request) throws IOException, InterruptedException {
-    return current.http.send(request, HttpResponse.BodyHandlers.discarding());
-  }
-
-  private synchronized void replace(Generation silent) {
-    if (silent.hasResponded && silent.equals(current)) {
-      current = new Generation(factory.get());
-    }
+    return new Connections(factory.get());
   }
 }

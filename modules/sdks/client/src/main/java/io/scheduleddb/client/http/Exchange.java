@@ -1,293 +1,341 @@
 package io.scheduleddb.client.http;
 
-import java.net.URI;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and all its attempts.
+ * One request and all its attempts. A request that is not safe to repeat is retried only if it
+ * certainly did not reach the previous node.
  *
- * <p>Nodes are tried in turn, with a backoff only after each full round. Attempts never overlap, so
- * the fields need no lock. A request that is not safe to repeat is retried only if it certainly did
- * not reach the previous node.
+ * <p>An attempt without a response may have reached a frozen node or a slow one, and any URL may
+ * lead to several nodes. So a silent attempt stays open, the request is also sent on a connection
+ * whose node has just responded, and the first response wins. A poll is closed before it is
+ * repeated instead, because the response that loses could contain leases.
+ *
+ * <p>All steps run in a serial executor, so the fields need no lock. The open attempts share one of
+ * the client's permits, because silent attempts could otherwise hold all of them.
  */
-// Each callback starts the next step or completes the result, so the futures that callbacks return
-// can be ignored.
-@SuppressWarnings("FutureReturnValueIgnored")
-final class Exchange {
-  static final int ATTEMPTS_PER_TIME_LIMIT = 3;
-
-  private static final long FIRST_PAUSE_MS = 50;
-  private static final long LONGEST_PAUSE_MS = 2000;
-
-  /** Extra time to read the body of a response whose headers arrived just before the deadline. */
-  private static final long GRACE_MS = 50;
-
-  /** The statuses with which a node or proxy reports that it is temporarily unavailable. */
-  private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
-
-  /** Sent by a proxy, or by a node when a namespace is at its quota. The request had no effect. */
-  private static final int TOO_MANY = 429;
+final class Exchange implements NodeSearch.Listener {
+  /** How long after the end of its wait a long poll counts as silent. */
+  private static final long POLL_MARGIN_NANOS = 1_500_000_000;
 
   private final NodeClient client;
   private final HttpCall call;
-  private final long deadline;
   private final boolean startsAtLeader;
+  private final Backoff backoff;
+  private final AttemptHistory history = new AttemptHistory();
   private final CompletableFuture<HttpResult> result = new CompletableFuture<>();
-  private final Map<URI, String> failures = new LinkedHashMap<>();
+  private final SerialExecutor steps = new SerialExecutor(this::failWith);
+  private final Set<Attempt> open = new HashSet<>();
+  private long deadline;
   private int node;
-  private int tries;
-  private boolean mayHaveArrived;
-  private boolean hasTimedOut;
-  private final Set<URI> permanentlyFailed = new HashSet<>();
-  private long retryAfterMs;
-  private @Nullable Throwable cause;
+  private boolean hasPermit;
+  private boolean hasBeenSilent;
 
-  /**
-   * The last response that was valid but incomplete. It is returned if no complete response
-   * arrives.
-   */
-  private HttpResult.@Nullable Response open;
+  /** Whether a pause, the wait for a permit or a search precedes another attempt. */
+  private boolean isRetrying;
 
-  /** The last response in which a node reported an exceeded quota. */
-  private HttpResult.@Nullable Response limit;
+  /** The attempt whose failure or silence starts the next one. */
+  private @Nullable Attempt latest;
 
-  /** The last response in which a node or proxy asked for a retry. */
-  private HttpResult.@Nullable Response lastRefusal;
+  private @Nullable NodeSearch search;
+  private @Nullable Connections borrowed;
 
-  private volatile @Nullable CompletableFuture<?> current;
+  /** A conflict that is held back while another attempt can still report its success. */
+  private @Nullable Served conflict;
+
+  private record Served(Attempt attempt, Received response) {}
 
   Exchange(NodeClient client, HttpCall call) {
     this.client = client;
     this.call = call;
     OptionalInt leader = call.prefersLeader() ? client.finder().leader() : OptionalInt.empty();
-    this.startsAtLeader = leader.isPresent();
-    this.node = leader.orElse(client.preferred());
-    this.deadline = System.nanoTime() + call.timeLimit().toNanos();
+    startsAtLeader = leader.isPresent();
+    node = leader.orElse(client.preferred());
+    deadline = System.nanoTime() + call.timeLimit().toNanos();
+    backoff = new Backoff(client.nodes().size(), client.retryLimits());
   }
 
-  CompletableFuture<HttpResult> result() {
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback cannot fail.
+  CompletableFuture<HttpResult> start() {
+    result.whenComplete((done, thrown) -> {
+      if (result.isCancelled()) {
+        steps.execute(() -> close(false));
+      }
+    });
+    steps.execute(this::ask);
     return result;
   }
 
-  void start() {
-    result.whenComplete((done, thrown) -> {
-      CompletableFuture<?> inFlight = current;
-      if (result.isCancelled() && inFlight != null) {
-        inFlight.cancel(true);
-      }
-    });
-    ask();
-  }
-
   private void ask() {
-    client.turns().start(this::startAttempt);
+    if (hasPermit) {
+      proceed();
+    } else if (!result.isDone()) {
+      client.turns().start(this::acceptPermit);
+    }
   }
 
-  /** Sends the request to one node unless time has run out, and returns whether it did. */
-  private boolean startAttempt() {
+  /** Runs outside the executor, but while nothing else is under way. */
+  private boolean acceptPermit() {
+    if (result.isDone() || isLate(0)) {
+      steps.execute(this::giveUp);
+      return false;
+    }
+    steps.execute(() -> {
+      hasPermit = true;
+      proceed();
+    });
+    return true;
+  }
+
+  private void proceed() {
     if (result.isDone()) {
-      return false;
-    }
-    if (isLate(0)) {
-      // The request waited too long for a permit.
-      giveUp();
-      return false;
-    }
-    try {
-      askNode();
-      return true;
-    } catch (RuntimeException e) {
-      result.completeExceptionally(e);
-      return false;
-    }
-  }
-
-  private void askNode() {
-    URI asked = client.nodes().get(node);
-    long before = client.index().seen();
-    Duration limit = attemptTimeout();
-    CompletableFuture<HttpResponse<ResponseBody>> sent = client.send(asked, call, limit);
-    tries++;
-    current = sent;
-    if (result.isCancelled()) {
-      sent.cancel(true);
-    }
-    // The HTTP client's own timeout distinguishes connect failures, but does not cover the body.
-    sent.copy()
-        .orTimeout(limit.toMillis() + GRACE_MS, TimeUnit.MILLISECONDS)
-        .whenComplete((received, thrown) -> {
-          if (sent.isDone()) {
-            ended(asked, received, thrown, before);
-          } else {
-            sent.cancel(true);
-            // Continue on another thread, to avoid blocking the timer thread that all timeouts
-            // share.
-            DedicatedThreads.executor().execute(() -> ended(asked, received, thrown, before));
-          }
-        });
-  }
-
-  private void ended(
-      URI asked,
-      @Nullable HttpResponse<ResponseBody> received,
-      @Nullable Throwable thrown,
-      long before) {
-    client.turns().end();
-    try {
-      if (received != null) {
-        responded(asked, received, before);
-      } else if (thrown != null) {
-        failed(asked, FailedAttempt.of(thrown));
-      }
-    } catch (RuntimeException e) {
-      // The exception would otherwise be lost.
-      result.completeExceptionally(e);
-    }
-  }
-
-  /**
-   * Returns the timeout of the next attempt. If the request can fail over to another node or to a
-   * new connection, that is at most a third of its time limit, so that silence cannot use it all
-   * up. With one URL, the retry gets the rest, because the node may only be slow.
-   */
-  private Duration attemptTimeout() {
-    long left = Math.max(1, deadline - System.nanoTime());
-    boolean canReconnect =
-        !hasTimedOut && !call.isLongPoll() && client.retryLimits().retriesWithoutResponse();
-    boolean canFailOver = call.isRepeatable() && (client.nodes().size() > 1 || canReconnect);
-    return Duration.ofNanos(
-        canFailOver
-            ? Math.min(left, call.timeLimit().toNanos() / ATTEMPTS_PER_TIME_LIMIT + 1)
-            : left);
-  }
-
-  private void responded(URI asked, HttpResponse<ResponseBody> response, long before) {
-    client.index().received(call, response.headers(), before);
-    int status = response.statusCode();
-    HttpResult.Response received =
-        new HttpResult.Response(asked, status, response.headers(), response.body(), mayHaveArrived);
-    if (UNAVAILABLE.contains(status) || status == TOO_MANY) {
-      failures.put(asked, RefusalText.of(status, received.body()));
-      lastRefusal = received;
-      if (status != TOO_MANY) {
-        mayHaveArrived = true;
-        client.onFailure(node);
-      }
-    } else if (call.isOpen().test(received)) {
-      open = received;
+      close(false);
+    } else if (conflict != null) {
+      isRetrying = false;
+    } else if (history.tries() == 0) {
+      send(client.pool().shared());
+    } else if (hasBeenSilent || !call.heldFor().isZero()) {
+      // A silent node would hold a poll for its whole wait.
+      long limitNanos = Math.min(leftNanos(), call.timeLimit().toNanos() / 3 + 1);
+      search = new NodeSearch(client, retryConnections(), steps, this);
+      search.start(node, Duration.ofNanos(limitNanos));
     } else {
-      if (!startsAtLeader) {
-        client.prefer(node);
-      }
-      client.finder().onResponse(node, response.headers());
-      result.complete(received);
+      send(retryConnections());
+    }
+  }
+
+  private Connections retryConnections() {
+    if (borrowed == null) {
+      borrowed = client.pool().borrow();
+    }
+    return Objects.requireNonNullElse(borrowed, client.pool().shared());
+  }
+
+  @Override
+  public void found(int responsive) {
+    if (call.maxWait() != null) {
+      cancelAttempts();
+    }
+    node = responsive;
+    send(retryConnections());
+  }
+
+  @Override
+  public void notFound(int last, FailedAttempt failure) {
+    client.onFailure(last);
+    history.failed(client.nodes().get(last), failure, /* wasProbe= */ true);
+    retryAfter(backoff.pauseMs(null));
+  }
+
+  private void send(Connections connections) {
+    long leftNanos = leftNanos();
+    long seen = client.index().seen();
+    Attempt attempt = client.send(node, connections, call, call.heldFor().plusNanos(leftNanos));
+    history.started();
+    isRetrying = false;
+    latest = attempt;
+    open.add(attempt);
+    attempt.onEnd(
+        response -> steps.execute(() -> responded(attempt, response, seen)),
+        failure -> steps.execute(() -> failed(attempt, failure)));
+    if (patienceNanos() < leftNanos) {
+      attempt.ifOpenAfter(
+          call.heldFor().plusNanos(patienceNanos()), () -> steps.execute(() -> silent(attempt)));
+    }
+  }
+
+  /** Returns after how long, in addition to a poll's wait, the next attempt counts as silent. */
+  private long patienceNanos() {
+    long limit = call.timeLimit().toNanos();
+    if (!call.detectsSilence()) {
+      return Long.MAX_VALUE;
+    }
+    if (call.maxWait() != null) {
+      // No earlier attempt is open, so the repeat gets the time that a slow node needs.
+      return hasBeenSilent ? Long.MAX_VALUE : Math.min(POLL_MARGIN_NANOS, limit / 3);
+    }
+    return hasBeenSilent ? limit / 2 : limit / 3;
+  }
+
+  /** Returns whether the next step follows from this attempt, which is true at most once. */
+  private boolean retire(Attempt attempt) {
+    if (!attempt.equals(latest)) {
+      return false;
+    }
+    latest = null;
+    deadline += Math.min(call.heldFor().toNanos(), attempt.elapsedNanos());
+    return true;
+  }
+
+  private void silent(Attempt attempt) {
+    if (retire(attempt)) {
+      hasBeenSilent = true;
+      client.onFailure(attempt.node());
+      client.pool().onSilence(attempt.connections());
+      retryAfter(0);
+    }
+  }
+
+  private void failed(Attempt attempt, FailedAttempt failure) {
+    if (!open.remove(attempt)) {
       return;
     }
-    long wanted = retryAfterMs(response);
-    if (status == TOO_MANY && isProblem(response)) {
-      // A quota applies on all nodes, so back off instead of trying the next node immediately.
-      limit = received;
-      retryAfterMs = wanted;
-      next(backoffMs(tries));
-      return;
-    }
-    // Keep the shortest Retry-After, so that the wait ends as soon as any node can be retried.
-    retryAfterMs = retryAfterMs == 0 ? wanted : Math.min(retryAfterMs, wanted);
-    next();
-  }
-
-  private static boolean isProblem(HttpResponse<?> response) {
-    String type = response.headers().firstValue("Content-Type").orElse("");
-    return type.startsWith("application/problem+json");
-  }
-
-  private static long retryAfterMs(HttpResponse<?> response) {
-    String value = response.headers().firstValue("Retry-After").orElse("");
-    return value.matches("\\d{1,6}") ? Long.parseLong(value) * 1000 : 0;
-  }
-
-  private void failed(URI asked, FailedAttempt failure) {
-    if (!result.isCancelled()) {
-      client.onFailure(node);
-    }
+    client.onFailure(attempt.node());
+    history.failed(client.nodes().get(attempt.node()), failure, /* wasProbe= */ false);
+    hasBeenSilent |= failure.isTimeout();
     if (failure.isResponseTimeout()) {
-      hasTimedOut = true;
-      // An earlier error from this node is more informative than a timeout.
-      failures.putIfAbsent(asked, failure.reason());
-    } else {
-      failures.put(asked, failure.reason());
+      client.pool().onSilence(attempt.connections());
     }
-    mayHaveArrived |= failure.mayHaveArrived();
-    if (failure.isPermanent()) {
-      permanentlyFailed.add(asked);
-    }
-    cause = failure.cause();
-    if (client.retryLimits().retriesWithoutResponse()) {
-      next();
+    if (retire(attempt) && client.retryLimits().retriesWithoutResponse()) {
+      retryAfter(backoff.pauseMs(null));
     } else {
-      giveUp();
+      endIfIdle();
     }
   }
 
-  private void next() {
-    int nodes = client.nodes().size();
-    next(tries % nodes == 0 ? backoffMs(tries / nodes) : 0);
+  private void responded(Attempt attempt, Received received, long seenIndex) {
+    if (!open.remove(attempt)) {
+      return;
+    }
+    client.index().received(call, received.headers(), seenIndex);
+    Served served = new Served(attempt, received);
+    HttpResult.Response response = responseOf(served);
+    if (received.isUnavailable()) {
+      client.onFailure(attempt.node());
+    }
+    if (received.isUnavailable() || received.isTooMany()) {
+      history.refused(received, response);
+    } else if (call.isOpen().test(response)) {
+      history.wasIncomplete(response);
+    } else {
+      acceptOrHold(served);
+      return;
+    }
+    if (retire(attempt)) {
+      retryAfter(backoff.pauseMs(received));
+    } else {
+      endIfIdle();
+    }
   }
 
-  private void next(long backoffMs) {
-    int nodes = client.nodes().size();
-    node = (node + 1) % nodes;
-    boolean isSafe = call.isRepeatable() || !mayHaveArrived;
-    boolean isAllowed = client.retryLimits().allowAnother(tries, backoffMs);
-    if (!isSafe || !isAllowed || isLate(backoffMs) || permanentlyFailed.size() == nodes) {
-      giveUp();
-    } else if (backoffMs == 0) {
+  private void acceptOrHold(Served served) {
+    if (open.isEmpty() || !served.response.isConflict() || call.method().equals("GET")) {
+      accept(served);
+      return;
+    }
+    conflict = served;
+    latest = null;
+    cancelSearch();
+    steps.executeAfter(call.timeLimit().toMillis() / 10, () -> accept(served));
+  }
+
+  private void accept(Served served) {
+    if (result.isDone()) {
+      return;
+    }
+    HttpResult.Response response = responseOf(served);
+    if (!startsAtLeader) {
+      client.prefer(served.attempt.node());
+    }
+    client.finder().onResponse(served.attempt.node(), response.headers());
+    close(served.attempt.connections().equals(borrowed));
+    result.complete(response);
+  }
+
+  private HttpResult.Response responseOf(Served served) {
+    return new HttpResult.Response(
+        client.nodes().get(served.attempt.node()),
+        served.response.status(),
+        served.response.headers(),
+        served.response.body(),
+        history.mayHaveArrived() || !open.isEmpty());
+  }
+
+  private void retryAfter(long pauseMs) {
+    isRetrying =
+        (call.isRepeatable() || !history.mayHaveArrived())
+            && client.retryLimits().allowAnother(history.tries(), pauseMs)
+            && history.permanentFailures() < client.nodes().size()
+            && !isLate(pauseMs);
+    if (!isRetrying) {
+      endIfIdle();
+      return;
+    }
+    node = client.following(node);
+    if (open.isEmpty()) {
+      release(false);
+    }
+    if (pauseMs == 0) {
       ask();
     } else {
-      CompletableFuture.delayedExecutor(
-              backoffMs, TimeUnit.MILLISECONDS, DedicatedThreads.executor())
-          .execute(this::ask);
+      steps.executeAfter(pauseMs, this::ask);
     }
   }
 
-  /**
-   * Returns whether too little time would remain for another attempt after waiting {@code
-   * backoffMs}. Starting an attempt that cannot finish would only make the result uncertain.
-   */
-  private boolean isLate(long backoffMs) {
-    long leastNanos = call.timeLimit().toNanos() / 20;
-    return System.nanoTime() + backoffMs * 1_000_000 + leastNanos - deadline >= 0;
+  private long leftNanos() {
+    return Math.max(1, deadline - System.nanoTime());
+  }
+
+  /** Returns whether an attempt after this pause could only make the result uncertain. */
+  private boolean isLate(long pauseMs) {
+    return pauseMs * 1_000_000 + call.timeLimit().toNanos() / 20 >= deadline - System.nanoTime();
+  }
+
+  private void endIfIdle() {
+    if (open.isEmpty() && conflict != null) {
+      accept(conflict);
+    } else if (open.isEmpty() && !isRetrying) {
+      giveUp();
+    }
   }
 
   private void giveUp() {
-    List<HttpResult.Failure> all = new ArrayList<>();
-    failures.forEach((each, reason) -> all.add(new HttpResult.Failure(each, reason)));
-    HttpResult.Response last = open == null && !mayHaveArrived ? limit : open;
-    result.complete(
-        last == null
-            ? new HttpResult.Silence(all, tries, mayHaveArrived, cause, lastRefusal)
-            : last);
+    close(false);
+    result.complete(history.result());
   }
 
-  /**
-   * Returns an exponential backoff with jitter, which is at least the nodes' {@code Retry-After}.
-   */
-  private long backoffMs(int round) {
-    long longest = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(round, 10));
-    long pause = Math.max(retryAfterMs, longest / 2);
-    retryAfterMs = 0;
-    return pause + ThreadLocalRandom.current().nextLong(longest / 2 + 1);
+  private void failWith(RuntimeException thrown) {
+    if (hasPermit) {
+      // The next request may fail in the same way, and a long queue would overflow the stack.
+      hasPermit = false;
+      DedicatedThreads.executor().execute(client.turns()::end);
+    }
+    close(false);
+    result.completeExceptionally(thrown);
+  }
+
+  private void close(boolean hasBorrowedServed) {
+    cancelSearch();
+    cancelAttempts();
+    release(hasBorrowedServed);
+  }
+
+  private void cancelSearch() {
+    if (search != null) {
+      search.cancel();
+    }
+  }
+
+  private void cancelAttempts() {
+    open.forEach(Attempt::cancel);
+    open.clear();
+    latest = null;
+  }
+
+  private void release(boolean hasBorrowedServed) {
+    if (borrowed != null) {
+      client.pool().giveBack(borrowed, hasBorrowedServed);
+      borrowed = null;
+    }
+    if (hasPermit) {
+      hasPermit = false;
+      client.turns().end();
+    }
   }
 }

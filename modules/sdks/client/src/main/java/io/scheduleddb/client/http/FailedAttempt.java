@@ -61,10 +61,14 @@ public record FailedAttempt(
     return false;
   }
 
+  /** Returns whether the connection or the response timed out. */
+  boolean isTimeout() {
+    return cause instanceof TimeoutException || cause instanceof HttpTimeoutException;
+  }
+
   /** Returns whether the request was sent and then timed out. */
   boolean isResponseTimeout() {
-    return cause instanceof TimeoutException
-        || cause instanceof HttpTimeoutException && mayHaveArrived;
+    return isTimeout() && mayHaveArrived;
   }
 
   /** Describes a connection failure, for which the JDK's client provides no message. */

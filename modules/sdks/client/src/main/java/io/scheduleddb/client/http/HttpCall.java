@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param target the path and query, which are appended to a node's URL
  * @param body null if there is none
  * @param isRepeatable whether the request is safe to send more than once
- * @param isLongPoll whether the request asks the server to delay its response
+ * @param detectsSilence whether an attempt without a response is repeated before the time limit
+ * @param maxWait how long the server may hold a long poll, in addition to the time limit; null for
+ *     other requests
  * @param prefersLeader whether to start at the leader, if that is known
  * @param isStreamed whether a successful response is returned before its body has arrived; the time
  *     limit then doesn't cover the body
@@ -25,7 +27,8 @@ public record HttpCall(
     Map<String, String> headers,
     byte @Nullable [] body,
     boolean isRepeatable,
-    boolean isLongPoll,
+    boolean detectsSilence,
+    @Nullable Duration maxWait,
     boolean prefersLeader,
     boolean isStreamed,
     Duration timeLimit,
@@ -46,9 +49,14 @@ public record HttpCall(
         body,
         isRepeatable,
         false,
+        null,
         false,
         true,
         timeLimit,
         response -> false);
+  }
+
+  Duration heldFor() {
+    return maxWait == null ? Duration.ZERO : maxWait;
   }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -100,8 +99,8 @@ final class LeaderFinder {
         HttpRequest.newBuilder(URI.create(node + "/health/ready")).timeout(PROBE_TIMEOUT);
     headers.forEach(request::setHeader);
     try {
-      HttpResponse<?> response = http.probe(request.build());
-      return response.statusCode() == 200 && claimOf(response.headers()).equals("true");
+      Received response = http.shared().send(request.build(), /* isStreamed= */ false);
+      return response.status() == 200 && claimOf(response.headers()).equals("true");
     } catch (IOException unreachable) {
       return false;
     } catch (InterruptedException e) {

@@ -4,7 +4,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -91,22 +90,15 @@ public final class NodeClient {
 
   /**
    * Sends the request, retrying until a node responds or the time limit passes. Cancelling the
-   * future aborts the attempt in flight.
+   * future aborts the attempts in flight.
    */
   public CompletableFuture<HttpResult> send(HttpCall call) {
-    Exchange exchange = new Exchange(this, call);
-    exchange.start();
-    return exchange.result();
+    return new Exchange(this, call).start();
   }
 
   /** Returns a client for the same nodes that has its own limit on requests in flight. */
   public NodeClient independent() {
     return new NodeClient(http, nodes, headers, retryLimits, finder);
-  }
-
-  /** Returns the time limit with which each attempt of a long poll may take this long. */
-  public Duration timeLimitForAttempts(Duration attempt) {
-    return nodes.size() > 1 ? attempt.multipliedBy(Exchange.ATTEMPTS_PER_TIME_LIMIT) : attempt;
   }
 
   /** Returns the base URLs. */
@@ -117,6 +109,10 @@ public final class NodeClient {
   /** Returns whether one of several URLs is known to reach the leader. */
   public boolean knowsLeader() {
     return finder.leader().isPresent();
+  }
+
+  ConnectionPool pool() {
+    return http;
   }
 
   LeaderFinder finder() {
@@ -147,27 +143,46 @@ public final class NodeClient {
   void onFailure(int node) {
     finder.onFailure(node);
     if (preferred == node) {
-      preferred = (node + 1) % nodes.size();
+      preferred = following(node);
     }
   }
 
-  CompletableFuture<HttpResponse<ResponseBody>> send(URI node, HttpCall call, Duration limit) {
+  int following(int node) {
+    return (node + 1) % nodes.size();
+  }
+
+  Attempt send(int node, Connections connections, HttpCall call, Duration limit) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(node + call.target()))
-            .timeout(limit)
+        request(node, call.target(), limit)
             .method(
                 call.method(),
                 call.body() == null
                     ? BodyPublishers.noBody()
                     : BodyPublishers.ofByteArray(call.body()));
-    headers.forEach(request::setHeader);
     call.headers().forEach(request::setHeader);
     index.send(call, request);
     HttpRequest built = request.build();
     // With OpenTelemetry's agent, built.headers() would return this thread's span instead.
     String traceparent = call.headers().get("traceparent");
-    return DedicatedThreads.run(() ->
-        OpenTelemetrySpans.callIn(
-            traceparent, () -> http.send(built, ResponseBody.handler(call.isStreamed()))));
+    CompletableFuture<Received> sent =
+        DedicatedThreads.run(() ->
+            OpenTelemetrySpans.callIn(
+                traceparent, () -> connections.send(built, call.isStreamed())));
+    return new Attempt(node, connections, limit, sent);
+  }
+
+  /** Sends a request that any node answers at once, with or without a leader. */
+  Attempt probe(int node, Connections connections, Duration limit) {
+    HttpRequest request = request(node, "/health/live", limit).build();
+    CompletableFuture<Received> sent =
+        DedicatedThreads.run(() -> connections.send(request, /* isStreamed= */ false));
+    return new Attempt(node, connections, limit, sent);
+  }
+
+  private HttpRequest.Builder request(int node, String target, Duration limit) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(nodes.get(node) + target)).timeout(limit);
+    headers.forEach(request::setHeader);
+    return request;
   }
 }

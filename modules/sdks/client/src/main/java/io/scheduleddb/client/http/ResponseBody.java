@@ -21,8 +21,10 @@ public record ResponseBody(byte[] bytes, InputStream stream) {
         isStreamed && response.statusCode() / 100 == 2
             ? BodySubscribers.mapping(
                 BodySubscribers.ofInputStream(), stream -> new ResponseBody(new byte[0], stream))
-            : BodySubscribers.mapping(
-                BodySubscribers.ofByteArray(),
-                bytes -> new ResponseBody(bytes, new ByteArrayInputStream(bytes)));
+            : BodySubscribers.mapping(BodySubscribers.ofByteArray(), ResponseBody::of);
+  }
+
+  static ResponseBody of(byte[] bytes) {
+    return new ResponseBody(bytes, new ByteArrayInputStream(bytes));
   }
 }
