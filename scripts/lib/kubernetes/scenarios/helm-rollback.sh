@@ -1,6 +1,6 @@
-# Release 1.4 upgrades under load, and the steps of the manual roll it back, both during and after the rollout.
+# Release 1.5 upgrades under load, and the steps of the manual roll it back, both during and after the rollout.
 # shellcheck shell=sh
-export PREVIOUS_TAG=release-1.4
+export PREVIOUS_TAG=release-1.5
 
 # Prints the image tags of the nodes, in the order of their pods.
 tags() {
@@ -9,7 +9,7 @@ tags() {
 }
 
 old=$PREVIOUS_TAG new=$(project_version)
-use_release 1.4
+use_release 1.5
 CHART=previous/k8s/helm/scheduled-db install_protected_chart --set "image.tag=$old,autoscaling.maxReplicas=3"
 start_load
 

@@ -1,7 +1,7 @@
-# The hardened overlay of release 1.4 loses nothing when it is upgraded, inspected, and gets a new volume and token.
+# The hardened overlay of release 1.5 loses nothing when it is upgraded, inspected, and gets a new volume and token.
 # shellcheck shell=sh
-use_release 1.4
-export DEPLOYED_IMAGE=scheduled-db:release-1.4
+use_release 1.5
+export DEPLOYED_IMAGE=scheduled-db:release-1.5
 install_protected_overlay
 start_load
 

@@ -116,7 +116,7 @@ class LogFormatTest {
     long fields = schema().values().stream().filter(since -> since <= released).count();
     long features = Stream.of(LogFeature.values()).filter(it -> it.isIn(released)).count();
     assertEquals(
-        "format 21 has 638 fields and 65 features",
+        "format 22 has 652 fields and 71 features",
         "format %d has %d fields and %d features".formatted(released, fields, features),
         "an addition belongs in format " + (released + 1));
   }

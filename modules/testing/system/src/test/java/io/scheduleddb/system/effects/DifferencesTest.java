@@ -85,7 +85,7 @@ class DifferencesTest {
     List<String> releases =
         Files.readAllLines(Path.of("../../../scripts/lib/releases.txt")).stream()
             .map(line -> line.split(" ")[0])
-            .dropWhile(version -> !version.equals("1.4"))
+            .dropWhile(version -> !version.equals("1.5"))
             .toList();
     assertFalse(releases.isEmpty());
     for (String version : releases) {
