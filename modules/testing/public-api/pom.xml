@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-public-api</artifactId>
   <name>Scheduled-DB :: public API</name>
-  <description>Checks that the Java libraries keep the API of every release; not shipped</description>
+  <description>Checks that the Java libraries keep their released API; not shipped</description>
 
   <properties>
     <!-- These tests belong to no Java module, so they need no added reads. -->

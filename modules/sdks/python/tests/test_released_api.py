@@ -1,4 +1,4 @@
-"""Keeps the names and parameters of each release. RECORD_API=VERSION records those of a new one."""
+"""Keeps the names and parameters of each release since 1.5. RECORD_API=VERSION records those of a new one."""
 
 import inspect
 import os

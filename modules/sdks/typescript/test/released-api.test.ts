@@ -1,5 +1,5 @@
-// Checks that the SDK still has the API of every release. To record a new release, run this test with its version in
-// the environment variable RECORD_API. Nothing rewrites the file of an earlier release.
+// Checks that the SDK still has the API of every release since 1.5. To record a new release, run this test with its
+// version in the environment variable RECORD_API. Nothing rewrites the file of an earlier release.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

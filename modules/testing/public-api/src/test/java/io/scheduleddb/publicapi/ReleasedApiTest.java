@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Checks that the Java libraries still have the API of every release.
+/// Checks that the Java libraries still have the API of every release since 1.5.
 ///
 /// To record a new release, run this test with its version in the environment variable
 /// `RECORD_API`. Nothing rewrites the file of an earlier release.
