@@ -5556,6 +5556,7 @@ components:
         affected: {$ref: '#/components/schemas/Affected'}
         sleeping: {type: integer, format: int64, description: 'In a dry run: how many of the jobs in `done` are sleeping. Omitted if there are none'}
         dropped_times: {type: integer, format: int32, description: 'How many scheduled times a pause or resume drops, counted up to 1,000. Omitted if there are none, and in the dry run of a pause'}
+        in_flight: {type: integer, format: int64, description: 'How many of the cancelled jobs in `done` have an attempt that may have started, and can still complete. Omitted if there are none, and in a dry run'}
     SigningKey:
       type: object
       additionalProperties: true

@@ -60,6 +60,23 @@ class RetryAndPauseCommandsTest extends CommandLineTest {
   }
 
   @Test
+  void aCancellationReportsTheAttemptsInFlight() {
+    responses.put("POST /jobs/a/cancel", "{\"status\":\"cancelled\"}");
+    responses.put("POST /jobs/b/cancel", "{\"status\":\"in_flight\"}");
+    responses.put("POST /jobs/bulk?queue=q", "{\"done\":5,\"in_flight\":2}");
+    assertEquals(0, run("jobs", "cancel", "a", "b"), this::err);
+    assertEquals(
+        """
+        job/a cancelled
+        job/b cancelled, but it has an attempt in flight, which may still complete
+        """,
+        out());
+    assertEquals(0, run("jobs", "cancel", "--queue=q"), this::err);
+    assertEquals(
+        "5 jobs cancelled, but 2 have an attempt in flight, which may still complete\n", out());
+  }
+
+  @Test
   void aPauseOrResumeReportsItsDroppedTimes() {
     responses.put("POST /jobs/a/pause", "{\"dropped_times\":1}");
     responses.put("POST /jobs/a/resume", "{}");

@@ -1,5 +1,8 @@
 package io.scheduleddb.web;
 
+import static io.scheduleddb.web.http.Endpoint.Effect.DRY_RUN;
+import static io.scheduleddb.web.http.Endpoint.Effect.KEEPS_WORK;
+
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.endpoint.AuditEndpoints;
 import io.scheduleddb.web.endpoint.BackupEndpoints;
@@ -70,13 +73,15 @@ final class Endpoints {
     Set<String> consistency = Set.of(QueryParameters.CONSISTENCY);
     Set<String> paged = Set.of("cursor", "limit", QueryParameters.CONSISTENCY);
     return List.of(
-        Endpoint.post("/jobs", Set.of("dry_run", "paused"), JobWriteEndpoints::create),
+        Endpoint.post("/jobs", Set.of("dry_run", "paused"), JobWriteEndpoints::create)
+            .that(KEEPS_WORK),
         Endpoint.post(
-            "/jobs/batch",
-            Set.of("atomic", "dry_run", "paused", "separate"),
-            BatchEndpoints::create),
-        Endpoint.post("/jobs/confirm", Set.of(), JobWriteEndpoints::confirm),
-        Endpoint.post("/jobs/test", Set.of(), TestCallEndpoints::test),
+                "/jobs/batch",
+                Set.of("atomic", "dry_run", "paused", "separate"),
+                BatchEndpoints::create)
+            .that(KEEPS_WORK),
+        Endpoint.post("/jobs/confirm", Set.of(), JobWriteEndpoints::confirm).that(KEEPS_WORK),
+        Endpoint.post("/jobs/test", Set.of(), TestCallEndpoints::test).that(DRY_RUN),
         Endpoint.post(
             "/jobs/bulk", BulkEndpoints.QUERY, exchange -> BulkEndpoints.run(exchange, workers)),
         Endpoint.get("/jobs", JobListEndpoints.QUERY, JobListEndpoints::list),
@@ -141,7 +146,8 @@ final class Endpoints {
             .needing(Permission.TRIGGER),
         Endpoint.post(
                 "/executions/{execution_id}/events", Set.of(), EventEndpoints::sendToExecution)
-            .needing(Permission.TRIGGER),
+            .needing(Permission.TRIGGER)
+            .that(KEEPS_WORK),
         Endpoint.get("/job-schema", Set.of(), JobSchemaEndpoint::respond)
             .needing(Permission.NAMESPACES),
         Endpoint.post(
@@ -163,7 +169,9 @@ final class Endpoints {
             "/jobs/{id}/graph",
             Set.of("scheduled_at", QueryParameters.CONSISTENCY),
             GraphEndpoints::graph),
-        Endpoint.post("/simulate", Set.of(), InsightEndpoints::simulate).needing(Permission.READ),
+        Endpoint.post("/simulate", Set.of(), InsightEndpoints::simulate)
+            .needing(Permission.READ)
+            .that(DRY_RUN),
         Endpoint.put("/calendars/{name}", Set.of("dry_run", "time_zone"), CalendarEndpoints::put),
         Endpoint.get("/calendars/{name}", consistency, CalendarEndpoints::get),
         Endpoint.get(
@@ -187,14 +195,17 @@ final class Endpoints {
         Endpoint.post("/queues/{name}/resume", Set.of(), QueueWriteEndpoints::resume),
         Endpoint.post(
             "/queues/{name}/empty", BacklogEndpoints.EMPTY_QUERY, BacklogEndpoints::empty),
-        Endpoint.post("/queues/{name}/leases", Set.of(), leases::poll).needing(Permission.WORK),
+        Endpoint.post("/queues/{name}/leases", Set.of(), leases::poll)
+            .needing(Permission.WORK)
+            .that(KEEPS_WORK),
         Endpoint.get(
             "/executions/workers",
             consistency,
             exchange -> WorkerEndpoints.list(exchange, workers)),
         Endpoint.get("/leases", LeaseEndpoints.QUERY, LeaseEndpoints::list),
         Endpoint.post("/leases/batch", Set.of(), LeaseReportEndpoints::batch)
-            .needing(Permission.NONE),
+            .needing(Permission.NONE)
+            .that(KEEPS_WORK),
         LeaseReportEndpoints.single(ReportForm.Kind.HEARTBEAT),
         LeaseReportEndpoints.single(ReportForm.Kind.COMPLETE),
         LeaseReportEndpoints.single(ReportForm.Kind.FAIL),
@@ -202,7 +213,8 @@ final class Endpoints {
         LeaseReportEndpoints.single(ReportForm.Kind.STEP),
         LeaseReportEndpoints.single(ReportForm.Kind.WAIT),
         LeaseReportEndpoints.single(ReportForm.Kind.SUSPEND),
-        Endpoint.post("/leases/{token}/children", Set.of(), StepEndpoints::createChildren),
+        Endpoint.post("/leases/{token}/children", Set.of(), StepEndpoints::createChildren)
+            .that(KEEPS_WORK),
         Endpoint.get(
                 "/leases/{token}/children",
                 Set.of("name", "use", "cursor", "limit"),
@@ -216,10 +228,12 @@ final class Endpoints {
                 "/jobs/{id}/executions/{occurrence}/events",
                 Set.of(),
                 EventEndpoints::sendToExecution)
-            .needing(Permission.TRIGGER),
+            .needing(Permission.TRIGGER)
+            .that(KEEPS_WORK),
         Endpoint.post("/jobs/{id}/events", Set.of(), EventEndpoints::sendToJob)
-            .needing(Permission.TRIGGER),
-        Endpoint.post("/notifications/test", Set.of(), NotificationEndpoints::test),
+            .needing(Permission.TRIGGER)
+            .that(KEEPS_WORK),
+        Endpoint.post("/notifications/test", Set.of(), NotificationEndpoints::test).that(DRY_RUN),
         Endpoint.get(
                 "/slots",
                 Set.of("from", "to", QueryParameters.CONSISTENCY),
@@ -258,9 +272,13 @@ final class Endpoints {
         Endpoint.delete("/keys/{id}", KeyEndpoints::delete).needing(Permission.KEYS),
         Endpoint.post("/keys/{id}/rotate", Set.of(), KeyEndpoints::rotate).needing(Permission.KEYS),
         Endpoint.free("/session", sessions::show),
-        Endpoint.post("/session", Set.of(), sessions::open).needing(Permission.NONE),
-        Endpoint.post("/session/sign-in", Set.of(), sessions::begin).needing(Permission.NONE),
-        Endpoint.delete("/session", sessions::close).needing(Permission.NONE),
+        Endpoint.post("/session", Set.of(), sessions::open)
+            .needing(Permission.NONE)
+            .that(KEEPS_WORK),
+        Endpoint.post("/session/sign-in", Set.of(), sessions::begin)
+            .needing(Permission.NONE)
+            .that(KEEPS_WORK),
+        Endpoint.delete("/session", sessions::close).needing(Permission.NONE).that(KEEPS_WORK),
         Endpoint.free("/", DashboardEndpoints::home),
         // Identity providers redirect browsers here, with parameters that the page reads.
         Endpoint.free("/ui", Set.of(QueryParameters.ANY), DashboardEndpoints::index),
@@ -273,15 +291,19 @@ final class Endpoints {
         Endpoint.free("/metrics", metrics::respond).needing(Permission.METRICS),
         Endpoint.get("/debug/cluster", Set.of(), probes::cluster).needing(Permission.OVERVIEW),
         Endpoint.free("/cluster/self", ClusterEndpoints::self),
-        Endpoint.cluster("POST", "/join", ClusterEndpoints::join).needing(Permission.NODE),
-        Endpoint.cluster("DELETE", "/cluster/nodes/{id}", ClusterEndpoints::remove),
-        Endpoint.cluster("POST", "/cluster/leader", ClusterEndpoints::lead),
-        Endpoint.cluster("POST", "/cluster/check", ClusterEndpoints::check),
+        Endpoint.cluster("POST", "/join", ClusterEndpoints::join)
+            .needing(Permission.NODE)
+            .that(KEEPS_WORK),
+        Endpoint.cluster("DELETE", "/cluster/nodes/{id}", ClusterEndpoints::remove)
+            .that(KEEPS_WORK),
+        Endpoint.cluster("POST", "/cluster/leader", ClusterEndpoints::lead).that(KEEPS_WORK),
+        Endpoint.cluster("POST", "/cluster/check", ClusterEndpoints::check).that(KEEPS_WORK),
         Endpoint.cluster(
                 "POST",
                 "/cluster/link/{topic}",
                 exchange -> ClusterEndpoints.link(exchange, workers))
-            .needing(Permission.NODE),
+            .needing(Permission.NODE)
+            .that(KEEPS_WORK),
         Endpoint.cluster("GET", "/cluster/snapshot", ClusterEndpoints::snapshot)
             .needing(Permission.NODE),
         Endpoint.cluster("GET", "/backup", consistency, BackupEndpoints::backup),

@@ -4,7 +4,7 @@ import { exchange, post } from '../lib/api.js';
 import { count, inLocalTime, plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
 import { toast } from './dialogs.js';
-import { describeDropped, pause } from './job-controls.js';
+import { describeDropped, IN_FLIGHT, pause } from './job-controls.js';
 
 /** A dry run stops counting here. */
 const MAX_COUNTED = 10_000;
@@ -31,6 +31,7 @@ function firstWarnings(all) {
  * @property {number} completedSince the part of `skipped` whose one-time jobs need no redelivery
  * @property {number} paused the part of `done` that waits until its job is resumed
  * @property {number} dropped the scheduled times that a pause or resume drops
+ * @property {number} inFlight the part of `done` whose cancellation came too late for an attempt
  * @property {{job_id: string, detail: string}[]} refusals some of the skipped jobs
  * @property {Api.Affected[]} affected one for each page of a dry run
  * @property {string[]} warnings those of a dry run, which its confirmation shows
@@ -42,8 +43,8 @@ function firstWarnings(all) {
 export async function send(targets, body, dryRun) {
   /** @type {Totals} */
   const totals = {
-    done: 0, skipped: 0, recurring: 0, sleeping: 0, completedSince: 0, paused: 0, dropped: 0, refusals: [],
-    affected: [], warnings: [],
+    done: 0, skipped: 0, recurring: 0, sleeping: 0, completedSince: 0, paused: 0, dropped: 0, inFlight: 0,
+    refusals: [], affected: [], warnings: [],
   };
   /** @type {string[]} those of at most MAX_COUNTED items */
   const allWarnings = [];
@@ -80,6 +81,7 @@ export async function send(targets, body, dryRun) {
       totals.completedSince += page.completed_since ?? 0;
       totals.paused += page.paused ?? 0;
       totals.dropped += page.dropped_times ?? 0;
+      totals.inFlight += page.in_flight ?? 0;
       totals.skipped += page.refused ?? page.left;
       totals.refusals = [...totals.refusals, ...page.refusals || []].slice(0, MAX_LISTED_REFUSALS);
       totals.affected = totals.affected.concat(page.affected ?? []);
@@ -97,11 +99,12 @@ export const warningsOf = ({ warnings }) =>
   warnings.map(text => html`<p class="notice warn">Warning: ${inLocalTime(text)}.</p>`);
 
 /** @type {(totals: Totals, summary: string) => void} */
-export function report({ skipped, dropped, refusals: [first], warnings, error }, summary) {
+export function report({ skipped, dropped, inFlight, refusals: [first], warnings, error }, summary) {
   const reason = first ? ` (${first.job_id}: ${first.detail})` : '';
   toast([
     summary,
     describeDropped(dropped),
+    inFlight > 0 && `${count(inFlight)} ${inFlight === 1 ? 'has' : 'have'} ${IN_FLIGHT}.`,
     skipped > 0 && `${count(skipped)} skipped${reason}.`,
     ...warnings.map(text => `Warning: ${inLocalTime(text)}.`),
     error && `The action stopped before it was complete. ${error.message}`,

@@ -1,10 +1,12 @@
-// The requests behind "Pause" and "Retry now".
+// The requests behind "Pause" and "Retry now", and the texts for the results of controls.
 import { ApiError, apiEvents, post } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
 
 /** The server stops counting `dropped_times` here. */
 const MAX_COUNTED_TIMES = 1_000;
+
+export const IN_FLIGHT = 'an attempt in flight, which may still complete';
 
 /** @type {(dropped?: number) => string} is empty if a pause drops nothing */
 export const describeDropped = (dropped = 0) => dropped === 0 ? ''

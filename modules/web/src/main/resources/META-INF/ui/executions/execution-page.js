@@ -27,6 +27,15 @@ import { loadCauses } from './wait-causes.js';
 
 const REFRESH_SECONDS = 3;
 
+/** @type {(outcome?: string) => string} */
+function describeCancellation(outcome) {
+  if (outcome === undefined) {
+    return 'The execution is cancelled once its worker stops. Until then, it may still complete.';
+  }
+  return outcome === 'cancelled' ? 'The execution was cancelled.'
+    : `The execution ended as ${outcome} before it could be cancelled.`;
+}
+
 /**
  * @param {string} id
  * @param {string} at
@@ -119,9 +128,9 @@ function Actions({ execution, steps, can, onChange }) {
     inputs: [{ label: 'Reason (optional)' }],
     action: 'Cancel execution',
     run: async reason => {
-      await post(`${executionPath(id, execution.scheduled_at)}/cancel`, reason.trim() ? { reason } : {})
-        .finally(onChange);
-      toast('The execution was cancelled.');
+      const url = `${executionPath(id, execution.scheduled_at)}/cancel`;
+      const { outcome } = await post(url, reason.trim() ? { reason } : {}).finally(onChange);
+      toast(describeCancellation(outcome));
     },
   });
   return html`

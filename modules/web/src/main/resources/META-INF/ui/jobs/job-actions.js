@@ -3,7 +3,7 @@ import { html } from '../standalone.module.js';
 import { send as sendBulk, warningsOf } from '../components/bulk-requests.js';
 import { ActionButton } from '../components/controls.js';
 import { confirmAction, toast } from '../components/dialogs.js';
-import { describeDropped, pause, retryNow } from '../components/job-controls.js';
+import { describeDropped, IN_FLIGHT, pause, retryNow } from '../components/job-controls.js';
 import { loadSteps } from '../executions/execution-api.js';
 import { confirmRedelivery } from '../executions/redelivery.js';
 import { validJson } from '../forms/field-values.js';
@@ -130,7 +130,10 @@ export function JobActions({ job, hasOpen, failure, can, onChange }) {
       The job stops permanently. Its history is kept.`,
     action: 'Cancel job',
     risky: true,
-    run: () => send('cancel', 'cancelled'),
+    run: async () => {
+      const { status } = await post(`${path}/cancel`).finally(onChange);
+      toast(`${name}: cancelled${status === 'in_flight' ? `, but it has ${IN_FLIGHT}` : ''}.`);
+    },
   });
   const acknowledge = () => confirmAction({
     title: `Acknowledge the failure of ${name}?`,

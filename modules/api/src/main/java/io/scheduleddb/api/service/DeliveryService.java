@@ -49,7 +49,8 @@ public interface DeliveryService {
   /// false.
   boolean deposedLeaderMayCall();
 
-  /// Returns whether a job has a URL, or had one during an open execution. Reads the local store,
-  /// without waiting for the log, and returns true for a job that isn't there.
-  boolean makesCalls(JobId id);
+  /// Returns the earliest start time among the open executions of the job with this number. Returns
+  /// [Instant#MIN] if one of them has no start time, such as a leased one, or if none is open.
+  /// Reads the local store, without waiting for the log.
+  Instant earliestStart(long job);
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// called by the `web` module.
 ///
 /// Every method may block (callers are virtual threads), and throws a `ProblemException` if the
-/// request is rejected.
+/// request is rejected. Previews and tests read the local store, so their caller catches up first.
 public interface JobService {
 
   /// Creates a job. If the same request was already processed, returns the job that it created.
@@ -72,9 +72,7 @@ public interface JobService {
   record CreatePreview(Reply.@Nullable Stored found, Supplier<Preview> preview) {}
 
   /// Returns what [#create] would do, or throws its refusal.
-  ///
-  /// @param consistency applies if the draft has a unique key
-  CreatePreview previewCreate(JobDraft draft, int count, Consistency consistency);
+  CreatePreview previewCreate(JobDraft draft, int count);
 
   /// Returns what [#createAll] would do with each job, or throws its refusal.
   List<CreatePreview> previewCreateAll(List<JobDraft> drafts, @Nullable IdempotencyKey key);

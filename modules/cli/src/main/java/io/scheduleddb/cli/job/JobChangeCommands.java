@@ -26,6 +26,8 @@ public final class JobChangeCommands {
   /// The server stops counting `dropped_times` here.
   private static final int MAX_COUNTED_TIMES = 1_000;
 
+  private static final String IN_FLIGHT = "an attempt in flight, which may still complete";
+
   private JobChangeCommands() {}
 
   private enum Change {
@@ -229,10 +231,7 @@ public final class JobChangeCommands {
             .progress("Jobs " + change.done, started - 1L - refusals.size(), ids.size());
       }
       try {
-        String tense = invocation.has("--dry-run") ? " would be " : " ";
-        String result =
-            one(change, id, invocation) ? ": sleep" + tense + "ended" : tense + change.done;
-        invocation.terminal().out().println("job/" + id + result);
+        invocation.terminal().out().println("job/" + id + one(change, id, invocation));
       } catch (RefusedException e) {
         refusals.put(id, e.detail());
       }
@@ -241,11 +240,13 @@ public final class JobChangeCommands {
     return refusals.isEmpty() ? 0 : CliException.REFUSED;
   }
 
-  /// Changes one job, and returns whether that ends a sleep.
-  private static boolean one(Change change, String id, Invocation invocation) {
+  /// Changes one job, and returns the text that follows its name in the report.
+  private static String one(Change change, String id, Invocation invocation) {
+    String tense = invocation.has("--dry-run") ? " would be " : " ";
+    String done = tense + change.done;
     if (change.logsReason() && invocation.has("--reason")) {
       oneInBulk(change, id, invocation);
-      return false;
+      return done;
     }
     JsonObjectBuilder body = JsonDocuments.JSON.createObjectBuilder();
     add(body, "reason", invocation.option("--reason"));
@@ -262,11 +263,14 @@ public final class JobChangeCommands {
       case RESUME -> reportDropped(id, post(id, change, body, invocation), invocation);
       case TRIGGER -> trigger(id, invocation);
       case RETRY -> {
-        return RetryRequest.send(id, invocation);
+        return RetryRequest.send(id, invocation) ? ": sleep" + tense + "ended" : done;
       }
-      case CANCEL -> post(id, change, body, invocation);
+      case CANCEL -> {
+        String status = JsonFields.text(post(id, change, body, invocation), "status");
+        return status.equals("in_flight") ? done + ", but it has " + IN_FLIGHT : done;
+      }
     }
-    return false;
+    return done;
   }
 
   private static void reportDropped(String id, JsonObject job, Invocation invocation) {
@@ -326,6 +330,7 @@ public final class JobChangeCommands {
     long refused = 0;
     long recurring = 0;
     long dropped = 0;
+    long inFlight = 0;
     int sentIds = 0;
     String cursor = "";
     do {
@@ -351,6 +356,7 @@ public final class JobChangeCommands {
       refused += JsonFields.number(result, "refused");
       recurring += JsonFields.number(result, "recurring");
       dropped += JsonFields.number(result, "dropped_times");
+      inFlight += JsonFields.number(result, "in_flight");
       for (JsonObject refusal : JsonFields.objects(result, "refusals")) {
         String id = JsonFields.text(refusal, "job_id");
         invocation.terminal().say("job/" + id + ": " + JsonFields.text(refusal, "detail"));
@@ -358,7 +364,9 @@ public final class JobChangeCommands {
       cursor = JsonFields.text(result, "next_cursor");
     } while (!cursor.isEmpty() || sentIds < ids.size());
     String tense = dryRun ? " would be " : " ";
-    invocation.terminal().out().println(CountText.of(done, "job") + tense + change.done);
+    String started =
+        inFlight == 0 ? "" : ", but " + inFlight + (inFlight == 1 ? " has " : " have ") + IN_FLIGHT;
+    invocation.terminal().out().println(CountText.of(done, "job") + tense + change.done + started);
     if (recurring > 0) {
       String effect =
           change == Change.CANCEL || change == Change.DELETE

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.delivery.ExecutionState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
@@ -11,7 +12,7 @@ import io.scheduleddb.api.log.PauseCommand;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
-import io.scheduleddb.scheduler.policy.DispatchRules;
+import io.scheduleddb.api.store.OpenExecutions;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
@@ -69,9 +70,11 @@ public record ReplicatedDeliveryService(CommandClient commandClient, Supplier<Lo
   }
 
   @Override
-  public boolean makesCalls(JobId id) {
-    Job job = commandClient.reader().job(id);
-    return job == null || DispatchRules.makesCalls(job, commandClient.reader());
+  public Instant earliestStart(long job) {
+    return OpenExecutions.of(commandClient.reader(), job).stream()
+        .map(entry -> entry.state() instanceof ExecutionState.Timed(Instant at) ? at : Instant.MIN)
+        .min(Instant::compareTo)
+        .orElse(Instant.MIN);
   }
 
   /// A leader needs a grant to start a call, and its successor requests the first grant only after

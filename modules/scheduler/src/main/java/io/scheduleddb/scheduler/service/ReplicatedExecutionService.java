@@ -277,7 +277,6 @@ public record ReplicatedExecutionService(
 
   @Override
   public TestCall test(JobSpec spec) {
-    commandClient.catchUp(Consistency.LINEARIZABLE);
     return testCalls.send(spec);
   }
 

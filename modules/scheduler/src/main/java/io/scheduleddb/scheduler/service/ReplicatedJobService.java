@@ -239,11 +239,8 @@ public final class ReplicatedJobService implements JobService {
   }
 
   @Override
-  public CreatePreview previewCreate(JobDraft draft, int count, Consistency consistency) {
+  public CreatePreview previewCreate(JobDraft draft, int count) {
     JobCommand.CreateJob create = command(draft);
-    if (create.spec().policies().unique() != null) {
-      commandClient.catchUp(consistency);
-    }
     Reply.Stored found = checks.create(create);
     return new CreatePreview(
         found,
@@ -270,7 +267,6 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public List<CreatePreview> previewCreateAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
     List<JobCommand.CreateJob> creates = commands(drafts);
-    commandClient.catchUp(Consistency.LINEARIZABLE);
     List<CreatePreview> previews = new ArrayList<>(creates.size());
     for (CommandChecks.BatchItem item : checks.createAll(new JobCommand.CreateJobs(creates, key))) {
       JobCommand.CreateJob create = creates.get(previews.size());
@@ -297,14 +293,12 @@ public final class ReplicatedJobService implements JobService {
   }
 
   private Preview previewWithoutInstants(JobSpec spec, @Nullable Job stored) {
-    commandClient.catchUp(Consistency.LINEARIZABLE);
     JobSpec resolved = checks.resolve(spec, stored);
     return new Preview(resolved, outlook(resolved, List.of()));
   }
 
   @Override
   public List<Preview> previewAll(List<JobDraft> drafts) {
-    commandClient.catchUp(Consistency.LINEARIZABLE);
     List<Preview> previews = new ArrayList<>(drafts.size());
     Map<Integer, JobSpec> specs = new TreeMap<>();
     for (JobDraft draft : drafts) {
@@ -348,7 +342,6 @@ public final class ReplicatedJobService implements JobService {
       int count,
       boolean ignoresDependents) {
     JobId id = Objects.requireNonNull(draft.id());
-    commandClient.catchUp(Consistency.LINEARIZABLE);
     Job stored = reader.job(id);
     String rejectionReason = expected.rejectionReason(id, stored);
     if (rejectionReason != null && (key == null || storedBy(key) == null)) {
@@ -371,7 +364,6 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public JobSpec specForTest(JobDraft draft) {
-    commandClient.catchUp(Consistency.LINEARIZABLE);
     Job stored = reader.job(Objects.requireNonNull(draft.id()));
     JobCommand.ReplaceJob replace =
         replacement(draft, stored, clock.instant().truncatedTo(ChronoUnit.MILLIS));

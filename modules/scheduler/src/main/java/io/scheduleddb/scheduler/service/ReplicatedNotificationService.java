@@ -15,7 +15,6 @@ import io.scheduleddb.api.job.NotificationRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.IncidentCommand;
 import io.scheduleddb.api.log.Precondition;
-import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.NotificationService;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.notification.NotificationRules;
@@ -62,7 +61,6 @@ public record ReplicatedNotificationService(
 
   @Override
   public TestResult test(NamespaceName namespace, Subject subject, TestEvent event) {
-    commandClient.catchUp(Consistency.LINEARIZABLE);
     Recipient to = recipient(namespace, subject, event != TestEvent.COMPLETED);
     Attempt.Result result = sender.send(namespace, to, event);
     return to.owner().equals(namespace)

@@ -25,6 +25,14 @@ public final class BulkResult extends ApiObject {
     return count(refused);
   }
 
+  /**
+   * Returns the number of cancelled jobs with an attempt that may have started, and can still
+   * complete.
+   */
+  public int inFlight() {
+    return Math.toIntExact(json().integer("in_flight").orElse(0L));
+  }
+
   /** Returns the reasons for the first 20 rejected jobs, by job ID. */
   public Map<String, String> refusals() {
     Map<String, String> refusals = new LinkedHashMap<>();

@@ -57,7 +57,7 @@ record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements Deli
   }
 
   @Override
-  public boolean makesCalls(JobId id) {
-    return all.makesCalls(id);
+  public Instant earliestStart(long job) {
+    return all.earliestStart(job);
   }
 }

@@ -62,9 +62,9 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   }
 
   @Override
-  public CreatePreview previewCreate(JobDraft draft, int count, Consistency consistency) {
+  public CreatePreview previewCreate(JobDraft draft, int count) {
     jobs.require(draft);
-    return checked(jobs.all().previewCreate(draft, count, consistency));
+    return checked(jobs.all().previewCreate(draft, count));
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.scheduleddb.web.endpoint;
 import io.scheduleddb.api.JsonBuffer;
 import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.service.DeliveryService;
-import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.job.ControlForm;
@@ -19,9 +18,7 @@ public final class DeliveryEndpoints {
 
   public static ApiResponse pause(ApiRequest request) {
     String reason = ControlForm.read(request.content().text(), "reason").reason;
-    DeliveryState paused = service(request).pause(reason);
-    TakeoverBarrier.await(request);
-    return response(request, paused);
+    return response(request, service(request).pause(reason));
   }
 
   public static ApiResponse resume(ApiRequest request) {

@@ -11,7 +11,6 @@ import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.endpoint.common.OverdueWarnings;
 import io.scheduleddb.web.endpoint.common.PauseWarnings;
-import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.endpoint.common.UnknownNames;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -103,9 +102,6 @@ public final class QueueWriteEndpoints {
   }
 
   private static ApiResponse stored(ApiRequest exchange, Reply.QueueSet set) {
-    if (set.queue().paused()) {
-      TakeoverBarrier.await(exchange);
-    }
     return ApiResponse.json(
             set.created() ? Status.CREATED_201 : Status.OK_200, settings(set.queue()))
         .with(exchange.location("/queues/" + exchange.rawId()));
@@ -131,7 +127,6 @@ public final class QueueWriteEndpoints {
     String name = exchange.name("queue");
     String absence = UnknownNames.ofQueue(exchange, name);
     Queue paused = queues(exchange).pause(name, reason);
-    TakeoverBarrier.await(exchange);
     return ApiResponse.ok(settings(paused))
         .warning(absence == null ? List.of() : List.of("nothing was stopped, because " + absence));
   }

@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lifecycle the node's lifecycle state
 /// @param handler provides the limits for reading the body
 /// @param slot the request's place among those in flight
+/// @param barrier delays the response after a failover
 /// @param memory the request's heap reservation, held until the response is sent
 /// @param rights the caller's permissions
 /// @param in the request's namespace; null for all namespaces
@@ -60,6 +61,7 @@ public record ApiRequest(
     QueryParameters query,
     RequestHandler handler,
     RequestSlots.Slot slot,
+    TakeoverBarrier barrier,
     MemoryPool.Part memory,
     AccessRights rights,
     @Nullable NamespaceName in,

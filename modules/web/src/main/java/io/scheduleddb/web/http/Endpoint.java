@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param query the allowed query parameters; others are rejected
 /// @param access the class of caller, which determines the limits that apply
 /// @param permission the permission that the caller needs
+/// @param effect what a request does unless it is a dry run
 public record Endpoint(
     String method,
     String template,
@@ -19,6 +20,7 @@ public record Endpoint(
     Set<String> query,
     Access access,
     Permission permission,
+    Effect effect,
     Action action) {
 
   /// The class of caller. Clients share a limit on concurrent requests. Nodes are exempt from it,
@@ -31,6 +33,18 @@ public record Endpoint(
     FREE,
     /// Other nodes and cluster operators.
     CLUSTER
+  }
+
+  /// What a request does, which determines what it waits for.
+  public enum Effect {
+    /// It predicts or tries something, and stores nothing. The node catches up first, as for a
+    /// read.
+    DRY_RUN,
+    /// It can't prevent or alter a call: it reads, adds work, or reports on work.
+    KEEPS_WORK,
+    /// It may cancel, pause, change or delete work, so its response waits at the [TakeoverBarrier].
+    /// This is the default for every method but `GET`.
+    MAY_STOP_WORK
   }
 
   /// Handles a request on its virtual thread. May block, and may throw a
@@ -79,7 +93,12 @@ public record Endpoint(
 
   /// Returns a copy that requires `other` instead of the default permission.
   public Endpoint needing(Permission other) {
-    return new Endpoint(method, template, route, query, access, other, action);
+    return new Endpoint(method, template, route, query, access, other, effect, action);
+  }
+
+  /// Returns a copy that has `other` instead of the default effect.
+  public Endpoint that(Effect other) {
+    return new Endpoint(method, template, route, query, access, permission, other, action);
   }
 
   /// Creates an endpoint that requires the cluster permission.
@@ -89,6 +108,11 @@ public record Endpoint(
 
   public static Endpoint cluster(String method, String template, Set<String> query, Action action) {
     return of(method, template, query, Access.CLUSTER, action);
+  }
+
+  /// Returns what a request with these parameters does.
+  Effect effect(QueryParameters parameters) {
+    return query.contains("dry_run") && parameters.bool("dry_run") ? Effect.DRY_RUN : effect;
   }
 
   /// Returns whether a request can change stored data.
@@ -117,7 +141,8 @@ public record Endpoint(
           case FREE -> Permission.NONE;
           case CLUSTER -> Permission.CLUSTER;
         };
+    Effect effect = method.equals("GET") ? Effect.KEEPS_WORK : Effect.MAY_STOP_WORK;
     return new Endpoint(
-        method, template, method + " " + template, query, access, permission, action);
+        method, template, method + " " + template, query, access, permission, effect, action);
   }
 }

@@ -29,7 +29,8 @@ public final class LeaseReportEndpoints {
   public static Endpoint single(ReportForm.Kind kind) {
     String template = "/leases/{token}/" + Scalars.word(kind);
     return Endpoint.post(template, Set.of(), exchange -> report(exchange, kind))
-        .needing(Permission.NONE);
+        .needing(Permission.NONE)
+        .that(Endpoint.Effect.KEEPS_WORK);
   }
 
   private static ApiResponse report(ApiRequest exchange, ReportForm.Kind kind) {

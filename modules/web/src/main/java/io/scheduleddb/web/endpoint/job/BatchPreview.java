@@ -3,7 +3,6 @@ package io.scheduleddb.web.endpoint.job;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -23,7 +22,6 @@ final class BatchPreview {
   private final JobService scheduling;
   private final DraftReview review;
   private final BatchResponse response;
-  private Consistency consistency = Consistency.LINEARIZABLE;
 
   /// The jobs that would be created, by ID.
   private final Map<String, Created> created = new HashMap<>();
@@ -43,10 +41,7 @@ final class BatchPreview {
   ///
   /// @param linked the job's preview in the graph of the whole batch, or null if there is none
   void add(int index, JobDraft draft, JobService.@Nullable Preview linked) {
-    JobService.CreatePreview create = scheduling.previewCreate(draft, 1, consistency);
-    if (draft.get(JobSchema.UNIQUE_KEY) != null) {
-      consistency = Consistency.LOCAL;
-    }
+    JobService.CreatePreview create = scheduling.previewCreate(draft, 1);
     boolean needsOthers =
         draft.get(JobSchema.AFTER, List.of()).stream().anyMatch(created::containsKey);
     addChecked(

@@ -30,6 +30,7 @@ record BulkChange(
     JobService jobs,
     JobPauser pauser,
     PauseLosses losses,
+    InFlightAttempts inFlight,
     DeliveryService deliveries,
     InstantSource clock) {
 
@@ -50,7 +51,7 @@ record BulkChange(
               id, null, () -> request.parts().pauses().resume(id, null, form.reason(), expected));
       case TRIGGER -> jobs.trigger(id, null, form.reason(), null, expected);
       case RETRY -> deliveries.retryNow(id, true, null, expected);
-      case CANCEL -> jobs.cancel(id, form.reason(), expected);
+      case CANCEL -> inFlight.add(jobs.cancel(id, form.reason(), expected));
       case DELETE -> jobs.delete(id, expected);
       case REASSIGN -> new Reassignment(request, form).apply(id, expected);
       case MOVE ->

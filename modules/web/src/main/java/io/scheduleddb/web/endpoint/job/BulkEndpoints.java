@@ -18,7 +18,6 @@ import io.scheduleddb.web.endpoint.common.AffectedWork;
 import io.scheduleddb.web.endpoint.common.BulkLog;
 import io.scheduleddb.web.endpoint.common.ChildFilter;
 import io.scheduleddb.web.endpoint.common.ListResponse;
-import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.endpoint.common.UnknownNames;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -28,7 +27,6 @@ import io.scheduleddb.web.http.SharedWorkMeter;
 import io.scheduleddb.web.job.BulkForm;
 import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.lease.WorkerDirectory;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,8 +79,6 @@ public final class BulkEndpoints {
   /// jobs.
   private static final int MAX_LISTED_JOBS = 20;
 
-  private static final int RESULT_BYTES_PER_JOB = 128;
-
   private BulkEndpoints() {}
 
   /// @param matched the jobs that a filter selected; empty if the request lists ids
@@ -104,6 +100,7 @@ public final class BulkEndpoints {
     NodeServices node = request.parts();
     JobPauser pauser = new JobPauser(node, form.holdsRetries());
     PauseLosses losses = new PauseLosses(node);
+    InFlightAttempts inFlight = new InFlightAttempts(request);
     BulkChange change =
         new BulkChange(
             request,
@@ -111,6 +108,7 @@ public final class BulkEndpoints {
             node.scheduling(),
             pauser,
             losses,
+            inFlight,
             node.services().deliveries(),
             node.clock());
     Map<JobId, JobId> ended =
@@ -147,20 +145,16 @@ public final class BulkEndpoints {
           change::patchedLength,
           id -> change.apply(id, selection.matched.get(id)),
           refusals);
-      if (EnumSet.of(
-              BulkForm.Action.PAUSE,
-              BulkForm.Action.DELETE,
-              BulkForm.Action.MOVE,
-              BulkForm.Action.REASSIGN)
-          .contains(form.action())) {
-        TakeoverBarrier.await(request, (long) RESULT_BYTES_PER_JOB * selection.ids.size());
-      }
       int done = selection.ids.size() - refusals.size();
       BulkLog.write(request, Scalars.word(form.action()), done, refusals.size(), form.reason());
     }
     JsonBuffer out = result(selection, refusals, dryRun, recurring.size());
     if (!sleeping.isEmpty()) {
       out.name("sleeping").number(sleeping.size());
+    }
+    long started = inFlight.count(selection.ids.size());
+    if (started > 0) {
+      out.name("in_flight").number(started);
     }
     losses.write(out);
     affected.write(out);

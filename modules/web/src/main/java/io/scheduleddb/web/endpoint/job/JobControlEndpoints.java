@@ -15,7 +15,6 @@ import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.StepService;
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.endpoint.common.PauseWarnings;
-import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.ExecutionIds;
@@ -76,10 +75,6 @@ public final class JobControlEndpoints {
         losses.ofPause(
             id, () -> pauser.pause(id, until, form.misfire, form.reason, exchange.ifMatch()));
     List<StepService.Resumable> resumable = parts.services().steps().resumableExecutions(job);
-    if (TakeoverBarrier.appliesTo(exchange, job.id())
-        || resumable.stream().anyMatch(each -> each.openChildren() > 0)) {
-      TakeoverBarrier.await(exchange);
-    }
     return response(parts.scheduling(), job, losses)
         .warning(held(resumable))
         .warning(pauser.warnings());

@@ -12,7 +12,6 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobService;
-import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
@@ -84,14 +83,10 @@ public final class JobReplaceEndpoints {
     }
     review.replacing(id);
     Reply.Stored stored =
-        TakeoverBarrier.replace(
-            exchange,
-            id,
-            () ->
-                once(
-                    scheduling,
-                    key,
-                    () -> replace(kept, draft, each -> scheduling.replace(each, key, expected))));
+        once(
+            scheduling,
+            key,
+            () -> replace(kept, draft, each -> scheduling.replace(each, key, expected)));
     review.replaced(stored, scheduling);
     return review
         .warned(JobWriteEndpoints.stored(scheduling, stored))
@@ -177,14 +172,10 @@ public final class JobReplaceEndpoints {
     DraftReview review = new DraftReview(exchange);
     IdempotencyKey key = patchKey(exchange, patch);
     Reply.Stored stored =
-        TakeoverBarrier.replace(
-            exchange,
-            id,
-            () ->
-                once(
-                    exchange.unmaskedJobs(),
-                    key,
-                    () -> patched(exchange, id, key, expected, _ -> patch, review::checkPatched)));
+        once(
+            exchange.unmaskedJobs(),
+            key,
+            () -> patched(exchange, id, key, expected, _ -> patch, review::checkPatched));
     review.replaced(stored, exchange.unmaskedJobs());
     Job job = exchange.unmaskedJobs().withWholeJob(stored).job();
     return review

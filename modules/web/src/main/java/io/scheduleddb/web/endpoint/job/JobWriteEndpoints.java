@@ -20,7 +20,6 @@ import io.scheduleddb.api.service.ExecutionProgress;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.JobService.Outlook;
 import io.scheduleddb.api.service.JobService.Preview;
-import io.scheduleddb.web.endpoint.common.TakeoverBarrier;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.LocalNames;
@@ -44,19 +43,20 @@ public final class JobWriteEndpoints {
   private JobWriteEndpoints() {}
 
   public static ApiResponse create(ApiRequest exchange) {
-    boolean dryRun;
     JobDraft draft;
     try {
-      dryRun = exchange.query().bool("dry_run");
       JobDraft read = JobForm.read(exchange.content().requiredText(), exchange.qualifiedKey());
       draft = PausedCreates.mark(exchange.qualified(read), exchange);
     } catch (ProblemException refusal) {
       throw exchange.unlessKeyIsRevoked(refusal);
     }
-    // A `SettingsCheck` needs a command, and doesn't cover the status of predecessors.
-    if (dryRun || draft.get(JobSchema.AFTER) != null) {
+    if (exchange.query().bool("dry_run")) {
+      return previewCreation(exchange, draft);
+    }
+    // A `SettingsCheck` doesn't cover the status of predecessors.
+    if (draft.get(JobSchema.AFTER) != null) {
       exchange.catchUpForKey();
-      return dryRun ? previewCreation(exchange, draft) : store(exchange, draft);
+      return store(exchange, draft);
     }
     return exchange.withConfirmedKey(() -> store(exchange, draft));
   }
@@ -68,7 +68,7 @@ public final class JobWriteEndpoints {
     JobService.CreatePreview create =
         isStandIn(draft, scheduling)
             ? new JobService.CreatePreview(null, () -> scheduling.preview(draft, PREVIEWED))
-            : scheduling.previewCreate(draft, PREVIEWED, Consistency.LINEARIZABLE);
+            : scheduling.previewCreate(draft, PREVIEWED);
     if (!review.foundOwnJob(draft, create.found())) {
       review.previewed(draft, scheduling);
     }
@@ -194,9 +194,11 @@ public final class JobWriteEndpoints {
         exchange.parts().scheduling().endedByDeleting(List.of(exchange.id()), _ -> false);
     Reply.Cancelled cancelled =
         exchange.parts().scheduling().cancel(exchange.id(), reason, exchange.ifMatch());
+    InFlightAttempts inFlight = new InFlightAttempts(exchange);
+    inFlight.add(cancelled);
     JsonBuffer out = new JsonBuffer().open('{');
     LocalNames.write("job_id", cancelled.job().id().value(), out);
-    out.name("status").text(cancelled.inFlight() ? "in_flight" : "cancelled");
+    out.name("status").text(inFlight.count(1) > 0 ? "in_flight" : "cancelled");
     JobWriter.writeState(cancelled.job(), out);
     return ApiResponse.ok(out.close('}'))
         .with(etag(cancelled.job()))
@@ -204,13 +206,9 @@ public final class JobWriteEndpoints {
   }
 
   public static ApiResponse delete(ApiRequest exchange) {
-    boolean madeCalls = TakeoverBarrier.appliesTo(exchange, exchange.id());
     Map<JobId, JobId> ended =
         exchange.parts().scheduling().endedByDeleting(List.of(exchange.id()), _ -> false);
     exchange.parts().scheduling().delete(exchange.id(), exchange.ifMatch());
-    if (madeCalls) {
-      TakeoverBarrier.await(exchange);
-    }
     return ApiResponse.noContent().warning(JobWarnings.ofDeletion(ended, Set.of()));
   }
 

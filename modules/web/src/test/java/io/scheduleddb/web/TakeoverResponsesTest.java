@@ -1,0 +1,166 @@
+package io.scheduleddb.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.web.http.Endpoint;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Tests the responses while a deposed leader may still start calls.
+final class TakeoverResponsesTest {
+  private static final String CHECK = "deposedLeaderMayCall";
+  private static final String WEBHOOK = "{'delay':'1h','webhook_url':'http://h'}";
+  private static final String WORKER = "{'delay':'0s','queue':'q','handler':'h'}";
+
+  private final RunningServer server = RunningServer.withRequests(2);
+  private volatile boolean isTakingOver;
+
+  TakeoverResponsesTest() {
+    server.spy.intercept(CHECK, _ -> isTakingOver);
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  private HttpResponse<String> send(String method, String path, String body) {
+    return server.send(
+        server
+            .request(path)
+            .header("Content-Type", "application/json")
+            .header("Authorization", "Bearer " + RunningServer.TOKEN)
+            .method(method, BodyPublishers.ofString(body.replace('\'', '"'))));
+  }
+
+  /// Sends a request during a takeover, and returns once the server has asked for its end again.
+  private CompletableFuture<HttpResponse<String>> held(String method, String path, String body) {
+    isTakingOver = true;
+    int checks = server.spy.invocations(CHECK).size();
+    var response = CompletableFuture.supplyAsync(() -> send(method, path, body));
+    Await.SHORT.until(
+        method + " " + path + " waits or ends",
+        () -> response.isDone() || server.spy.invocations(CHECK).size() >= checks + 2);
+    assertFalse(response.isDone(), () -> method + " " + path + " " + response.join().body());
+    return response;
+  }
+
+  private void assertWaits(int status, String method, String path, String body) {
+    var response = held(method, path, body);
+    isTakingOver = false;
+    assertEquals(status, response.join().statusCode(), response.join()::body);
+  }
+
+  @Test
+  void everyWayOfStoppingAJobWaits() {
+    for (String id : List.of("a", "b", "c")) {
+      send("PUT", "/jobs/" + id, WEBHOOK);
+    }
+    assertWaits(200, "PUT", "/jobs/a", WEBHOOK.replace("1h", "2h"));
+    assertWaits(200, "PATCH", "/jobs/a", "{'payload':1}");
+    assertWaits(200, "POST", "/jobs/a/pause", "");
+    assertWaits(200, "POST", "/jobs/a/cancel", "");
+    assertWaits(200, "POST", "/jobs/bulk", "{'action':'cancel','ids':['b']}");
+    assertWaits(204, "DELETE", "/jobs/c", "");
+    assertWaits(200, "POST", "/queues/q/pause", "");
+    assertWaits(200, "POST", "/deliveries/pause", "");
+  }
+
+  @Test
+  void aWorkersJobWaitsBecauseItsChildrenMayBeWebhooks() {
+    send("PUT", "/jobs/a", WORKER);
+    send("PUT", "/jobs/b", WORKER);
+    assertWaits(200, "POST", "/jobs/a/cancel", "");
+    assertWaits(204, "DELETE", "/jobs/b", "");
+  }
+
+  @Test
+  void aRepeatedDeletionWaitsForItsRefusal() {
+    assertWaits(404, "DELETE", "/jobs/gone", "");
+  }
+
+  @Test
+  void aWaitingResponseHasBeenAppliedAndKeepsNoRequestOut() {
+    send("PUT", "/jobs/a", WEBHOOK);
+    var response = held("POST", "/jobs/a/cancel", "");
+    // One tenant has only one slot.
+    assertTrue(server.get("/jobs/a").body().contains("\"status\":\"cancelled\""));
+    isTakingOver = false;
+    assertEquals(200, response.join().statusCode());
+  }
+
+  @Test
+  void addingAndDoingWorkAndDryRunsDoNotWait() {
+    isTakingOver = true;
+    assertEquals(201, send("PUT", "/jobs/a", WEBHOOK).statusCode());
+    assertEquals(200, send("PUT", "/jobs/a?dry_run=true", WEBHOOK).statusCode());
+    assertEquals(201, send("POST", "/jobs", WORKER).statusCode());
+    server.scheduler.advance(Duration.ofSeconds(1));
+    String leases = send("POST", "/queues/q/leases", "{'handlers':['h'],'wait':'0s'}").body();
+    String token = leases.replaceAll(".*\"token\":\"([^\"]+)\".*", "$1");
+    assertEquals(200, send("POST", "/leases/" + token + "/complete", "{}").statusCode());
+    assertEquals(List.of(), server.spy.invocations(CHECK));
+  }
+
+  @Test
+  void onlyTheseWritesNeverWait() {
+    List<String> exempt =
+        EndpointTable.api().stream()
+            .filter(each -> !each.method().equals("GET"))
+            .filter(each -> each.effect() == Endpoint.Effect.KEEPS_WORK)
+            .map(Endpoint::template)
+            .filter(path -> !path.matches(".*/(leases|events|session|cluster|join)(/.*)?"))
+            .toList();
+    assertEquals(List.of("/jobs", "/jobs/batch", "/jobs/confirm"), exempt);
+  }
+
+  @Test
+  void aBulkCancellationCountsTheAttemptsInFlight() {
+    server.scheduler.callsTake("http://h", Duration.ofSeconds(20));
+    send("PUT", "/jobs/calling", WEBHOOK.replace("1h", "1s"));
+    send("PUT", "/jobs/later", WEBHOOK);
+    send("PUT", "/jobs/leased", WORKER);
+    server.scheduler.advance(Duration.ofSeconds(2));
+    send("POST", "/queues/q/leases", "{'handlers':['h'],'wait':'0s'}");
+    assertEquals(
+        "{\"done\":3,\"refused\":0,\"refusals\":[],\"in_flight\":2}",
+        send("POST", "/jobs/bulk", "{'action':'cancel','ids':['calling','later','leased']}")
+            .body());
+  }
+
+  @Test
+  void aCallIsInFlightOnlyIfItWasDueBeforeTheTakeoverEnded() {
+    // As during a takeover, the cancellation leaves open whatever is due soon.
+    server.spy.intercept(
+        "cancel",
+        call ->
+            new Reply.Cancelled(
+                server
+                    .scheduler
+                    .services()
+                    .jobs()
+                    .job(call.argument(JobId.class), Consistency.LOCAL),
+                true));
+    server.scheduler.callsTake("http://h", Duration.ofSeconds(20));
+    for (String delay : List.of("5s", "2s")) {
+      send("PUT", "/jobs/" + delay, WEBHOOK.replace("1h", delay));
+      var response = held("POST", "/jobs/" + delay + "/cancel", "");
+      server.scheduler.advance(Duration.ofSeconds(3));
+      isTakingOver = false;
+      String expected = delay.equals("5s") ? "cancelled" : "in_flight";
+      String body = response.join().body();
+      assertTrue(body.contains("\"status\":\"" + expected + "\""), body);
+    }
+  }
+}
