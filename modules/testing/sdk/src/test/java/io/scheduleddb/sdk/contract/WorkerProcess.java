@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.sdk.ChildProgram;
+import io.scheduleddb.sdk.TypeScriptSdk;
 import io.scheduleddb.testkit.cluster.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,7 +49,8 @@ final class WorkerProcess implements AutoCloseable {
     return switch (queue) {
       case "java" -> java(ContractHandlers.class);
       case "spring" -> java(ContractApplication.class);
-      case "typescript" -> List.of("node", SOURCES.resolve("worker.mjs").toString(), compileSdk());
+      case "typescript" ->
+          List.of("node", SOURCES.resolve("worker.mjs").toString(), TypeScriptSdk.compile(folder));
       case "python" ->
           List.of(
               "python3",
@@ -87,23 +89,6 @@ final class WorkerProcess implements AutoCloseable {
         "-cp",
         ChildProgram.TEST_CLASS_PATH,
         main.getName());
-  }
-
-  private String compileSdk() throws Exception {
-    String script =
-        """
-        . "$(dirname "$0")/lib/project.sh" && install_node_packages &&
-        node_modules/.bin/tsc --noCheck --project modules/sdks/typescript/tsconfig.package.json --outDir "$1"
-        """;
-    Process compiler =
-        new ProcessBuilder("sh", "-c", script, "scripts/test", folder.toString())
-            .directory(ROOT.toFile())
-            .redirectErrorStream(true)
-            .start();
-    String printed = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, compiler.waitFor(), printed);
-    Files.writeString(folder.resolve("package.json"), "{\"type\":\"module\"}");
-    return folder.resolve("index.js").toUri().toString();
   }
 
   private void readOutput() {
