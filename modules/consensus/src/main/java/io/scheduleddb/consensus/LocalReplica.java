@@ -53,7 +53,6 @@ final class LocalReplica {
   final RoleReport roles;
   final PeerNames names;
   final SnapshotInstaller installer;
-  final LeaderChangeListener leaderChanges;
   final RaftNode raft;
   final KnownCommitIndex committed = new KnownCommitIndex();
   final KnownMemberStatuses statuses = new KnownMemberStatuses(System::nanoTime);
@@ -92,7 +91,6 @@ final class LocalReplica {
             applier,
             builder.copyPreparation,
             fatalErrors);
-    leaderChanges = new LeaderChangeListener(builder.telemetry::leaderChanged);
     raft = newRaftNode(builder);
     installer.onNoRoom(builder.noRoom);
     installer.delayWhile(() -> standing.isStopped() && !standing.gainsRoomByCopy());
@@ -113,6 +111,7 @@ final class LocalReplica {
   }
 
   private RaftNode newRaftNode(RatisReplicatorBuilder builder) {
+    LeaderChangeListener leaderChanges = new LeaderChangeListener(builder.telemetry::leaderChanged);
     return new RaftNode(
         builder.options,
         new RatisStateMachine(

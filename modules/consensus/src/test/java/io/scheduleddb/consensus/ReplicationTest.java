@@ -19,6 +19,7 @@ import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,10 +144,32 @@ class ReplicationTest {
           assertThrows(
               CompletionException.class,
               () -> replicator.readable(Consistency.LINEARIZABLE).join());
-      assertEquals(
-          "UNAVAILABLE: this node has just started and has not found the leader yet",
-          write.getCause().getMessage());
+      assertTrue(
+          write
+              .getMessage()
+              .contains("UNAVAILABLE: this node has just started and has not found the leader yet"),
+          write::getMessage);
       assertInstanceOf(ProblemException.class, read.getCause());
+    }
+  }
+
+  /// Otherwise each client would wait ten seconds, although the other nodes may have a leader.
+  @Test
+  void aNodeThatHasLostItsLeaderEndsItsRequestsAndRefusesNewOnesAtOnce() throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, ConsensusOptions.Limits.DEFAULT)) {
+      cluster.form("n1~x", "n2~x");
+      TestCluster.Node leader = cluster.leader();
+      RatisReplicator follower =
+          cluster.node(leader.self.id().equals("n1~x") ? "n2~x" : "n1~x").replicator();
+      follower.submit(delete(1)).join();
+      leader.crash();
+
+      Exception waited = assertThrows(CompletionException.class, follower.submit(delete(2))::join);
+
+      assertTrue(waited.getMessage().contains("this node has no leader; "), waited::getMessage);
+      assertTrue(follower.submit(delete(3)).isCompletedExceptionally());
+      assertTrue(follower.readable(Consistency.LINEARIZABLE).isCompletedExceptionally());
+      assertTrue(follower.reached(1_000, Duration.ofMinutes(1)).isCompletedExceptionally());
     }
   }
 

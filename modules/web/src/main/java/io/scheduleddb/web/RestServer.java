@@ -206,6 +206,7 @@ public final class RestServer implements AutoCloseable {
   /// node is reset, the long polls end and their workers are forgotten.
   public void serve(NodeServices parts) {
     parts.services().leases().onWork(waitingWorkers::signal);
+    parts.replicator().whileRefusing(slots::refuseLongPolls);
     slots.endLongPolls();
     recentWorkers.clear();
     backlogs.clear();

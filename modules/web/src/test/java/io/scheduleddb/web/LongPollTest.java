@@ -150,6 +150,20 @@ final class LongPollTest {
     assertTrue(server.post(POLL, BODY).body().contains("\"attempt\":1"));
   }
 
+  @Test
+  void aNodeThatHasLostItsLeaderRefusesPollsAndClosesTheirConnections() throws Exception {
+    Socket waiting = waiting(POLL, BODY);
+    server.replicator.loseLeader();
+    String ended = new String(waiting.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertTrue(ended.contains("this node has no leader"), ended);
+    server.spy.fail("hasWork", new ProblemException(Problem.Kind.UNAVAILABLE, "no leader"));
+    for (String response :
+        List.of(ended, RawHttp.exchange(server.rest.port(), request(POLL, BODY)))) {
+      assertTrue(response.startsWith("HTTP/1.1 503"), response);
+      assertTrue(response.contains("Connection: close"), response);
+    }
+  }
+
   /// Treats every waiting poll as chosen, with an entry that is applied after `commit` has run.
   private void choosePolls(Runnable commit) {
     server.spy.intercept(

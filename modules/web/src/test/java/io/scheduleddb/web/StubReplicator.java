@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A replicator that provides only its view and read barriers.
@@ -76,6 +77,24 @@ public final class StubReplicator implements Replicator {
           new ProblemException(Problem.Kind.UNAVAILABLE, "there is no leader"));
     }
     return CompletableFuture.completedFuture(view.appliedIndex());
+  }
+
+  private volatile Consumer<String> refusalListener = _ -> {};
+
+  @Override
+  public void whileRefusing(Consumer<String> listener) {
+    refusalListener = listener;
+  }
+
+  @Override
+  public boolean hasLeader() {
+    return readable;
+  }
+
+  /// Acts as a node that has been without a leader for longer than an election.
+  void loseLeader() {
+    readable = false;
+    refusalListener.accept("this node has no leader");
   }
 
   @Override

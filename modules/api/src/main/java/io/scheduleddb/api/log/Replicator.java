@@ -4,6 +4,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Port for appending commands to the replicated log, in submission order.
@@ -86,6 +87,10 @@ public interface Replicator extends AutoCloseable {
   default boolean hasLeader() {
     return true;
   }
+
+  /// Passes the reason to `listener` twice a second while this node refuses requests, because it
+  /// has been without a leader for longer than an election takes. The listener must not block.
+  default void whileRefusing(Consumer<String> listener) {}
 
   /// Returns this node's current view of the cluster. Never blocks.
   ClusterView view();

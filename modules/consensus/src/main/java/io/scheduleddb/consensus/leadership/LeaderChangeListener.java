@@ -14,11 +14,6 @@ public final class LeaderChangeListener {
     this.onChange = onChange;
   }
 
-  /// Returns whether this node has seen a leader since startup.
-  boolean isFound() {
-    return last.get() != null;
-  }
-
   public void is(RaftPeerId leader) {
     RaftPeerId before = last.getAndSet(leader);
     if (before != null && !before.equals(leader)) {

@@ -1,7 +1,6 @@
 package io.scheduleddb.consensus.leadership;
 
 import io.scheduleddb.api.log.Peer;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -14,21 +13,12 @@ import org.jspecify.annotations.Nullable;
 /// The members' addresses and the current leader with its clock, as known to this node.
 /// Thread-safe.
 public final class MemberRoutes {
-  /// Enough time for an election when all nodes start together.
-  private static final Duration FIRST_ELECTION = Duration.ofSeconds(1);
-
   private final RaftServer.Division division;
-  private final LeaderChangeListener leaderChanges;
   private final CommandDeadlines deadlines;
-  private final long startNanos = System.nanoTime();
   private final Map<RaftPeerId, String> learned = new ConcurrentHashMap<>();
 
-  public MemberRoutes(
-      RaftServer.Division division,
-      LeaderChangeListener leaderChanges,
-      CommandDeadlines deadlines) {
+  public MemberRoutes(RaftServer.Division division, CommandDeadlines deadlines) {
     this.deadlines = deadlines;
-    this.leaderChanges = leaderChanges;
     this.division = division;
   }
 
@@ -55,12 +45,6 @@ public final class MemberRoutes {
     RaftPeerId leader = info.getLeaderId();
     String address = leader == null || leader.equals(division.getId()) ? null : address(leader);
     return address == null ? null : new Leader(term, Peer.nodeOf(String.valueOf(leader)), address);
-  }
-
-  /// Returns whether this node has been up for at least a second without finding any leader.
-  /// Another node may still know one.
-  public boolean isLost() {
-    return !leaderChanges.isFound() && System.nanoTime() - startNanos > FIRST_ELECTION.toNanos();
   }
 
   /// Returns the Raft address of a member, or null if `id` isn't a member.

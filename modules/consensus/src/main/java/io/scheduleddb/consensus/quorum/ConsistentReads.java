@@ -6,6 +6,7 @@ import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.consensus.leadership.LeaderContact;
 import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import io.scheduleddb.consensus.replication.CommandForwarder;
@@ -15,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Determines when this node's store is recent enough for a read: gets the read index from the
-/// leader and waits until the log is applied up to that index. Retries while there is no leader.
+/// leader and waits until the log is applied up to that index. Retries during an election.
 ///
 /// A node that is still far behind after its start rejects reads instead of delaying them, so that
 /// clients can try another node. Thread-safe.
@@ -27,6 +28,7 @@ public final class ConsistentReads {
   private final LogApplier applier;
   private final Leadership leadership;
   private final MemberRoutes routes;
+  private final LeaderContact contact;
   private final PeerLink link;
   private final String cluster;
   private final CoalescedQuery<Long> confirmed = new CoalescedQuery<>(() -> askLeader(false));
@@ -39,12 +41,14 @@ public final class ConsistentReads {
       LogApplier applier,
       Leadership leadership,
       MemberRoutes routes,
+      LeaderContact contact,
       PeerLink link) {
     this.cluster = options.cluster().toString();
     this.readIndex = readIndex;
     this.applier = applier;
     this.leadership = leadership;
     this.routes = routes;
+    this.contact = contact;
     this.link = link;
     startupLag = new StartupLag(() -> applier.applied().index(), index -> applied(index, TIMEOUT));
   }
@@ -56,9 +60,7 @@ public final class ConsistentReads {
         : index(consistency, System.nanoTime() + TIMEOUT.toNanos())
             .thenCompose(index ->
                 isFarBehind(index)
-                    ? CompletableFuture.failedFuture(
-                        new ProblemException(
-                            Problem.Kind.UNAVAILABLE, CommandForwarder.CATCHING_UP))
+                    ? unavailable(CommandForwarder.CATCHING_UP)
                     : applied(index, TIMEOUT));
   }
 
@@ -76,6 +78,9 @@ public final class ConsistentReads {
   /// Implements [io.scheduleddb.api.log.Replicator#reached].
   public CompletableFuture<Long> reached(long index, Duration timeout) {
     if (applier.applied().index() < index) {
+      if (contact.refusal() instanceof String reason) {
+        return unavailable(reason);
+      }
       // The request makes the leader send its commit index over Raft; its response isn't needed.
       var _ = commitRequest.ask();
     }
@@ -89,21 +94,20 @@ public final class ConsistentReads {
         : reached
             .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
             .exceptionallyCompose(failure ->
-                CompletableFuture.failedFuture(
-                    new ProblemException(
-                        Problem.Kind.UNAVAILABLE,
-                        "this node has applied the log only up to index %d, but the request needs index %d"
-                            .formatted(applier.applied().index(), index))));
+                unavailable(
+                    "this node has applied the log only up to index %d, but the request needs index %d"
+                        .formatted(applier.applied().index(), index)));
   }
 
   private CompletableFuture<Long> index(Consistency consistency, long deadline) {
+    if (contact.refusal() instanceof String reason) {
+      return unavailable(reason);
+    }
     return attempt(consistency)
         .exceptionallyCompose(failure ->
-            System.nanoTime() - deadline < 0 && !routes.isLost()
+            System.nanoTime() - deadline < 0
                 ? retryDelay().thenCompose(_ -> index(consistency, deadline))
-                : CompletableFuture.failedFuture(
-                    new ProblemException(
-                        Problem.Kind.UNAVAILABLE, "there is no leader to read from")));
+                : unavailable("there is no leader to read from"));
   }
 
   private CompletableFuture<Long> attempt(Consistency consistency) {
@@ -117,14 +121,17 @@ public final class ConsistentReads {
   private CompletableFuture<Long> askLeader(boolean unconfirmed) {
     MemberRoutes.Leader leader = routes.leader();
     if (leader == null) {
-      return CompletableFuture.failedFuture(
-          new ProblemException(Problem.Kind.UNAVAILABLE, "there is no leader"));
+      return unavailable("there is no leader");
     }
     byte[] message =
         PeerMessages.write(
             new PeerMessages.Read(cluster, unconfirmed, 0, routes.self(), leader.term()));
     return link.send(leader.address(), PeerLink.Topic.READ, message, Duration.ofSeconds(2))
         .thenApply(PeerMessages::readIndex);
+  }
+
+  private static CompletableFuture<Long> unavailable(String reason) {
+    return CompletableFuture.failedFuture(new ProblemException(Problem.Kind.UNAVAILABLE, reason));
   }
 
   private static CompletableFuture<Void> retryDelay() {

@@ -11,6 +11,7 @@ import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
+import io.scheduleddb.consensus.leadership.LeaderContact;
 import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import java.time.Duration;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Routes this node's commands to the leader: to the local [Proposer] or, for client commands, over
 /// the peer link. Whenever the thread `forwarder` becomes free, it sends all waiting commands in
-/// one message. A client command that was definitely not logged is retried until it times out.
+/// one message. A client command that was definitely not logged is retried until it times out, or
+/// this node has lost its leader ([LeaderContact#refusal]).
 public final class CommandForwarder implements AutoCloseable {
   /// The reason for rejecting a request while this node is far behind after its start.
   public static final String CATCHING_UP =
@@ -47,17 +49,13 @@ public final class CommandForwarder implements AutoCloseable {
   /// Deferred messages have their own limit, because the leader is slow to answer them.
   private static final int MAX_DEFERRED_MESSAGES = 4;
 
-  /// The reason for rejecting a command immediately after startup. The command doesn't wait, so
-  /// that the client can try another node.
-  private static final String NO_LEADER_YET =
-      "this node has just started and has not found the leader yet";
-
   private final ConsensusOptions.Limits limits;
   private final String cluster;
   private final PendingRequests requests;
   private final Leadership leadership;
   private final Proposer proposer;
   private final MemberRoutes routes;
+  private final LeaderContact contact;
   private final FormatNegotiation formats;
   private final PeerLink link;
   private final Duration timeout;
@@ -87,6 +85,7 @@ public final class CommandForwarder implements AutoCloseable {
       Leadership leadership,
       Proposer proposer,
       MemberRoutes routes,
+      LeaderContact contact,
       FormatNegotiation formats,
       PeerLink link,
       FatalErrors failure) {
@@ -97,6 +96,7 @@ public final class CommandForwarder implements AutoCloseable {
     this.leadership = leadership;
     this.proposer = proposer;
     this.routes = routes;
+    this.contact = contact;
     this.formats = formats;
     this.link = link;
     this.failure = failure;
@@ -136,8 +136,8 @@ public final class CommandForwarder implements AutoCloseable {
       requests.refuse(request, unavailable("this node is shutting down"));
     } else if (leadership.term() != Leadership.NONE || !request.isFromClient()) {
       propose(request);
-    } else if (routes.isLost()) {
-      requests.refuse(request, unavailable(NO_LEADER_YET));
+    } else if (contact.refusal() instanceof String reason) {
+      requests.refuse(request, unavailable(reason));
     } else if (queue.size() >= limits.waitingCommands()) {
       requests.refuse(request, unavailable("too many requests are waiting for a leader"));
     } else {
@@ -215,10 +215,6 @@ public final class CommandForwarder implements AutoCloseable {
           return;
         }
         continue;
-      }
-      if (routes.isLost()) {
-        requests.refuse(first, unavailable(NO_LEADER_YET));
-        return;
       }
       LockSupport.parkNanos(this, RETRY_DELAY.toNanos());
       if (Thread.interrupted()) {

@@ -138,6 +138,14 @@ public final class PendingRequests {
             + " s; it may or may not take effect";
   }
 
+  /// Fails all requests, because this node has lost its leader for the given reason.
+  public void giveUp(String reason) {
+    for (PendingRequest request : open.values()) {
+      String effect = request.withdraw() ? "had no effect" : "may or may not take effect";
+      refuse(request, Problem.of(Problem.Kind.UNAVAILABLE, reason + "; the request " + effect));
+    }
+  }
+
   /// Fails all requests because this node is shutting down.
   void close() {
     Problem shuttingDown = Problem.of(Problem.Kind.UNAVAILABLE, "this node is shutting down");

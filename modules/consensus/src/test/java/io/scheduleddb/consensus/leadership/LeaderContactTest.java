@@ -8,6 +8,8 @@ import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.consensus.config.ConsensusOptions.Timing;
 import io.scheduleddb.consensus.leadership.MemberRoutes.Leader;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -90,5 +92,61 @@ class LeaderContactTest {
     assertNull(contact.trouble());
     pass(4);
     assertNotNull(contact.trouble());
+  }
+
+  @Test
+  void requestsWaitOutAnElectionAndAreThenRefusedUntilThereIsALeader() {
+    List<String> refusals = new ArrayList<>();
+    contact.whileRefusing(refusals::add);
+    pass(1);
+    leader = null;
+    pass(3);
+    assertNull(contact.refusal());
+    assertEquals(List.of(), refusals);
+    pass(1);
+    assertEquals("this node has no leader", contact.refusal());
+    assertEquals(List.of(contact.refusal(), contact.refusal()), refusals);
+    leader = new Leader(2, "n2", "n2:8080");
+    assertNull(contact.refusal());
+  }
+
+  @Test
+  void requestsWaitLongerWithALongElectionTimeout() {
+    contact = contact(Timing.of(Duration.ofSeconds(3)));
+    pass(1);
+    leader = null;
+    pass(18);
+    assertNull(contact.refusal());
+    pass(1);
+    assertNotNull(contact.refusal());
+  }
+
+  @Test
+  void aPauseOfTheProcessDoesNotCountAsTimeWithoutALeader() {
+    pass(1);
+    nanos += Duration.ofMinutes(1).toNanos();
+    assertNull(contact.refusal());
+    leader = null;
+    pass(1);
+    assertNull(contact.refusal());
+  }
+
+  @Test
+  void requestsWaitForAFirstLeaderThatIsNotReadyYet() {
+    reachable = false;
+    pass(3);
+    assertNull(contact.refusal());
+  }
+
+  @Test
+  void requestsAreRefusedForAnUnreachableLeaderButNotForItsSuccessor() {
+    pass(1);
+    reachable = false;
+    pass(3);
+    assertNull(contact.refusal());
+    pass(3);
+    assertEquals("this node can't reach the leader n1 at n1:8080: no route", contact.refusal());
+    leader = new Leader(2, "n2", "n2:8080");
+    assertNull(contact.refusal());
   }
 }

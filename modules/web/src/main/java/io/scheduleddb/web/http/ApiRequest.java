@@ -334,7 +334,7 @@ public record ApiRequest(
   /// stops. Read the body before, and reserve memory again afterward. The caller's key is checked
   /// again after the wait.
   ///
-  /// @throws ProblemException if this node can't take another long poll
+  /// @throws ProblemException if this node can't take another long poll, or has lost its leader
   public boolean await(CompletableFuture<?> signal, Duration timeout) {
     return await(signal, timeout, 0);
   }

@@ -140,9 +140,15 @@ public final class RequestSlots {
     waiting.forEach(slot -> slot.ended.complete(null));
   }
 
+  /// Fails the long polls that are waiting now, so that their clients move to another node.
+  public void refuseLongPolls(String reason) {
+    waiting.forEach(slot -> slot.ended.complete(reason));
+  }
+
   /// One request's place. Confined to the request's thread.
   public final class Slot implements AutoCloseable {
-    private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    /// Ends a long poll early, with the reason if it is refused.
+    private final CompletableFuture<@Nullable String> ended = new CompletableFuture<>();
 
     private @Nullable Limit limit;
     private @Nullable String tenant;
@@ -170,7 +176,7 @@ public final class RequestSlots {
     ///
     /// @param keptBytes the heap that the request's headers and values take
     /// @param isWorker whether the request waits for work instead of a result
-    /// @throws ProblemException if this node can't take another long poll
+    /// @throws ProblemException if this node can't take another long poll, or has lost its leader
     boolean await(CompletableFuture<?> signal, Duration timeout, long keptBytes, boolean isWorker) {
       if (!timeout.isPositive()) {
         return false;
@@ -192,6 +198,9 @@ public final class RequestSlots {
         return false;
       } finally {
         waitedNanos += System.nanoTime() - start;
+      }
+      if (ended.getNow(null) instanceof String reason) {
+        throw unavailable(reason);
       }
       return !ended.isDone();
     }
