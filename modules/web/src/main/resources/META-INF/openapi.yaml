@@ -4208,7 +4208,7 @@ components:
       properties:
         job_id: {type: string}
         namespace: {type: string, description: Omitted in the default namespace}
-        status: {type: string, x-extensible-enum: [cancelled, in_flight], description: '`cancelled`, or `in_flight` if a call had already started. That call''s outcome will be recorded'}
+        status: {type: string, x-extensible-enum: [cancelled, in_flight], description: '`cancelled`, or `in_flight` if an attempt may have started, and can still complete. Its outcome will be recorded'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         revision: {type: integer, format: int64}
