@@ -646,6 +646,11 @@ export interface BulkResult {
    * run of a pause
    */
   dropped_times?: number;
+  /**
+   * How many of the cancelled jobs in `done` have an attempt that may have started, and can still complete. Omitted if
+   * there are none, and in a dry run
+   */
+  in_flight?: number;
 }
 
 export interface ReasonRequest {
@@ -656,7 +661,9 @@ export interface Cancelled {
   job_id: string;
   /** Omitted in the default namespace */
   namespace?: string;
-  /** `cancelled`, or `in_flight` if a call had already started. That call's outcome will be recorded */
+  /**
+   * `cancelled`, or `in_flight` if an attempt may have started, and can still complete. Its outcome will be recorded
+   */
   status: 'cancelled' | 'in_flight' | (string & {});
   created_at: string;
   updated_at: string;
