@@ -197,7 +197,7 @@
   except:
     # Since 1.3, the server lists children in the order of creation, and the Java library sorts a map without an order.
     # The library of 1.2 leaves the sorting to the server, which can't distinguish it from a worker without an SDK.
-    - {language: [java], first: [1.3, 1.4, current], effects: [page, page, page, print abp, archive, completed]}
+    - {language: [java], first: [1.3, 1.4, 1.5, current], effects: [page, page, page, print abp, archive, completed]}
 
 - name: a loop can repeat its names
   handler: lessons
@@ -273,3 +273,32 @@
   language: [python]
   then: [await night, deploy, wake]
   effects: [scan, BASIC, "b'hi'", "Decimal('9.50')", "UUID('00000000-0000-0000-0000-000000000007')", completed]
+
+- name: a step with its own tries uses up no attempt
+  handler: carriers
+  since: 1.5
+  attempts: 1
+  fails: {express: 2}
+  then: [await night, deploy, wake]
+  effects: [express, express, express, survey, completed]
+
+- name: a step that has used up its tries isn't tried again after a crash
+  handler: carriers
+  since: 1.5
+  fails: {express: 3}
+  holds: 4
+  then: [kill, await night, wake]
+  effects: [express, express, express, post, post, survey, completed]
+
+- name: another worker continues a wait for several events
+  handler: fulfill
+  since: 1.5
+  then: [await answer, deploy, answer ship, await follow-up, wake]
+  effects: [ship, survey, completed]
+
+- name: a wait for several events can be repeated after its timeout
+  handler: nudge
+  since: 1.5
+  holds: 1
+  then: [drain, await answer, answer pay]
+  effects: [remind, pay, completed]

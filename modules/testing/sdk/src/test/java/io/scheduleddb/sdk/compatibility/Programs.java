@@ -19,7 +19,7 @@ final class Programs {
   static final Path SOURCES = Path.of("src/test/compatibility").toAbsolutePath();
 
   /// The releases that have a folder of handlers, oldest first.
-  static final List<String> RELEASES = List.of("1.2", "1.3", "1.4");
+  static final List<String> RELEASES = List.of("1.2", "1.3", "1.4", "1.5");
 
   static final String CURRENT = "current";
 
