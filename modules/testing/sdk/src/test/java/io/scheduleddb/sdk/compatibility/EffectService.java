@@ -36,6 +36,11 @@ final class EffectService implements HttpHandler {
     }
   }
 
+  /// Counts a call that a recording made.
+  synchronized void add(String effect) {
+    effects.add(effect);
+  }
+
   synchronized List<String> effects() {
     return List.copyOf(effects);
   }

@@ -1,5 +1,8 @@
 package io.scheduleddb.sdk.compatibility;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.sun.net.httpserver.HttpServer;
@@ -16,7 +19,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -98,7 +103,36 @@ class ReleasedHandlersIT {
       }
     }
     replaceProcesses();
-    return Stream.concat(withoutCrash.stream(), afterCrash.stream());
+    return Stream.of(withoutCrash, resumptions(client), afterCrash).flatMap(List::stream);
+  }
+
+  /// Returns a test for each scenario that has recordings of suspended executions.
+  private List<DynamicTest> resumptions(ScheduledDbClient client) throws IOException {
+    Map<String, Scenario> scenarios =
+        Scenario.all().stream().collect(toMap(each -> each.text("name"), each -> each));
+    List<DynamicTest> tests = new ArrayList<>();
+    SuspendedExecution.all().stream()
+        .collect(groupingBy(SuspendedExecution::scenario, TreeMap::new, toList()))
+        .forEach((name, executions) -> {
+          Scenario scenario = Objects.requireNonNull(scenarios.get(name), "no scenario: " + name);
+          ThrowingConsumer<SuspendedExecution> resume =
+              execution ->
+                  new ScenarioRun(scenario, toCurrent(execution.writer()), client, services)
+                      .resume(execution, hosts);
+          String title = name + ", if an older library has suspended it";
+          tests.add(DynamicTest.dynamicTest(title, () -> concurrently(title, executions, resume)));
+        });
+    return tests;
+  }
+
+  private Rollout toCurrent(Program first) {
+    return rollouts.stream()
+        .map(Rollout::last)
+        .filter(last -> last.language().equals(first.language()))
+        .filter(last -> last.library().equals(Programs.CURRENT))
+        .map(last -> new Rollout(first, last))
+        .toList()
+        .getLast();
   }
 
   private void replaceProcesses() throws IOException {
@@ -108,11 +142,10 @@ class ReleasedHandlersIT {
     }
   }
 
-  private static void concurrently(
-      String name, List<ScenarioRun> runs, ThrowingConsumer<ScenarioRun> action) {
+  private static <T> void concurrently(String name, List<T> runs, ThrowingConsumer<T> action) {
     Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (ScenarioRun run : runs) {
+      for (T run : runs) {
         threads.execute(() -> {
           try {
             action.accept(run);

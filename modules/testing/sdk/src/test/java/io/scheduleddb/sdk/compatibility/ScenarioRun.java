@@ -10,6 +10,7 @@ import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.testkit.cluster.Await;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,20 +41,9 @@ final class ScenarioRun {
   /// Creates the job, and runs it up to its held call, if it has one.
   void begin(Map<Program, HostProcess> hosts) throws IOException {
     HostProcess host = Objects.requireNonNull(hosts.get(rollout.first()));
-    Map<String, Object> retry =
-        Map.of("max_attempts", scenario.number("attempts", 3), "initial_backoff", "10ms");
     try {
       startWorker(host);
-      client
-          .jobs()
-          .create(
-              NewJob.now()
-                  .id(id)
-                  .queue(id)
-                  .handler(scenario.text("handler"))
-                  .payload(serviceUrl)
-                  .set("retry", retry)
-                  .set("heartbeat_timeout", HEARTBEAT_TIMEOUT));
+      createJob();
       service.awaitHeldCall();
     } catch (IOException | RuntimeException e) {
       throw failure(host, e);
@@ -63,18 +53,44 @@ final class ScenarioRun {
   /// Goes through the actions, and checks the effects. For `kill`, the caller has already replaced
   /// the processes.
   void finish(Map<Program, HostProcess> hosts) throws IOException {
-    HostProcess host = Objects.requireNonNull(hosts.get(rollout.first()));
+    finish(scenario.actions(), Objects.requireNonNull(hosts.get(rollout.first())), hosts);
+  }
+
+  /// Runs the whole scenario, with a recording in place of the first worker.
+  void resume(SuspendedExecution execution, Map<Program, HostProcess> hosts) throws IOException {
+    HostProcess host = Objects.requireNonNull(hosts.get(rollout.last()));
     try {
-      for (String action : scenario.actions()) {
-        String[] words = action.split(" ", 2);
-        switch (words[0]) {
-          case "await" -> Await.LONG.until("it waits for " + words[1], () -> waitsFor(words[1]));
-          case "wake" -> client.send(ApiRequest.post("/jobs", id, "retry"));
-          case "answer" ->
-              client.send(
-                  ApiRequest.post("/jobs", id, "events")
-                      .field("name", "answer")
-                      .field("value", words[1]));
+      createJob();
+      execution.replay(client, id, serviceUrl, service::add, this::act);
+      startWorker(host);
+    } catch (IOException | RuntimeException e) {
+      throw failure(host, e);
+    }
+    List<String> actions = scenario.actions();
+    finish(actions.subList(actions.indexOf("deploy") + 1, actions.size()), host, hosts);
+  }
+
+  private void createJob() {
+    Map<String, Object> retry =
+        Map.of("max_attempts", scenario.number("attempts", 3), "initial_backoff", "10ms");
+    client
+        .jobs()
+        .create(
+            NewJob.now()
+                .id(id)
+                .queue(id)
+                .handler(scenario.text("handler"))
+                .payload(serviceUrl)
+                .set("retry", retry)
+                .set("heartbeat_timeout", HEARTBEAT_TIMEOUT));
+  }
+
+  private void finish(List<String> actions, HostProcess first, Map<Program, HostProcess> hosts)
+      throws IOException {
+    HostProcess host = first;
+    try {
+      for (String action : actions) {
+        switch (action) {
           case "deploy", "drain", "kill" -> {
             if (!action.equals("kill")) {
               shutDown(host, action.equals("drain"));
@@ -82,7 +98,7 @@ final class ScenarioRun {
             host = Objects.requireNonNull(hosts.get(rollout.last()));
             startWorker(host);
           }
-          default -> throw new IllegalArgumentException("unknown action: " + action);
+          default -> act(action);
         }
       }
       String outcome =
@@ -96,6 +112,19 @@ final class ScenarioRun {
           rollout.toString());
     } catch (IOException | RuntimeException e) {
       throw failure(host, e);
+    }
+  }
+
+  /// Performs an action that leaves the worker as it is.
+  private void act(String action) {
+    String[] words = action.split(" ", 2);
+    switch (words[0]) {
+      case "await" -> Await.LONG.until("it waits for " + words[1], () -> waitsFor(words[1]));
+      case "wake" -> client.send(ApiRequest.post("/jobs", id, "retry"));
+      case "answer" ->
+          client.send(
+              ApiRequest.post("/jobs", id, "events").field("name", "answer").field("value", words[1]));
+      default -> throw new IllegalArgumentException("unknown action: " + action);
     }
   }
 
