@@ -1,6 +1,6 @@
 # The effects of handlers that were written for a release. ReleasedHandlersIT runs each scenario against the current
 # server, in every language, with the release's library and with the current one. A scenario that replaces its worker
-# also runs with one library before that and the other afterward, except from the current one back to 1.2.
+# also runs with one library before that and the other afterward.
 # The run with only the current library happens once per language, with the first release that has the handler.
 #
 #   handler: NAME          A handler in the releases' folders. With `since`, earlier releases don't have it
@@ -60,19 +60,12 @@
   holds: 3
   then: [kill]
   effects: [reserve, check, check, check, release, failed]
-  except:
-    # A defect of 1.3: any step after a crash resets the budget, and its library doesn't make this failure final.
-    - {last: [1.3], effects: [reserve, check, check, check, release, check, ship, completed]}
 
 - name: an undo on the last attempt continues after its wait
   handler: slowUndo
   fails: {charge: 3}
   then: [await grace, deploy, wake]
   effects: [reserve, charge, charge, charge, warn, release, failed]
-  except:
-    # A defect of 1.3: the wait resets the budget, and its library neither stores nor reads that the attempt was the last.
-    - {first: [1.3], effects: [reserve, charge, charge, charge, warn, failed]}
-    - {last: [1.3], effects: [reserve, charge, charge, charge, warn, failed]}
 
 - name: an undo on the last attempt runs during a shutdown
   handler: order
@@ -88,11 +81,6 @@
   shutdown_seconds: 0
   then: [deploy]
   effects: [reserve, charge, charge, charge, release, release, failed]
-  except:
-    # A defect of 1.2 and 1.3: the failure isn't stored before the undo begins.
-    - {first: [1.2, 1.3], effects: [reserve, charge, charge, charge, release, charge, ship, completed]}
-    # A defect of 1.3: any step after a shutdown resets the budget, and its library doesn't make this failure final.
-    - {last: [1.3], effects: [reserve, charge, charge, charge, release, release, charge, ship, completed]}
 
 - name: a step named after the attempt doesn't extend the retry budget
   handler: audited
@@ -105,9 +93,6 @@
   effects: [1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6, 6, 7, 7, 8, 8, 9, 9, 10, 10, 11, 11, 12, 12, 13, 13, 14, 14, 15, 15, 16, 16,
             17, 17, 18, 18, 19, 19, 20, 20, 21, 21, 22, 22, 23, 23, 24, 24, 25, 25, 26, 26, 27, 27, 28, 28, 29, 29, 30, 30,
             completed]
-  except:
-    # Workers of 1.2 keep its retry budget, which nothing resets.
-    - {last: [1.2], effects: [1, 1, 2, 2, 3, failed]}
 
 - name: the retry budget is new after a wait
   handler: course
@@ -115,9 +100,6 @@
   fails: {'*': 1}
   then: [await night, deploy, wake]
   effects: [a, a, b, b, completed]
-  except:
-    # Neither the steps nor the waits of a 1.2 worker reset the budget.
-    - {first: [1.2], effects: [a, a, b, failed]}
 
 - name: a new step after a crash resets the retry budget
   handler: order
@@ -126,27 +108,18 @@
   holds: 1
   then: [kill]
   effects: [reserve, reserve, charge, charge, ship, completed]
-  except:
-    # For a 1.2 worker, the second attempt stays the last.
-    - {last: [1.2], effects: [reserve, reserve, charge, release, failed]}
 
 - name: a shutdown during a step runs no catch block
   handler: refundInCatch
   holds: 1
   then: [drain]
   effects: [charge, ship, completed]
-  except:
-    # A defect of 1.3: during a shutdown, the next step throws a suspension.
-    - {first: [1.3], effects: [charge, refund, ship, completed]}
 
 - name: a shutdown during a step runs no finally block early
   handler: refundInFinally
   holds: 1
   then: [drain]
   effects: [charge, ship, completed]
-  except:
-    # The same defect of 1.3.
-    - {first: [1.3], effects: [charge, refund, ship, completed]}
 
 - name: a step that outlasts the shutdown period on the last attempt runs again
   handler: course
@@ -186,97 +159,84 @@
   holds: 3
   then: [kill]
   effects: [hotel, flight, cancel, cancel, failed]
-  except:
-    # A defect of 1.2 and 1.3: the failure isn't stored before the undo begins.
-    - {first: [1.2, 1.3], effects: [hotel, flight, cancel, flight, completed]}
 
 - name: children run once, and keep their order in every pass
   handler: report
+  language: [typescript, python]
   then: [await night, deploy, wake]
   effects: [page, page, page, print pab, archive, completed]
-  except:
-    # Since 1.3, the server lists children in the order of creation, and the Java library sorts a map without an order.
-    # The library of 1.2 leaves the sorting to the server, which can't distinguish it from a worker without an SDK.
-    - {language: [java], first: [1.3, 1.4, 1.5, current], effects: [page, page, page, print abp, archive, completed]}
+
+- name: the children of a map without an order are sorted
+  handler: report
+  language: [java]
+  then: [await night, deploy, wake]
+  effects: [page, page, page, print abp, archive, completed]
 
 - name: a loop can repeat its names
   handler: lessons
-  since: 1.3
   fails: {'*': 1}
   then: [await night, deploy, wake, await night, wake]
   effects: [a, a, b, b, completed]
 
 - name: an event ends its wait
   handler: approval
-  since: 1.3
   then: [await answer, deploy, answer pay]
   effects: [ask, pay, completed]
 
 - name: an event can arrive before its wait
   handler: approval
-  since: 1.3
   holds: 1
   then: [answer pay, drain]
   effects: [ask, pay, completed]
 
 - name: an event that has won a race stays the winner
   handler: deadline
-  since: 1.3
   then: [await limit, answer ship, await follow-up, deploy, wake]
   effects: [ship, survey, completed]
 
 - name: a late event doesn't change the winner of a race
   handler: deadline
-  since: 1.3
   then: [await limit, wake, await follow-up, deploy, answer ship, await follow-up, wake]
   effects: [cancel, survey, completed]
 
 - name: another worker can decide an open race
   handler: deadline
-  since: 1.3
   then: [await limit, deploy, answer ship, await follow-up, wake]
   effects: [ship, survey, completed]
 
 - name: parallel branches advance independently
   handler: branches
-  since: 1.3
   then: [await night, wake, await answer, deploy, answer ship]
   effects: [invoice, ship, close, completed]
 
 - name: a wait for an event can be repeated after its timeout
   handler: reminder
-  since: 1.4
   holds: 2
   then: [drain, await answer, answer pay]
   effects: [ask, remind, pay, completed]
 
 - name: an event that misses its wait is refused with a reason
   handler: lateAnswer
-  since: 1.4
   effects: [not_yet, completed]
 
 - name: a slow read doesn't change the winner of a race
   handler: slowDeadline
-  since: 1.4
   then: [answer ship, await follow-up, deploy, wake]
   effects: [ship, survey, completed]
 
 - name: a worker that leases ahead runs each job once
   handler: mailing
-  since: 1.4
   prefetch: 8
   effects: [page, page, page, page, page, page, page, page, page, page, page, page, archive, completed]
 
 - name: the values of steps and arguments keep their types
   handler: values
-  since: 1.4
   language: [python]
   then: [await night, deploy, wake]
   effects: [scan, BASIC, "b'hi'", "Decimal('9.50')", "UUID('00000000-0000-0000-0000-000000000007')", completed]
 
 - name: a step with its own tries uses up no attempt
   handler: carriers
-  since: 1.5
   attempts: 1
   fails: {express: 2}
   then: [await night, deploy, wake]
@@ -284,7 +244,6 @@
 
 - name: a step that has used up its tries isn't tried again after a crash
   handler: carriers
-  since: 1.5
   fails: {express: 3}
   holds: 4
   then: [kill, await night, wake]
@@ -292,13 +251,11 @@
 
 - name: another worker continues a wait for several events
   handler: fulfill
-  since: 1.5
   then: [await answer, deploy, answer ship, await follow-up, wake]
   effects: [ship, survey, completed]
 
 - name: a wait for several events can be repeated after its timeout
   handler: nudge
-  since: 1.5
   holds: 1
   then: [drain, await answer, answer pay]
   effects: [remind, pay, completed]

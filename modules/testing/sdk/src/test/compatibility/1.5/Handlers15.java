@@ -2,7 +2,6 @@ import io.scheduleddb.client.AnyEvent;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.StepFailedException;
 import io.scheduleddb.client.WorkHandler;
-import io.scheduleddb.client.Worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +12,11 @@ public final class Handlers15 {
   private static final Duration MOMENT = Duration.ofMillis(100);
 
   public static void main(String[] arguments) throws Exception {
-    Host.serve(all(), Worker.Builder::prefetch);
+    Host.serve(all());
   }
 
   static Map<String, WorkHandler> all() {
-    Map<String, WorkHandler> handlers = Handlers14.all();
+    Map<String, WorkHandler> handlers = EdgeCaseHandlers.all();
     handlers.put("carriers", Handlers15::carriers);
     handlers.put("fulfill", Handlers15::fulfill);
     handlers.put("nudge", Handlers15::nudge);

@@ -1,12 +1,21 @@
 """Handlers written for release 1.5. Never adapt them to a later library."""
 
+from decimal import Decimal
+from enum import Enum
 from functools import partial
+from subprocess import CompletedProcess
+from typing import Any
+from uuid import UUID
 
-from host import call, handlers_of, serve, step
+import edge_cases
+from host import call, serve, step
 
 from scheduled_db import App, StepFailedError, current_job
 
-earlier = handlers_of("1.4")
+
+# Stored steps name this class as a member of __main__.
+class Plan(Enum):
+    BASIC = 1
 
 
 def carriers(url: str, /) -> None:
@@ -35,7 +44,27 @@ def decision(timeout: str) -> str:
 
 
 def add_tasks(app: App) -> None:
-    earlier.add_tasks(app)
+    edge_cases.add_tasks(app)
+
+    @app.task(name="describe")
+    def describe(url: str, content: str | bytes, details: dict[str, Any]) -> None:
+        for value in content, *details.values():
+            call(url, repr(value))
+
+    @app.task(name="values")
+    def values(url: str, /) -> None:
+        def scan() -> CompletedProcess[bytes]:
+            call(url, "scan")
+            return CompletedProcess(["scan"], 0)
+
+        job = current_job()
+        job.step("scan", scan)
+        plan, total, customer = job.step("quote", lambda: (Plan.BASIC, Decimal("9.50"), UUID(int=7)))
+        job.sleep("night", "1d")
+        step(url, plan.name)
+        child = describe.job(url, b"hi", {"total": total, "customer": customer})
+        job.children("describe", {"quote": child}).raise_if_incomplete()
+
     for handler in carriers, fulfill, nudge:
         app.task(name=handler.__name__)(handler)
 

@@ -1,6 +1,6 @@
 // Handlers written for release 1.5. Never adapt them to a later library.
 import { StepFailedError } from 'scheduled-db';
-import { handlers as earlier } from '../1.4/handlers.js';
+import { handlers as earlier } from './edge-cases.js';
 import { call, type Handlers, type Job, step } from '../host/host.js';
 
 async function decision(job: Job, timeout: string): Promise<string> {

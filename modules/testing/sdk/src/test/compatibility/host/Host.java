@@ -13,9 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.ObjIntConsumer;
 
-/** Runs workers on command, as HostProcess describes. It must compile with every release. */
+/** Runs workers on command, as HostProcess describes. It must compile with 1.5 and later. */
 final class Host {
   static final ScheduledDbClient CLIENT = ScheduledDbClient.of(System.getenv("SCHEDULED_DB_URL"));
 
@@ -50,16 +49,6 @@ final class Host {
   }
 
   static void serve(Map<String, WorkHandler> handlers) throws Exception {
-    serve(
-        handlers,
-        (builder, jobs) -> {
-          throw new UnsupportedOperationException("prefetch needs release 1.4");
-        });
-  }
-
-  /** Takes the setter for {@code prefetch}, which releases before 1.4 don't have. */
-  static void serve(Map<String, WorkHandler> handlers, ObjIntConsumer<Worker.Builder> prefetch)
-      throws Exception {
     var commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     Map<String, Worker> workers = new HashMap<>();
     for (String line; (line = commands.readLine()) != null; ) {
@@ -68,7 +57,7 @@ final class Host {
         Worker.Builder builder =
             CLIENT.worker(words[1]).shutdownTimeout(Duration.ofSeconds(Long.parseLong(words[2])));
         if (!words[3].equals("0")) {
-          prefetch.accept(builder.concurrency(1), Integer.parseInt(words[3]));
+          builder.concurrency(1).prefetch(Integer.parseInt(words[3]));
         }
         handlers.forEach(builder::handle);
         workers.put(words[1], builder.start());

@@ -1,11 +1,8 @@
-"""Runs workers on command, as HostProcess describes. It must work with every release."""
+"""Runs workers on command, as HostProcess describes. It must work with 1.5 and later."""
 
-import importlib.util
 import sys
 import threading
 from collections.abc import Callable
-from pathlib import Path
-from types import ModuleType
 from urllib.error import HTTPError
 from urllib.request import ProxyHandler, build_opener
 
@@ -29,16 +26,6 @@ def call(url: str, effect: str) -> None:
 def step(url: str, effect: str) -> None:
     """Call the service in a step that is named after its effect."""
     current_job().step(effect, call, url, effect)
-
-
-def handlers_of(release: str) -> ModuleType:
-    """Import the handlers of an earlier release, whose folder isn't a valid package name."""
-    name = "handlers_" + release.replace(".", "_")
-    spec = importlib.util.spec_from_file_location(name, Path(__file__).parents[1] / release / "handlers.py")
-    assert spec and spec.loader
-    module = sys.modules[name] = importlib.util.module_from_spec(spec)
-    spec.loader.exec_module(module)
-    return module
 
 
 def serve(add_tasks: Callable[[App], None]) -> None:

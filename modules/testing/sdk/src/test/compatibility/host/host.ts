@@ -1,4 +1,4 @@
-// Runs workers on command, as HostProcess describes. It must compile with every release.
+// Runs workers on command, as HostProcess describes. It must compile with 1.5 and later.
 import { createInterface } from 'node:readline';
 import { type LeasedJob, ScheduledDb, type Worker } from 'scheduled-db';
 

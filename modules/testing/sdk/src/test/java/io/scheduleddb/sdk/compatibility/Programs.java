@@ -19,7 +19,7 @@ final class Programs {
   static final Path SOURCES = Path.of("src/test/compatibility").toAbsolutePath();
 
   /// The releases that have a folder of handlers, oldest first.
-  static final List<String> RELEASES = List.of("1.2", "1.3", "1.4", "1.5");
+  static final List<String> RELEASES = List.of("1.5");
 
   static final String CURRENT = "current";
 
@@ -35,11 +35,6 @@ final class Programs {
     return shell("has_release \"$1\"", RELEASES.getFirst()).waitFor() == 0;
   }
 
-  /// Returns the oldest release that has handlers in `language`.
-  static String firstRelease(String language) {
-    return language.equals("python") ? "1.3" : RELEASES.getFirst();
-  }
-
   List<Rollout> build() throws Exception {
     run("install_node_packages && ln -s \"$PWD/node_modules\" \"$1\"", folder);
     Files.writeString(folder.resolve("package.json"), "{\"type\":\"module\"}");
@@ -51,36 +46,29 @@ final class Programs {
       compileTypeScript(release);
       rollouts.addAll(rollouts(java(release, release), java(release, CURRENT)));
       rollouts.addAll(rollouts(typeScript(release, release), typeScript(release, CURRENT)));
-      if (Files.exists(sdks(release).resolve("python"))) {
-        rollouts.addAll(rollouts(python(release, release), python(release, CURRENT)));
-      }
+      rollouts.addAll(rollouts(python(release, release), python(release, CURRENT)));
     }
     return rollouts;
   }
 
   private static List<Rollout> rollouts(Program released, Program current) {
-    List<Rollout> rollouts = new ArrayList<>();
-    rollouts.add(new Rollout(released, released));
-    rollouts.add(new Rollout(current, current));
-    rollouts.add(new Rollout(released, current));
-    // Release 1.2 doesn't know the failures that later libraries store and then revoke.
-    if (!released.release().equals("1.2")) {
-      rollouts.add(new Rollout(current, released));
-    }
-    return rollouts;
+    return List.of(
+        new Rollout(released, released),
+        new Rollout(current, current),
+        new Rollout(released, current),
+        new Rollout(current, released));
   }
 
   private void extract(String release) throws Exception {
     run(
-        "git archive \"$(release_commit \"$1\")\" $2 | tar -x -C \"$3\"",
+        "git archive \"$(release_commit \"$1\")\" modules/sdks | tar -x -C \"$2\"",
         release,
-        release.equals("1.2") ? "modules/client modules/typescript" : "modules/sdks",
         Files.createDirectories(folder.resolve(release)));
   }
 
   private Path sdks(String library) {
     Path checkout = library.equals(CURRENT) ? ROOT : folder.resolve(library);
-    return checkout.resolve(library.equals("1.2") ? "modules" : "modules/sdks");
+    return checkout.resolve("modules/sdks");
   }
 
   private void compileJava(String release) throws Exception {

@@ -40,10 +40,7 @@ record Scenario(Map<?, ?> fields) {
   boolean appliesTo(Rollout rollout) {
     Program first = rollout.first();
     int release = Programs.RELEASES.indexOf(first.release());
-    int since =
-        Math.max(
-            Programs.RELEASES.indexOf(Programs.firstRelease(first.language())),
-            fields.containsKey("since") ? Programs.RELEASES.indexOf(text("since")) : 0);
+    int since = fields.containsKey("since") ? Programs.RELEASES.indexOf(text("since")) : 0;
     if (release < since || !matches(fields.get("language"), first.language())) {
       return false;
     }

@@ -2,7 +2,6 @@ import io.scheduleddb.client.ApiException;
 import io.scheduleddb.client.JobContext;
 import io.scheduleddb.client.NewJob;
 import io.scheduleddb.client.WorkHandler;
-import io.scheduleddb.client.Worker;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,24 +10,18 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Handlers written for release 1.4, besides those of 1.3. Never adapt them to a later library. */
-public final class Handlers14 {
+/** Handlers with timeouts, slow reads and many children. Never adapt them to a later library. */
+final class EdgeCaseHandlers {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration MOMENT = Duration.ofMillis(100);
-
-  /** Longer than the second for which release 1.3 withheld a result. */
   private static final Duration SLOW_READ = Duration.ofMillis(1200);
 
-  public static void main(String[] arguments) throws Exception {
-    Host.serve(all(), Worker.Builder::prefetch);
-  }
-
   static Map<String, WorkHandler> all() {
-    Map<String, WorkHandler> handlers = Handlers13.all();
-    handlers.put("reminder", Handlers14::reminder);
-    handlers.put("lateAnswer", Handlers14::lateAnswer);
-    handlers.put("slowDeadline", Handlers14::slowDeadline);
-    handlers.put("mailing", Handlers14::mailing);
+    Map<String, WorkHandler> handlers = WaitHandlers.all();
+    handlers.put("reminder", EdgeCaseHandlers::reminder);
+    handlers.put("lateAnswer", EdgeCaseHandlers::lateAnswer);
+    handlers.put("slowDeadline", EdgeCaseHandlers::slowDeadline);
+    handlers.put("mailing", EdgeCaseHandlers::mailing);
     return handlers;
   }
 

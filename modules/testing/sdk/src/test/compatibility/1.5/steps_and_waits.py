@@ -1,9 +1,9 @@
-"""Handlers written for release 1.3. Never adapt them to a later library."""
+"""Handlers with steps, events and parallel branches. Never adapt them to a later library."""
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 
-from host import Unavailable, call, serve, step
+from host import Unavailable, call, step
 
 from scheduled_db import App, JobFailure, current_job
 
@@ -168,7 +168,3 @@ def add_tasks(app: App) -> None:
     app.task(name="slowUndo")(slow_undo)
     app.task(name="refundInCatch")(refund_in_catch)
     app.task(name="refundInFinally")(refund_in_finally)
-
-
-if __name__ == "__main__":
-    serve(add_tasks)

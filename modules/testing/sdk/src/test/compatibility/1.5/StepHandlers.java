@@ -8,28 +8,24 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Handlers written for release 1.2. Never adapt them to a later library. */
-public final class Handlers12 {
+/** Handlers with steps that fail or are undone. Never adapt them to a later library. */
+final class StepHandlers {
   private static final Duration DAY = Duration.ofDays(1);
-
-  public static void main(String[] arguments) throws Exception {
-    Host.serve(all());
-  }
 
   static Map<String, WorkHandler> all() {
     Map<String, WorkHandler> handlers = new HashMap<>();
-    handlers.put("order", Handlers12::order);
-    handlers.put("checkedOrder", Handlers12::checkedOrder);
-    handlers.put("slowUndo", Handlers12::slowUndo);
-    handlers.put("audited", Handlers12::audited);
-    handlers.put("batch", Handlers12::batch);
-    handlers.put("course", Handlers12::course);
-    handlers.put("refundInCatch", Handlers12::refundInCatch);
-    handlers.put("refundInFinally", Handlers12::refundInFinally);
-    handlers.put("renew", Handlers12::renew);
-    handlers.put("alerting", Handlers12::alerting);
-    handlers.put("trip", Handlers12::trip);
-    handlers.put("report", Handlers12::report);
+    handlers.put("order", StepHandlers::order);
+    handlers.put("checkedOrder", StepHandlers::checkedOrder);
+    handlers.put("slowUndo", StepHandlers::slowUndo);
+    handlers.put("audited", StepHandlers::audited);
+    handlers.put("batch", StepHandlers::batch);
+    handlers.put("course", StepHandlers::course);
+    handlers.put("refundInCatch", StepHandlers::refundInCatch);
+    handlers.put("refundInFinally", StepHandlers::refundInFinally);
+    handlers.put("renew", StepHandlers::renew);
+    handlers.put("alerting", StepHandlers::alerting);
+    handlers.put("trip", StepHandlers::trip);
+    handlers.put("report", StepHandlers::report);
     handlers.put("page", job -> Host.call(job, "page"));
     return handlers;
   }

@@ -9,20 +9,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Handlers written for release 1.3, besides those of 1.2. Never adapt them to a later library. */
-public final class Handlers13 {
+/** Handlers with loops, events and parallel branches. Never adapt them to a later library. */
+final class WaitHandlers {
   private static final Duration DAY = Duration.ofDays(1);
 
-  public static void main(String[] arguments) throws Exception {
-    Host.serve(all());
-  }
-
   static Map<String, WorkHandler> all() {
-    Map<String, WorkHandler> handlers = Handlers12.all();
-    handlers.put("lessons", Handlers13::lessons);
-    handlers.put("approval", Handlers13::approval);
-    handlers.put("deadline", Handlers13::deadline);
-    handlers.put("branches", Handlers13::branches);
+    Map<String, WorkHandler> handlers = StepHandlers.all();
+    handlers.put("lessons", WaitHandlers::lessons);
+    handlers.put("approval", WaitHandlers::approval);
+    handlers.put("deadline", WaitHandlers::deadline);
+    handlers.put("branches", WaitHandlers::branches);
     return handlers;
   }
 

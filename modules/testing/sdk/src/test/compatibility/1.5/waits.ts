@@ -1,5 +1,5 @@
-// Handlers written for release 1.3, besides those of 1.2. Never adapt them to a later library.
-import { handlers as earlier } from '../1.2/handlers.js';
+// Handlers with loops, events and parallel branches. Never adapt them to a later library.
+import { handlers as earlier } from './steps.js';
 import { call, type Handlers, type Job, step } from '../host/host.js';
 
 async function answer(job: Job): Promise<string> {

@@ -1,4 +1,4 @@
-// Handlers written for release 1.2. Never adapt them to a later library.
+// Handlers with steps that fail or are undone. Never adapt them to a later library.
 import { JobFailure } from 'scheduled-db';
 import { call, type Handlers, step } from '../host/host.js';
 

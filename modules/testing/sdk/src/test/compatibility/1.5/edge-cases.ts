@@ -1,10 +1,9 @@
-// Handlers written for release 1.4, besides those of 1.3. Never adapt them to a later library.
+// Handlers with timeouts, slow reads and many children. Never adapt them to a later library.
 import { setTimeout } from 'node:timers/promises';
 import { ApiError } from 'scheduled-db';
-import { handlers as earlier } from '../1.3/handlers.js';
+import { handlers as earlier } from './waits.js';
 import { db, type Handlers, type Job, step } from '../host/host.js';
 
-/** Longer than the second for which release 1.3 withheld a result. */
 const SLOW_READ_MS = 1200;
 
 async function answer(job: Job, timeout: string): Promise<string> {
