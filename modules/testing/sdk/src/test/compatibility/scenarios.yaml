@@ -2,6 +2,7 @@
 # server, in every language, with the release's library and with the current one. A scenario that replaces its worker
 # also runs with one library before that and the other afterward.
 # The run with only the current library happens once per language, with the first release that has the handler.
+# The folder `suspended` has recordings of older libraries, which replace the first worker of some scenarios.
 #
 #   handler: NAME          A handler in the releases' folders. With `since`, earlier releases don't have it
 #   language: [languages]  The languages that have the handler. The default is all
@@ -17,9 +18,12 @@
 #     deploy               Shuts the worker down, and replaces it. A held call gets no response
 #     drain                The same, but the held call gets its response once the shutdown has begun
 #     kill                 Kills the worker's process during the held call, and replaces it
-#   effects: [effects]     All calls in order, including those that failed, and then the execution's outcome
+#   effects: [effects]     All calls in order, including those that failed, and then the execution's outcome. Never
+#                          change them; list a difference
 #   except: [differences]  Other `effects` for the runs that match `first` and `last` (the libraries before and after the
-#                          replacement) and `language`. The first match applies. Each difference has its reason
+#                          replacement) and `language`. The first match applies. Each difference has the title of its
+#                          `upgrade_step` in CHANGELOG.md:
+#                          - {last: [current], upgrade_step: "Replace native races", effects: [cancel, completed]}
 
 - name: a step that recovers on the last attempt isn't undone
   handler: order

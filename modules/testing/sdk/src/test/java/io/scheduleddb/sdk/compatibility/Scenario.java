@@ -1,7 +1,9 @@
 package io.scheduleddb.sdk.compatibility;
 
+import io.scheduleddb.testkit.releases.UpgradeSteps;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,10 +13,31 @@ import org.yaml.snakeyaml.Yaml;
 
 /// An entry of `scenarios.yaml`, which describes the fields.
 record Scenario(Map<?, ?> fields) {
+  private static final Path CHANGELOG = Path.of("../../../CHANGELOG.md");
+
+  /// Reads the scenarios.
+  ///
+  /// @throws IllegalArgumentException if a difference names no upgrade step of the changelog
   static List<Scenario> all() throws IOException {
-    List<Map<?, ?>> entries =
-        new Yaml().load(Files.readString(Programs.SOURCES.resolve("scenarios.yaml")));
-    return entries.stream().map(Scenario::new).toList();
+    return parse(
+        Files.readString(Programs.SOURCES.resolve("scenarios.yaml")),
+        UpgradeSteps.from(Programs.RELEASES.getFirst(), Files.readString(CHANGELOG)));
+  }
+
+  static List<Scenario> parse(String yaml, UpgradeSteps steps) {
+    List<Map<?, ?>> entries = new Yaml().load(yaml);
+    List<Scenario> scenarios = entries.stream().map(Scenario::new).toList();
+    for (Scenario scenario : scenarios) {
+      for (Map<?, ?> difference : scenario.differences()) {
+        if (!(difference.get("upgrade_step") instanceof String title)) {
+          throw new IllegalArgumentException(
+              "\"%s\" has the difference %s; expected it to have an upgrade_step"
+                  .formatted(scenario.text("name"), difference));
+        }
+        steps.require(title);
+      }
+    }
+    return scenarios;
   }
 
   String text(String field) {
@@ -52,17 +75,20 @@ record Scenario(Map<?, ?> fields) {
   }
 
   List<String> expectedEffects(Rollout rollout) {
-    if (fields.get("except") instanceof List<?> differences) {
-      for (Object each : differences) {
-        if (each instanceof Map<?, ?> difference
-            && matches(difference.get("language"), rollout.first().language())
-            && matches(difference.get("first"), rollout.first().library())
-            && matches(difference.get("last"), rollout.last().library())) {
-          return texts(difference.get("effects"));
-        }
+    for (Map<?, ?> difference : differences()) {
+      if (matches(difference.get("language"), rollout.first().language())
+          && matches(difference.get("first"), rollout.first().library())
+          && matches(difference.get("last"), rollout.last().library())) {
+        return texts(difference.get("effects"));
       }
     }
     return texts(fields.get("effects"));
+  }
+
+  private List<Map<?, ?>> differences() {
+    return fields.get("except") instanceof List<?> differences
+        ? differences.stream().<Map<?, ?>>map(each -> (Map<?, ?>) each).toList()
+        : List.of();
   }
 
   private static boolean matches(@Nullable Object accepted, String value) {
