@@ -123,7 +123,9 @@ final class ScenarioRun {
       case "wake" -> client.send(ApiRequest.post("/jobs", id, "retry"));
       case "answer" ->
           client.send(
-              ApiRequest.post("/jobs", id, "events").field("name", "answer").field("value", words[1]));
+              ApiRequest.post("/jobs", id, "events")
+                  .field("name", "answer")
+                  .field("value", words[1]));
       default -> throw new IllegalArgumentException("unknown action: " + action);
     }
   }

@@ -27,7 +27,8 @@ class ScenarioTest {
   }
 
   private static Scenario withDifference(String field) {
-    String yaml = "- {name: a, effects: [ship], except: [{last: [current], effects: [cancel], %s}]}";
+    String yaml =
+        "- {name: a, effects: [ship], except: [{last: [current], effects: [cancel], %s}]}";
     return Scenario.parse(yaml.formatted(field), STEPS).getFirst();
   }
 

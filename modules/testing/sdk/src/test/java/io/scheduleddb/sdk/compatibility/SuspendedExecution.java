@@ -14,11 +14,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// What a library before 1.5 did in a scenario until its `deploy`, when the execution was suspended.
-/// Repeating these requests stores the same steps, which the current library must continue.
+/// What a library before 1.5 did in a scenario until its `deploy`, when the execution was
+/// suspended. Repeating these requests stores the same steps, which the current library must
+/// continue.
 ///
-/// The files are `suspended/RELEASE-LANGUAGE.txt`. **Never change a recording.** Each one begins with
-/// `## SCENARIO`, and has these lines:
+/// The files are `suspended/RELEASE-LANGUAGE.txt`. **Never change a recording.** Each one begins
+/// with `## SCENARIO`, and has these lines:
 ///
 /// - `lease N HANDLER BODY` polls until it gets a lease, which has the number N.
 /// - `report N ACTION BODY` sends a report for that lease.
