@@ -269,7 +269,7 @@ class CommandLineClientTest extends CommandLineTest {
     "follower, down, 0, Node n2 is down. One more failure would stop the cluster.",
     "follower, behind, 1, Node n2 is far behind the leader. The cluster tolerates 1 more failure.",
     "listener, down, 1, Node n2 is down. The cluster tolerates the failure of 1 voter.",
-    "follower, unknown, -1, This node has no recent report from a leader on some voters."
+    "follower, unknown, -1, No leader has recently reported the status of every voter."
   })
   void theClusterIsShownWithItsFailureTolerance(
       String role, String status, int tolerance, String summary) {

@@ -36,7 +36,7 @@ final class MemberSummary {
     if (cluster.containsKey("failure_tolerance")) {
       sentences.add(tolerance(JsonFields.number(cluster, "failure_tolerance"), hasImpairedVoter));
     } else if (members.getFirst().containsKey("status")) {
-      sentences.add("This node has no recent report from a leader on some voters.");
+      sentences.add("No leader has recently reported the status of every voter.");
     }
     return sentences;
   }
