@@ -9,6 +9,7 @@ import { count, duration, elapsed, humanize, plural } from '../lib/format.js';
 import { serverUrl } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
 import { HealthNotice, loadHealth } from '../overview/health.js';
+import { MemberStatus } from '../overview/members.js';
 import { pauseDeliveries } from '../shell/banners.js';
 import { CertificatePanel, StoragePanel, TimeZonePanel } from './node-panels.js';
 
@@ -23,7 +24,7 @@ export function ClusterPage({ can, deliveries }) {
   /** @type {Source<[Api.Cluster, Api.Health]>} */
   const source = useData(() => Promise.all([get('/debug/cluster'), loadHealth()]), [], 5);
   const content = loaded(source, ([cluster, health]) => html`
-    <${HealthNotice} health=${health} />
+    <${HealthNotice} health=${health} cluster=${cluster} />
     <${Nodes} cluster=${cluster} can=${can} onChange=${source.reload} />
     <div class="columns">
       <div class="stack"><${StoragePanel} cluster=${cluster} /><${TimeZonePanel} cluster=${cluster} can=${can} /></div>
@@ -45,7 +46,7 @@ function Nodes({ cluster, can, onChange }) {
   /** @param {string} id */
   const transferLeadership = id => confirmAction({
     title: `Make ${id} the leader?`,
-    text: 'Deliveries continue during the transfer.',
+    text: 'New calls and writes wait during the transfer, which takes a few seconds.',
     action: 'Make leader',
     run: async () => {
       await post('/cluster/leader', { node_id: id });
@@ -55,6 +56,8 @@ function Nodes({ cluster, can, onChange }) {
   });
   /** @param {Api.ClusterMember} node */
   const isLeader = node => node.id === cluster.leader;
+  /** @param {Api.ClusterMember} node */
+  const canLead = node => node.role === 'follower' && node.status === 'up';
   const note = html`<small>Term ${cluster.term}, applied index ${count(cluster.applied_index)}</small>`;
   return html`
     <${Panel} title=${plural(cluster.servers.length, 'node')} flush actions=${note}>
@@ -69,6 +72,7 @@ function Nodes({ cluster, can, onChange }) {
           label: 'Role',
           cell: node => isLeader(node) ? html`<span class="state good">Leader</span>` : humanize(node.role),
         },
+        { label: 'Status', cell: node => html`<${MemberStatus} member=${node} />` },
         {
           label: 'Lag (log entries)',
           class: 'number',
@@ -82,10 +86,12 @@ function Nodes({ cluster, can, onChange }) {
         can.manage && {
           label: 'Actions',
           class: 'actions',
-          cell: node => !isLeader(node) && html`
+          cell: node => canLead(node) && html`
             <${ActionButton} class="plain" run=${() => transferLeadership(node.id)}>Make leader<//>`,
         },
       ], node => node.id)}
+      ${cluster.failure_tolerance === undefined && html`
+        <p class="note">No leader has recently reported the status of every voter.</p>`}
       ${!cluster.is_leader && cluster.leader && html`
         <p class="note">Only the leader reports replication lag. See the dashboard on ${cluster.leader}.</p>`}
     <//>`;

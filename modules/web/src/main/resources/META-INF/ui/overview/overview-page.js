@@ -36,8 +36,9 @@ async function countJobs(filter) {
 /** @param {Rights} can */
 async function load(can) {
   // The server keeps totals by status for a whole namespace. Everything else has to be counted.
-  const [health, { queues, next_cursor: moreQueues }, total, pending, paused, undelivered, scope] = await Promise.all([
+  const [health, cluster, queueList, total, pending, paused, undelivered, scope] = await Promise.all([
     loadHealth(),
+    can.cluster ? get('/debug/cluster') : undefined,
     get('/queues?limit=1000&explain=true'),
     countJobs({ count: !can.all }),
     countJobs({ status: 'pending', count: !can.all }),
@@ -45,7 +46,8 @@ async function load(can) {
     loadRecentlyUndelivered(),
     can.overview ? get('/activity') : isAll() ? null : get(namespacePath(currentNamespace())),
   ]);
-  return { health, queues, moreQueues, counts: { total, pending, paused }, undelivered, scope };
+  const { queues, next_cursor: moreQueues } = queueList;
+  return { health, cluster, queues, moreQueues, counts: { total, pending, paused }, undelivered, scope };
 }
 
 /** @param {PageProps} props */
@@ -53,8 +55,8 @@ export function OverviewPage({ route, user, can }) {
   const source = useData(() => load(can), [can.overview], 5);
   const [{ range = '1h' }, setFilter] = filterOf(route, ['range']);
   const canCreate = can.write && !isAll();
-  const content = loaded(source, ({ health, queues, moreQueues, counts, undelivered, scope }) => {
-    const banner = !source.error && html`<${HealthNotice} health=${health} />`;
+  const content = loaded(source, ({ health, cluster, queues, moreQueues, counts, undelivered, scope }) => {
+    const banner = !source.error && html`<${HealthNotice} health=${health} cluster=${cluster} />`;
     if (counts.total.value === 0 && canCreate && can.all) {
       return html`${banner}<${FirstSteps} user=${user} />`;
     }

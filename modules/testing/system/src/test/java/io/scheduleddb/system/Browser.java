@@ -97,6 +97,25 @@ final class Browser implements AutoCloseable {
     return this;
   }
 
+  /// Adds the fields of a JSON object to the server's responses for a path, or replaces them, until
+  /// the dashboard is reloaded.
+  Browser overriding(String path, String fields) {
+    driver.executeScript(
+        """
+        const [path, fields] = arguments;
+        const original = fetch;
+        window.fetch = async (url, init) => {
+          const response = await original(url, init);
+          return String(url).includes(path)
+              ? Response.json({ ...await response.json(), ...JSON.parse(fields) })
+              : response;
+        };
+        """,
+        path,
+        fields);
+    return this;
+  }
+
   private Browser load(String address) {
     driver.get("about:blank");
     driver.get(url + address);

@@ -108,6 +108,27 @@ class DashboardStatusIT {
     assertTrue(node.api().get("/deliveries").body().contains("\"paused\":false"));
   }
 
+  /// [FailoverIT] checks that the nodes of a real cluster report a dead member like this.
+  @Test
+  void aMemberThatIsDownIsNamedAndCannotBeMadeTheLeader() throws Exception {
+    String members =
+        """
+        {"leader":"a","failure_tolerance":0,"servers":[
+          {"id":"a","address":"a:7000","role":"leader","status":"up"},
+          {"id":"b","address":"b:7000","role":"follower","status":"up"},
+          {"id":"c","address":"c:7000","role":"follower","status":"down"},
+          {"id":"d","address":"d:7000","role":"listener","status":"up"}]}
+        """;
+    String warning = "Node c is down. One more failure would stop the cluster.";
+    assertFalse(browser.open("now").sees("is healthy").text().contains("more failure"));
+
+    browser.overriding("/debug/cluster", members).go("cluster").sees("4 nodes").sees(warning);
+    assertEquals(2, browser.text().split("Make leader", -1).length, browser.text());
+    browser.click("b:7000", "Make leader").sees("Make b the leader?").click("Back");
+    browser.go("now").stopsSeeing("4 nodes").sees(warning);
+    assertFalse(browser.text().contains("is healthy"), browser.text());
+  }
+
   @Test
   void aFailedFilterOrAnUnknownAddressShowsNoUnrelatedData() throws Exception {
     browser.open("failures").sees("No executions match.").search("job:missing");
