@@ -79,12 +79,11 @@ final class CancelledCalls {
   /// Stops the jobs in all ways at once, and waits for the responses.
   void stop(ScheduledDbClient client) {
     var jobs = client.jobs().async();
-    JobFilter all = new JobFilter();
     Map.of(
             "bulk-cancel",
-                jobs.changeAll(all.label("set", name + "-bulk-cancel"), BulkAction.CANCEL),
+                jobs.changeAll(new JobFilter().label("set", name + "-bulk-cancel"), BulkAction.CANCEL),
             "bulk-delete",
-                jobs.changeAll(all.label("set", name + "-bulk-delete"), BulkAction.DELETE),
+                jobs.changeAll(new JobFilter().label("set", name + "-bulk-delete"), BulkAction.DELETE),
             "parent-cancel", jobs.cancel(name + "-parent-cancel"),
             "parent-delete", jobs.delete(name + "-parent-delete"))
         .entrySet()
