@@ -115,7 +115,8 @@ export class Executions extends Resource {
     body?: Api.BulkRedeliveryRequest,
     options?: RequestOptions,
   ): Promise<Api.Redelivered> {
-    const request = { ...options, query: filter, body, repeatable: true, isBulk: true };
+    // A retry would also redeliver the executions that have already run again and still match.
+    const request = { ...options, query: filter, body, repeatable: filter.dry_run === true, isBulk: true };
     return this.transport.send('POST', '/executions/redeliver', request);
   }
 

@@ -150,7 +150,7 @@ public final class FailureCommands {
     ToLongFunction<String> sum =
         CursorSteps.sum(
             actionUrl("redeliver", invocation),
-            url -> affected.add(invocation.server().send("POST", url, options)),
+            url -> affected.add(invocation.server().postOnce(url, options)),
             "taken",
             invocation.terminal());
     long repaired = sum.applyAsLong("completed_since");

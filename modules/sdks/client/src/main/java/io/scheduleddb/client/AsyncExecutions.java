@@ -164,10 +164,9 @@ public final class AsyncExecutions {
       ExecutionFilter filter, RequestOption... options) {
     ApiRequest request = ApiRequest.post("/executions/redeliver");
     filter.apply(request);
-    // A retry skips the executions that are open or have completed since.
+    // A retry would also redeliver the executions that have already run again and still match.
     return requests.sendLong(
-        request.with(options).repeatable(),
-        response -> new BulkResult(response.json(), "taken", "left"));
+        request.with(options), response -> new BulkResult(response.json(), "taken", "left"));
   }
 
   /** Runs {@link Executions#previewRedeliverAll} asynchronously. */

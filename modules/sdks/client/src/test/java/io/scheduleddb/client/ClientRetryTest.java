@@ -135,6 +135,15 @@ class ClientRetryTest {
   }
 
   @Test
+  void doesNotRepeatABulkRedeliveryThatMayHaveArrived() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(DISCONNECTS, response(202, "{}"))) {
+      Executions executions = client(node.url()).executions();
+      assertThrows(NoAnswerException.class, () -> executions.redeliverAll(new ExecutionFilter()));
+      assertEquals(1, node.requests().size());
+    }
+  }
+
+  @Test
   void retriesPreviewsOfBulkActionsBecauseTheyAreDryRuns() throws IOException {
     String jobs = response(200, "{\"done\":2,\"refused\":0,\"refusals\":[],\"dry_run\":true}");
     String executions = response(200, "{\"taken\":3,\"left\":0,\"dry_run\":true}");
