@@ -78,8 +78,9 @@ public final class ConsistentReads {
   /// Implements [io.scheduleddb.api.log.Replicator#reached].
   public CompletableFuture<Long> reached(long index, Duration timeout) {
     if (applier.applied().index() < index) {
-      if (contact.refusal() instanceof String reason) {
-        return unavailable(reason);
+      String refusal = contact.refusal();
+      if (refusal != null) {
+        return unavailable(refusal);
       }
       // The request makes the leader send its commit index over Raft; its response isn't needed.
       var _ = commitRequest.ask();
@@ -100,8 +101,9 @@ public final class ConsistentReads {
   }
 
   private CompletableFuture<Long> index(Consistency consistency, long deadline) {
-    if (contact.refusal() instanceof String reason) {
-      return unavailable(reason);
+    String refusal = contact.refusal();
+    if (refusal != null) {
+      return unavailable(refusal);
     }
     return attempt(consistency)
         .exceptionallyCompose(failure ->

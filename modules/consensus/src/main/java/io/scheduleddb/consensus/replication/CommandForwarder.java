@@ -136,14 +136,21 @@ public final class CommandForwarder implements AutoCloseable {
       requests.refuse(request, unavailable("this node is shutting down"));
     } else if (leadership.term() != Leadership.NONE || !request.isFromClient()) {
       propose(request);
-    } else if (contact.refusal() instanceof String reason) {
-      requests.refuse(request, unavailable(reason));
+    } else {
+      enqueue(request);
+    }
+    return request.response();
+  }
+
+  private void enqueue(PendingRequest request) {
+    String refusal = contact.refusal();
+    if (refusal != null) {
+      requests.refuse(request, unavailable(refusal));
     } else if (queue.size() >= limits.waitingCommands()) {
       requests.refuse(request, unavailable("too many requests are waiting for a leader"));
     } else {
       queue.add(request);
     }
-    return request.response();
   }
 
   /// Implements [io.scheduleddb.api.log.Replicator#together].

@@ -199,8 +199,9 @@ public final class RequestSlots {
       } finally {
         waitedNanos += System.nanoTime() - start;
       }
-      if (ended.getNow(null) instanceof String reason) {
-        throw unavailable(reason);
+      String refusal = ended.getNow(null);
+      if (refusal != null) {
+        throw unavailable(refusal);
       }
       return !ended.isDone();
     }

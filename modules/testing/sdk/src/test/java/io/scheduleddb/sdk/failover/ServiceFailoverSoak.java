@@ -73,7 +73,8 @@ class ServiceFailoverSoak {
               var calls = new CancelledCalls(name, receiver, start, leader.api());
               Await.pause(Duration.between(Instant.now(), start));
               inject(fault, victim, cluster);
-              calls.stop(ScheduledDbClient.of(service.url()));
+              // A healthy node applies the requests as soon as there is a new leader.
+              calls.stop(ScheduledDbClient.of(cluster.others(victim).getFirst().url()));
               Await.pause(Duration.between(Instant.now(), start.plus(FAULT_LENGTH)));
               heal(fault, victim, cluster);
               cluster.awaitAgreed(TIMEOUT, cluster.nodes());
