@@ -72,10 +72,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <quartz.version>2.5.2</quartz.version>
     <spring.version>7.1.1</spring.version>
-    <!-- The starter supports these two lines of Spring Boot. The first one uses this version of Spring. -->
-    <spring-boot3.version>3.5.16</spring-boot3.version>
-    <spring-boot4.version>4.2.1</spring-boot4.version>
-    <spring6.version>6.2.19</spring6.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <lib-recur.version>0.17.1</lib-recur.version>
     <rfc5545-datetime.version>0.3</rfc5545-datetime.version>
     <selenium.version>4.55.0</selenium.version>
@@ -723,7 +720,6 @@
         <module>modules/sdks/spring</module>
         <module>modules/testing/public-api</module>
         <module>modules/testing/sdk</module>
-        <module>modules/testing/sdk-boot4</module>
       </modules>
     </profile>
     <profile>

@@ -10,15 +10,10 @@
   </parent>
   <artifactId>scheduled-db-spring-boot-starter</artifactId>
   <name>Scheduled-DB :: spring</name>
-  <description>Runs scheduled methods and job handlers in Spring Boot 3.5 and 4</description>
+  <description>Runs scheduled methods and job handlers in Spring Boot 4</description>
 
   <properties>
-    <!-- Targets the same Java release as the client. -->
-    <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <test.reads>${test.modules}</test.reads>
-    <!-- The starter is compiled against the oldest Spring Boot that it supports. -->
-    <spring.version>${spring6.version}</spring.version>
     <!-- Starters have no classes, so the analysis would report them as unused. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
   </properties>
@@ -26,9 +21,17 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
+        <!-- Must precede Spring Boot's BOM, which has JUnit 6. -->
+        <groupId>org.junit</groupId>
+        <artifactId>junit-bom</artifactId>
+        <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>${spring-boot3.version}</version>
+        <version>${spring-boot.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -51,7 +54,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-json</artifactId>
+      <artifactId>spring-boot-starter-jackson</artifactId>
     </dependency>
     <dependency>
       <!-- Each of the remaining dependencies enables a feature if the application has it. -->
@@ -71,24 +74,11 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-actuator</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <!-- Spring Boot 4 moved the health API and uses Jackson 3. -->
-      <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
-      <version>${spring-boot4.version}</version>
       <optional>true</optional>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
+      <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <optional>true</optional>
     </dependency>

@@ -15,15 +15,22 @@
   <properties>
     <!-- These tests belong to no Java module, so they need no added reads. -->
     <test.reads>${test.modules}</test.reads>
-    <spring.version>${spring6.version}</spring.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
       <dependency>
+        <!-- Must precede Spring Boot's BOM, which has JUnit 6. -->
+        <groupId>org.junit</groupId>
+        <artifactId>junit-bom</artifactId>
+        <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>${spring-boot3.version}</version>
+        <version>${spring-boot.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

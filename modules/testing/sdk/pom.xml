@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-sdk-tests</artifactId>
   <name>Scheduled-DB :: SDK tests</name>
-  <description>Tests the outbox and the starter against the image, on Spring Boot 3.5; not shipped</description>
+  <description>Tests the outbox and the starter against the image; not shipped</description>
 
   <properties>
     <!-- These tests belong to no Java module, so they need no added reads. -->
@@ -20,28 +20,17 @@
     <test.system.tags/>
     <!-- Starters have no classes, so the analysis would report them as unused. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
-    <spring.version>${spring6.version}</spring.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
       <dependency>
+        <!-- This also selects JUnit 6, which Spring's test extension needs. -->
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
-        <version>${spring-boot3.version}</version>
+        <version>${spring-boot.version}</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-      <dependency>
-        <!-- Spring Boot 3.5 manages Hibernate 6, which is under the LGPL. Hibernate 7 is under Apache-2.0. -->
-        <groupId>org.hibernate.orm</groupId>
-        <artifactId>hibernate-core</artifactId>
-        <version>7.4.18.Final</version>
-      </dependency>
-      <dependency>
-        <groupId>jakarta.persistence</groupId>
-        <artifactId>jakarta.persistence-api</artifactId>
-        <version>3.2.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -118,8 +107,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-core</artifactId>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-flyway</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -130,6 +119,11 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-testcontainers</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-micrometer-tracing-brave</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

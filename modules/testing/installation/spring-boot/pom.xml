@@ -30,7 +30,7 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
         <configuration>
-          <!-- Packages the development node, as Spring Boot 3 does by default. -->
+          <!-- Packages the development node, to test that it refuses to start there. -->
           <includeOptional>true</includeOptional>
         </configuration>
       </plugin>

@@ -67,25 +67,9 @@ final class ActuatorConfiguration {
   }
 
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
-  @ConditionalOnProperty(name = HEALTH_ENABLED, havingValue = "true", matchIfMissing = true)
-  static final class Boot3Health {
-    @Bean
-    org.springframework.boot.actuate.health.HealthIndicator scheduledDbHealthIndicator(
-        StarterHealth health) {
-      return () -> {
-        StarterHealth.Report report = health.check();
-        return org.springframework.boot.actuate.health.Health.status(report.status())
-            .withDetails(report.details())
-            .build();
-      };
-    }
-  }
-
-  @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
   @ConditionalOnProperty(name = HEALTH_ENABLED, havingValue = "true", matchIfMissing = true)
-  static final class Boot4Health {
+  static final class HealthCheck {
     @Bean
     HealthIndicator scheduledDbHealthIndicator(StarterHealth health) {
       return () -> {

@@ -28,7 +28,7 @@ final class ComposeConnectionFactory
     Details(RunningService service) {
       super(service);
       String port = Objects.requireNonNullElse(service.env().get("HTTP_PORT"), "8080");
-      url = "http://" + service.host() + ":" + service.ports().get(Integer.parseInt(port));
+      url = "http://" + service.host() + ":" + service.ports().getTcp(Integer.parseInt(port));
     }
 
     @Override

@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.Timeout;
@@ -100,7 +99,6 @@ class CachedContextsIT {
   @Nested
   class First extends Base {
     @Test
-    @Tag("one-boot-release")
     void eachExecutionCountsAsOneCall(@Autowired AtomicInteger sweeps) {
       NODE.advance(Duration.ofDays(DAYS));
       assertEquals(DAYS * RUNS_PER_DAY, sweeps.get());

@@ -56,14 +56,13 @@ class ConnectionDetailsIT {
   }
 
   @Test
-  @SuppressWarnings("removal") // Spring Boot 3.5 lacks the replacement of ConnectionPorts.get.
   void connectsToAComposeService() {
     RunningService service = Mockito.mock(RunningService.class, Mockito.RETURNS_DEEP_STUBS);
     Mockito.when(service.image()).thenReturn(ImageReference.of("scheduled-db:1.5.0"));
     Mockito.when(service.labels()).thenReturn(Map.of());
     Mockito.when(service.env()).thenReturn(Map.of());
     Mockito.when(service.host()).thenReturn(node.getHost());
-    Mockito.when(service.ports().get(8080)).thenReturn(node.getPort());
+    Mockito.when(service.ports().getTcp(8080)).thenReturn(node.getPort());
 
     assertConnects(
         BeanUtils.instantiateClass(

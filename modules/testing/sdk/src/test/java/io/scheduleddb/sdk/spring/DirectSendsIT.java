@@ -163,7 +163,7 @@ class DirectSendsIT {
 
   @Test
   void anEventWarnsOnceAndReturnsTheServersAnswer(CapturedOutput log) {
-    start(StarterSuite.outbox(StarterSuite.HAS_OUTBOX));
+    start(StarterSuite.outbox(true));
     JobHandle<String> payment = jobs.enqueue(PAY, null);
     transaction()
         .executeWithoutResult(_ -> {

@@ -3,7 +3,6 @@ package io.scheduleddb.sdk.spring;
 import io.scheduleddb.junit.ScheduledDbExtension;
 import io.scheduleddb.sdk.TestDatabase;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,7 +19,6 @@ class HandlerTransactionsIT {
   }
 
   @Nested
-  @Tag("one-boot-release")
   class BehindPgBouncer extends TransactionScenarios {
     BehindPgBouncer() {
       super(NODE, TestDatabase.PGBOUNCER);
@@ -28,7 +26,6 @@ class HandlerTransactionsIT {
   }
 
   @Nested
-  @Tag("one-boot-release")
   class OnMariaDb extends TransactionScenarios {
     OnMariaDb() {
       super(NODE, TestDatabase.MARIADB);

@@ -160,7 +160,7 @@ class ImplicitStepsIT {
       context.registerBean(JdbcTransactionManager.class, () -> new JdbcTransactionManager(source));
     }
     TestPropertyValues.of("scheduled-db.url=" + NODE.url())
-        .and(StarterSuite.outbox(StarterSuite.HAS_OUTBOX))
+        .and(StarterSuite.outbox(false))
         .applyTo(context);
     LoggingSystem.get(getClass().getClassLoader())
         .setLogLevel("io.scheduleddb.spring", LogLevel.WARN);

@@ -38,7 +38,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -166,7 +165,6 @@ class JpaOutboxIT {
   }
 
   @ParameterizedTest
-  @Tag("one-boot-release")
   @CsvSource({"PGBOUNCER,false", "MARIADB,true", "MARIADB,false"})
   void jobsFollowTheTransactionAndSurviveItsCallbacks(TestDatabase kind, boolean autoCommit)
       throws Exception {
@@ -223,7 +221,6 @@ class JpaOutboxIT {
   }
 
   @ParameterizedTest
-  @Tag("one-boot-release")
   @CsvSource({"POSTGRESQL,$,&currentSchema=tenant", "MARIADB,/test,/tenant"})
   void refusesATenantsTableThatNobodyReads(TestDatabase kind, String urlPart, String tenantPart)
       throws Exception {

@@ -50,7 +50,7 @@ abstract class LedgerFixture {
   @BeforeAll
   void start() throws Exception {
     HikariDataSource pool = StarterSuite.pool(database.jdbcUrl());
-    TestPropertyValues.of(StarterSuite.outbox(StarterSuite.HAS_OUTBOX)).applyTo(context);
+    TestPropertyValues.of(StarterSuite.outbox(true)).applyTo(context);
     TestPropertyValues.of(
             "scheduled-db.url=" + node.url(),
             "scheduled-db.worker.heartbeat-interval=100ms",

@@ -43,7 +43,7 @@ abstract class ShopTestBase {
   @DynamicPropertySource
   static void connect(DynamicPropertyRegistry properties) {
     properties.add("scheduled-db.url", NODE::url);
-    properties.add("scheduled-db.outbox.enabled", () -> StarterSuite.HAS_OUTBOX);
+    properties.add("scheduled-db.outbox.enabled", () -> true);
     properties.add("spring.datasource.url", () -> database);
   }
 

@@ -30,7 +30,6 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -107,7 +106,6 @@ class StarterLifecycleIT {
   }
 
   @Test
-  @Tag("one-boot-release")
   void eachExecutionRunsOnOneInstance() {
     List<Reports> beans = Stream.generate(() -> deploy().getBean(Reports.class)).limit(3).toList();
     NODE.advance(Duration.ofHours(12));
@@ -117,7 +115,6 @@ class StarterLifecycleIT {
   }
 
   @Test
-  @Tag("one-boot-release")
   void aRestartChangesNothingAndANewScheduleKeepsThePause() {
     deploy().close();
     Job declared = report();
@@ -132,7 +129,6 @@ class StarterLifecycleIT {
   }
 
   @Test
-  @Tag("one-boot-release")
   void aNewInstanceReportsARemovedJobAndLeavesItToTheOldOne() throws Exception {
     Reports old = deploy().getBean(Reports.class);
     String health = HealthProbe.of(deploy("rate=-"));
@@ -142,7 +138,6 @@ class StarterLifecycleIT {
   }
 
   @Test
-  @Tag("one-boot-release")
   void neverOverwritesSomebodyElsesJob() throws Exception {
     Job other = NODE.client().jobs().create(NewJob.in(Duration.ofDays(1)).id("report"));
     ConfigurableApplicationContext context = start();
@@ -202,7 +197,6 @@ class StarterLifecycleIT {
   }
 
   @Test
-  @Tag("one-boot-release")
   void logsAHandlerThatIsAbandonedWhileTheJvmShutsDown(@TempDir Path folder) throws Exception {
     NODE.client().jobs().create(NewJob.in(Duration.ZERO).queue("q").handler("hang"));
     try (ChildProgram program =

@@ -12,12 +12,8 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/// What the starter's tests share. The suite runs twice: on Spring Boot 3 with the outbox, and on
-/// Spring Boot 4 without it. `-Dtest.outbox` overrides that. Tests of the outbox itself enable it
-/// in both runs.
+/// What the starter's tests share.
 final class StarterSuite {
-  static final boolean HAS_OUTBOX = Boolean.parseBoolean(System.getProperty("test.outbox", "true"));
-
   /// The node of the tests that close their applications. Cached contexts need their own.
   static final ScheduledDbExtension NODE = ScheduledDbExtension.startingAt("2027-03-01T00:10:00Z");
 
@@ -39,12 +35,10 @@ final class StarterSuite {
     return pool;
   }
 
-  /// Gives an application without a database the outbox, if this run has it.
+  /// Gives an application without a database the outbox.
   static void addOutbox(AnnotationConfigApplicationContext context) {
-    if (HAS_OUTBOX) {
-      context.registerBean(HikariDataSource.class, () -> pool("jdbc:h2:mem:" + UUID.randomUUID()));
-      TestPropertyValues.of(outbox(true)).applyTo(context);
-    }
+    context.registerBean(HikariDataSource.class, () -> pool("jdbc:h2:mem:" + UUID.randomUUID()));
+    TestPropertyValues.of(outbox(true)).applyTo(context);
   }
 
   /// Runs a request as `OpenEntityManagerInViewInterceptor` does. Its first query takes a

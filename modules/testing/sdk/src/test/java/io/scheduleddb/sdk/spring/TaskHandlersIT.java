@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Mockito;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -56,11 +57,7 @@ class TaskHandlersIT {
   @RegisterExtension static final ScheduledDbExtension NODE = StarterSuite.NODE;
 
   /// Hibernate would take most of the time of these tests.
-  @EnableAutoConfiguration(
-      excludeName = {
-        "org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration",
-        "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration"
-      })
+  @EnableAutoConfiguration(exclude = HibernateJpaAutoConfiguration.class)
   static class Depot {}
 
   static class Shipping implements TaskHandler<Parcel, String> {
@@ -142,7 +139,7 @@ class TaskHandlersIT {
             "spring.data.jpa.repositories.enabled=false",
             "spring.flyway.enabled=false",
             "scheduled-db.url=" + NODE.url())
-        .properties(StarterSuite.outbox(StarterSuite.HAS_OUTBOX))
+        .properties(StarterSuite.outbox(true))
         .properties(properties)
         .run();
   }

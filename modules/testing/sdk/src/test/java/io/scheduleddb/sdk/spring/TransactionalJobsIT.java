@@ -3,7 +3,6 @@ package io.scheduleddb.sdk.spring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -20,7 +19,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
@@ -53,7 +51,7 @@ class TransactionalJobsIT extends ShopTestBase {
     assertThrows(
         IllegalStateException.class, () -> orders.place(new Reminder(1, PLACED), rollback));
     orders.place(new Reminder(2, PLACED), () -> {});
-    assertEquals(StarterSuite.HAS_OUTBOX, NODE.client().jobs().find("order-1").isEmpty());
+    assertTrue(NODE.client().jobs().find("order-1").isEmpty());
     jobs.cancel("order-1");
     assertEquals(
         Map.of("order_id", 2L, "placed_at", PLACED.toString()),
@@ -82,13 +80,11 @@ class TransactionalJobsIT extends ShopTestBase {
   }
 
   @Test
-  @Tag("one-boot-release")
   void healthAndMetricsAnswerWhileThePoolIsEmpty(
       @Autowired ApplicationContext context,
       @Autowired MeterRegistry meters,
       @Autowired HikariDataSource pool)
       throws Exception {
-    assumeTrue(StarterSuite.HAS_OUTBOX);
     var pending = meters.get("scheduled.db.outbox.pending").gauge();
     Await.LONG.untilEquals("the gauge", 0.0, pending::value);
     List<Connection> taken = new ArrayList<>();
@@ -110,9 +106,6 @@ class TransactionalJobsIT extends ShopTestBase {
   void healthAndMetricsShowARejectedJob(
       @Autowired ApplicationContext context, @Autowired MeterRegistry meters) throws Exception {
     assertThrows(ApiException.class, () -> jobs.create(NewJob.after("missing")));
-    if (!StarterSuite.HAS_OUTBOX) {
-      return;
-    }
     Outbox outbox = context.getBean(Outbox.class);
     orders.place(new Reminder(4, PLACED), () -> jobs.create(NewJob.after("missing").id("broken")));
     Await.LONG.untilValue(

@@ -158,11 +158,11 @@ class RerunScriptTest {
     project.write("modules/testing/sdk/src/test/java/p/ShopIT.java", "");
     plan(
         "integration",
-        "java testing/sdk failsafe ShopIT a:passed; java testing/sdk-boot4 failsafe 'ShopIT$In' :error",
-        "java testing/sdk-boot4 failsafe 'ShopIT$In' a:passed");
-    assertContains("flaky: ShopIT in sdk-boot4", project.run(0, ".ci/run integration"));
+        "java testing/sdk failsafe ShopIT a:passed; java testing/system failsafe 'ShopIT$In' :error",
+        "java testing/system failsafe 'ShopIT$In' a:passed");
+    assertContains("flaky: ShopIT in system", project.run(0, ".ci/run integration"));
     assertContains(
-        "-pl modules/testing/sdk-boot4 -am -Dit.test=p.ShopIT", calls("integration").getLast());
+        "-pl modules/testing/system -am -Dit.test=p.ShopIT", calls("integration").getLast());
   }
 
   @Test
