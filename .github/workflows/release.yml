@@ -39,8 +39,6 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - name: Install Java 17, on which the libraries are tested
-        run: apt-get update && apt-get install --yes --no-install-recommends openjdk-17-jdk-headless
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

@@ -13,7 +13,6 @@
   <description>Lets the Spring Boot starter run a node of Scheduled-DB during development</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
     <test.reads>${test.modules}</test.reads>
   </properties>
 

@@ -14,9 +14,6 @@
 
   <properties>
     <module.name>io.scheduleddb.client</module.name>
-    <!-- Applications may run an older Java release than the server. -->
-    <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <test.modules>--add-modules=java.net.http,jdk.httpserver,java.logging</test.modules>
     <test.reads>--add-reads=${module.name}=java.net.http,jdk.httpserver,java.logging</test.reads>
   </properties>

@@ -14,9 +14,6 @@
 
   <properties>
     <module.name>io.scheduleddb.outbox</module.name>
-    <!-- Targets the same Java release as the client. -->
-    <maven.compiler.release>17</maven.compiler.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
 
   <dependencies>

@@ -2,19 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { it } from 'node:test';
-import {
-  directory,
-  JAR_ARGUMENTS,
-  JAVA,
-  JDK_17,
-  newProject,
-  RELEASE,
-  ROOT,
-  read,
-  run,
-  staged,
-  startNode,
-} from './support.mjs';
+import { directory, JAR_ARGUMENTS, JAVA, newProject, RELEASE, ROOT, read, run, staged, startNode } from './support.mjs';
 
 /** Returns a local repository that shares the user's downloads, except for those of Scheduled-DB. */
 export function localRepository() {
@@ -53,9 +41,6 @@ export function mavenTests() {
       `-DargLine=${JAR_ARGUMENTS[0]}`,
     ];
     const variables = {
-      JAVA_HOME: JDK_17 ?? process.env.JAVA_HOME,
-      // The extension has to find the JDK 25 by itself, unless that is in an unusual place.
-      JAVA25_HOME: JAVA.startsWith('/usr/lib/jvm/') ? '' : process.env.JAVA_HOME,
       MAVEN_OPTS: `${JAR_ARGUMENTS[0]} -XX:+UseSerialGC`,
       XDG_CACHE_HOME: directory('cache'),
       // The application's variables must not configure the node.

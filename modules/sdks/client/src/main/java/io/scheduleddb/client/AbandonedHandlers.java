@@ -81,7 +81,7 @@ final class AbandonedHandlers {
     }
     // A released execution keeps its place in the queue. The delay grows, so that a backlog stays
     // out of the way.
-    long delaySeconds = abandoned.get(abandoned.size() - 1).overdueSeconds();
+    long delaySeconds = abandoned.getLast().overdueSeconds();
     String token = lease.string("token").orElseThrow();
     return Optional.of(
         abandoned.size() < MAX_PER_JOB
@@ -100,7 +100,7 @@ final class AbandonedHandlers {
   }
 
   private static LeaseReport postponement(String token, long delaySeconds) {
-    long seconds = Math.max(1, Math.min(delaySeconds, MAX_POSTPONEMENT_SECONDS));
+    long seconds = Math.clamp(delaySeconds, 1, MAX_POSTPONEMENT_SECONDS);
     return LeaseReport.release(token).with("delay", Duration.ofSeconds(seconds).toString());
   }
 

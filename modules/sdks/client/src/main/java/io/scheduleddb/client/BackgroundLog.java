@@ -25,11 +25,7 @@ final class BackgroundLog {
           IDLE_THREAD_SECONDS,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(MAX_WAITING_MESSAGES),
-          work -> {
-            Thread thread = new Thread(work, "scheduled-db-log");
-            thread.setDaemon(true);
-            return thread;
-          },
+          Thread.ofPlatform().name("scheduled-db-log").daemon().factory(),
           (work, executor) -> DROPPED.incrementAndGet());
 
   /** A caller has waited in vain, and nothing has been written since. */

@@ -17,7 +17,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -47,11 +46,7 @@ final class HandlerPool {
   private final RunningExecutions executions;
   private final AbandonedHandlers abandoned;
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(work -> {
-        Thread thread = new Thread(work, "scheduled-db-timeouts");
-        thread.setDaemon(true);
-        return thread;
-      });
+      Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("scheduled-db-timeouts").daemon().factory());
   private final PayloadCodec codec;
   private final @Nullable StepOrigin origin;
   private final ThreadPoolExecutor threads;
@@ -111,8 +106,7 @@ final class HandlerPool {
   }
 
   static ThreadFactory platformThreads() {
-    AtomicInteger count = new AtomicInteger();
-    return work -> new Thread(work, "scheduled-db-handler-" + count.incrementAndGet());
+    return Thread.ofPlatform().name("scheduled-db-handler-", 1).factory();
   }
 
   /**

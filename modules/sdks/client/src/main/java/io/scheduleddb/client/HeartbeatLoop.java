@@ -28,9 +28,7 @@ final class HeartbeatLoop {
   }
 
   void start() {
-    Thread thread = new Thread(this::run, "scheduled-db-heartbeats");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().name("scheduled-db-heartbeats").daemon().start(this::run);
   }
 
   void close() {

@@ -58,7 +58,7 @@ public final class JobOutcomeException extends RuntimeException {
     List<Execution.Attempt> attempts = execution.attempts();
     return attempts.isEmpty() || execution.outcome().orElseThrow() == Outcome.CANCELLED
         ? execution.reason()
-        : attempts.get(attempts.size() - 1).errorMessage().or(execution::reason);
+        : attempts.getLast().errorMessage().or(execution::reason);
   }
 
   /** Returns the job's ID. */

@@ -11,7 +11,6 @@ import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleDescriptor.Exports;
 import java.lang.module.ModuleDescriptor.Requires;
-import java.lang.module.ModuleReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the client can be added to any Java 17 program. */
+/** Checks that the client can be added to any Java program. */
 class ClientArchitectureTest {
   private static final String ROOT = "io/scheduleddb/client";
   private static final Module CLIENT = ScheduledDbClient.class.getModule();
@@ -50,13 +49,6 @@ class ClientArchitectureTest {
     assertEquals(
         Set.of("io.scheduleddb.cli", "io.scheduleddb.junit", "io.scheduleddb.spring"),
         client.exports().stream().flatMap(each -> each.targets().stream()).collect(toSet()));
-  }
-
-  @Test
-  void classFilesAreThoseOfJava17() throws IOException {
-    for (ClassModel type : classes()) {
-      assertEquals(ClassFile.JAVA_17_VERSION, type.majorVersion(), type::toString);
-    }
   }
 
   /** Subpackages depend neither on the root package nor on each other, except on json and text. */
@@ -95,22 +87,11 @@ class ClientArchitectureTest {
 
   private static List<ClassModel> classes() throws IOException {
     List<ClassModel> classes = new ArrayList<>();
-    try (ModuleReader reader =
-        CLIENT
-            .getLayer()
-            .configuration()
-            .findModule(CLIENT.getName())
-            .orElseThrow()
-            .reference()
-            .open()) {
-      for (String file : reader.list().filter(each -> each.endsWith(".class")).toList()) {
-        try (var in = reader.open(file).orElseThrow()) {
-          ClassModel type = ClassFile.of().parse(in.readAllBytes());
-          // Tests are patched into the module.
-          if (type.majorVersion() != ClassFile.latestMajorVersion()) {
-            classes.add(type);
-          }
-        }
+    // The module's own reader would also list the tests, which are patched into it.
+    var module = CLIENT.getLayer().configuration().findModule(CLIENT.getName()).orElseThrow();
+    try (Stream<Path> files = Files.walk(Path.of(module.reference().location().orElseThrow()))) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+        classes.add(ClassFile.of().parse(file));
       }
     }
     assertTrue(classes.size() > 40, "classes that were looked at: " + classes.size());

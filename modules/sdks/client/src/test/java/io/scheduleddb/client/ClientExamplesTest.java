@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles the Javadoc examples for Java 17. */
+/** Compiles the Javadoc examples. */
 @Tag("extended")
 class ClientExamplesTest {
   private static final Pattern EXAMPLE =
@@ -31,7 +31,7 @@ class ClientExamplesTest {
   @Test
   void examplesCompile() throws IOException, URISyntaxException {
     List<String> arguments = new ArrayList<>();
-    arguments.addAll(List.of("--release", "17", "-d", folder.toString(), "-cp", client()));
+    arguments.addAll(List.of("-d", folder.toString(), "-cp", client()));
     int options = arguments.size();
     try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
       for (Path file : files.filter(each -> each.toString().endsWith(".java")).sorted().toList()) {

@@ -34,11 +34,7 @@ public final class CallReceiver {
   private final String host;
   private final HttpServer server;
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(work, "scheduled-db-receiver");
-        thread.setDaemon(true);
-        return thread;
-      });
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("scheduled-db-receiver").factory());
   private final Map<String, Function<WebhookCall, ReceiverAnswer>> handlers =
       new ConcurrentHashMap<>();
   private final List<ReceivedCall> calls = new ArrayList<>();

@@ -1,7 +1,6 @@
 package io.scheduleddb.junit;
 
 import io.scheduleddb.client.JsonObject;
-import io.scheduleddb.client.launch.JavaFinder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -61,7 +60,7 @@ final class NodeProcess {
     }
     // The JVM's warnings would precede the URL on standard output.
     return List.of(
-        JavaFinder.find().toString(),
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Xlog:disable",
         "-XX:TieredStopAtLevel=1",
         "-jar",
@@ -72,7 +71,7 @@ final class NodeProcess {
 
   private static String url(Path program, Process process) {
     CompletableFuture<@Nullable String> line =
-        CompletableFuture.supplyAsync(() -> firstLine(process), work -> daemon(work).start());
+        CompletableFuture.supplyAsync(() -> firstLine(process), Thread.ofPlatform().name("scheduled-db-start").daemon()::start);
     String printed;
     try {
       printed = line.get(START_SECONDS, TimeUnit.SECONDS);
@@ -92,12 +91,6 @@ final class NodeProcess {
               + " has the dev command.",
           e);
     }
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "scheduled-db-start");
-    thread.setDaemon(true);
-    return thread;
   }
 
   private static @Nullable String firstLine(Process process) {

@@ -31,8 +31,7 @@ final class OutboxTransactions {
   private final DataSource dataSource;
 
   /** The connection that a caller has lent for the work on its thread. */
-  @SuppressWarnings("ThreadLocalUsage") // It belongs to this data source, and is set only briefly.
-  private final ThreadLocal<Connection> lent = new ThreadLocal<>();
+  private final ScopedValue<Connection> lent = ScopedValue.newInstance();
 
   /** Since when each of the outbox's threads has been waiting for a connection. */
   private final Map<Thread, Long> waitingSinceNanos = new ConcurrentHashMap<>();
@@ -56,21 +55,11 @@ final class OutboxTransactions {
 
   /** Makes all transactions of this thread use a connection while {@code action} runs. */
   <T extends @Nullable Object> T using(Connection connection, Supplier<T> action) {
-    Connection outer = lent.get();
-    lent.set(connection);
-    try {
-      return action.get();
-    } finally {
-      if (outer == null) {
-        lent.remove();
-      } else {
-        lent.set(outer);
-      }
-    }
+    return ScopedValue.where(lent, connection).call(action::get);
   }
 
   boolean hasLentConnection() {
-    return lent.get() != null;
+    return lent.isBound();
   }
 
   /** Returns whether the pool keeps a thread of the outbox waiting. */
@@ -110,8 +99,8 @@ final class OutboxTransactions {
   }
 
   <T> T run(Work<T> work) throws SQLException {
-    Connection own = lent.get();
-    if (own != null) {
+    if (lent.isBound()) {
+      Connection own = lent.get();
       return inTransaction(own, own.getMetaData().getDatabaseProductName(), work);
     }
     try (Connection connection = connect()) {

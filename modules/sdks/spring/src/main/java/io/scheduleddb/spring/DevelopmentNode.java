@@ -4,7 +4,6 @@ import io.scheduleddb.client.ApiRequest;
 import io.scheduleddb.client.JsonObject;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.client.launch.BundledJar;
-import io.scheduleddb.client.launch.JavaFinder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URL;
@@ -127,7 +126,7 @@ final class DevelopmentNode implements AutoCloseable {
   private void launch(Path jar, Path data, int port) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
-            JavaFinder.find().toString(),
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
             "-Xms32m",
@@ -141,9 +140,7 @@ final class DevelopmentNode implements AutoCloseable {
     builder.environment().keySet().removeIf(INHERITED.asMatchPredicate().negate());
     Process started = builder.redirectErrorStream(true).start();
     process = started;
-    Thread reader = new Thread(() -> read(started), "scheduled-db-development-node");
-    reader.setDaemon(true);
-    reader.start();
+    Thread.ofPlatform().name("scheduled-db-development-node").daemon().start(() -> read(started));
   }
 
   private void read(Process node) {

@@ -119,10 +119,7 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
           "Running the handlers " + handlers.keySet() + " of the queue \"" + queue.name() + "\"");
     }
     Thread thread =
-        new Thread(
-            () -> declarations.synchronizeEvery(properties.syncInterval()),
-            "scheduled-db-declarations");
-    thread.setDaemon(true);
+        Thread.ofPlatform().name("scheduled-db-declarations").daemon().unstarted(() -> declarations.synchronizeEvery(properties.syncInterval()));
     synchronizer = thread;
     thread.start();
   }

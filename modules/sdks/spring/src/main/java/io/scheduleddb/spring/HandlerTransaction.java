@@ -23,7 +23,7 @@ final class HandlerTransaction {
   private static final long CHECK_INTERVAL_MS = 250;
   private static final long CANCEL_INTERVAL_MS = 1000;
   private static final ScheduledThreadPoolExecutor TIMER =
-      new ScheduledThreadPoolExecutor(1, HandlerTransaction::daemon);
+      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("scheduled-db-transactions").daemon().factory());
 
   static {
     TIMER.setRemoveOnCancelPolicy(true);
@@ -128,11 +128,5 @@ final class HandlerTransaction {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "scheduled-db-transactions");
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -69,8 +69,10 @@ final class StepRecordTable implements AutoCloseable {
   private final JdbcTemplate jdbc;
   private final String table;
   private final String namespace;
+
+  /** Like the outbox's thread, this one inherits no tenant. */
   private final ScheduledExecutorService cleaner =
-      Executors.newSingleThreadScheduledExecutor(StepRecordTable::daemon);
+      Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("scheduled-db-step-records").inheritInheritableThreadLocals(false).daemon().factory());
   private volatile boolean hasWarned;
 
   private record Row(String key, String jobId, String execution) {}
@@ -102,13 +104,6 @@ final class StepRecordTable implements AutoCloseable {
           "scheduled-db.steps.table is \"%s\"; expected letters, digits and underscores, optionally after a schema and a dot"
               .formatted(table));
     }
-  }
-
-  /** Like the outbox's thread, this one inherits no tenant. */
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(null, task, "scheduled-db-step-records", 0, false);
-    thread.setDaemon(true);
-    return thread;
   }
 
   private void createTable() {

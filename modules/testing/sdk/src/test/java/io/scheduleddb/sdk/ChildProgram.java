@@ -52,8 +52,7 @@ public final class ChildProgram implements AutoCloseable {
         output);
   }
 
-  /// Compiles the Java block with the class `main` on a page of the manual for Java 17, and runs
-  /// it.
+  /// Compiles the Java block with the class `main` on a page of the manual, and runs it.
   public static ChildProgram quickStart(
       Path folder,
       String page,
@@ -71,7 +70,7 @@ public final class ChildProgram implements AutoCloseable {
     Path source = folder.resolve(name + ".java");
     Files.writeString(source, edit.apply(block.group(1)));
     String[] options = {
-      "--release", "17", "-proc:none", "-cp", classPath, "-d", folder.toString(), source.toString()
+      "-proc:none", "-cp", classPath, "-d", folder.toString(), source.toString()
     };
     assertEquals(
         0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, options));

@@ -123,13 +123,13 @@ class JavaClientIT {
     return new ProcessBuilder(command);
   }
 
-  /// Compiles the programs as a module for Java 17, with no warnings allowed.
+  /// Compiles the programs as a module, with no warnings allowed.
   private static Path compiled(String client) throws IOException {
     Path classes = folder.resolve("classes");
     Path descriptor = folder.resolve("module-info.java");
     Files.writeString(
         descriptor, "module app { requires io.scheduleddb.client; requires jdk.httpserver; }");
-    List<String> arguments = new ArrayList<>(List.of("--release", "17", "-Xlint:all"));
+    List<String> arguments = new ArrayList<>(List.of("-Xlint:all"));
     arguments.addAll(List.of("-d", classes.toString(), "--module-path", client));
     // Otherwise javac uses this test's class path.
     arguments.addAll(List.of("-cp", folder.toString(), descriptor.toString()));

@@ -21,7 +21,7 @@ public final class ConnectionPool {
 
   private final Supplier<HttpClient> factory;
 
-  /** Java 17 can't close an HTTP client, so a spare one is reused until it is collected. */
+  /** Reused until they are collected, so that not every retry starts a thread and a handshake. */
   private final Deque<WeakReference<Connections>> spares = new ArrayDeque<>();
 
   private int borrowed;

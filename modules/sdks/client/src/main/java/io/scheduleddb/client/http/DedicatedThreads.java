@@ -17,12 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class DedicatedThreads {
   private static final ExecutorService THREADS =
-      Executors.newCachedThreadPool(work -> {
-        Thread thread =
-            new Thread(null, work, "scheduled-db-request", 0, /* inheritThreadLocals= */ false);
-        thread.setDaemon(true);
-        return thread;
-      });
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("scheduled-db-request").inheritInheritableThreadLocals(false).daemon().factory());
 
   private static final Queue<Runnable> TASKS = new ConcurrentLinkedQueue<>();
   private static final AtomicBoolean IS_ADDING_THREAD = new AtomicBoolean();

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 
-/// The Java examples of the guides, compiled for Java 17.
+/// The Java examples of the guides.
 public final class GuideExamples implements AutoCloseable {
   private static final Pattern BLOCK =
       Pattern.compile(
@@ -52,7 +52,7 @@ public final class GuideExamples implements AutoCloseable {
     bodies.forEach((name, body) -> cases.append("case \"%s\" -> {\n%s}\n".formatted(name, body)));
     Path source = Files.writeString(folder.resolve("Examples.java"), program(cases));
     String[] options = {
-      "--release", "17", "-proc:none", "-cp", ChildProgram.TEST_CLASS_PATH, source.toString()
+      "-proc:none", "-cp", ChildProgram.TEST_CLASS_PATH, source.toString()
     };
     assertEquals(
         0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, options));
