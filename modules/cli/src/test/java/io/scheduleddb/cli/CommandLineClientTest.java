@@ -214,14 +214,6 @@ class CommandLineClientTest extends CommandLineTest {
   }
 
   @Test
-  void noKeyIsSuggestedWhileAnOlderServerHasApiKeysDisabled() {
-    String detail = "API keys are disabled: set ADMIN_KEY_FILE on the nodes first";
-    responses.put("GET /debug/cluster", "401 {\"detail\":\"" + detail + "\"}");
-    assertEquals(1, run("cluster", "status"));
-    assertEquals("scheduled-db: " + detail + "\n", err());
-  }
-
-  @Test
   void signingInIsNotSuggestedForARejectedKey() {
     environment.put("SCHEDULED_DB_KEY", "sdb_wrong");
     responses.put("GET /debug/cluster", "401 {\"detail\":\"invalid API key\"}");
@@ -284,15 +276,6 @@ class CommandLineClientTest extends CommandLineTest {
     assertEquals(0, run("cluster", "status"), this::err);
     assertTrue(out().contains(role + "   " + status), this::out);
     assertEquals("1 job; the leader is n1 " + summary, err().strip().replace('\n', ' '));
-  }
-
-  @Test
-  void aServerWithoutDryRunsOnlyHasItsJobsCounted() {
-    responses.put(
-        "POST /jobs/bulk?dry_run=true",
-        "400 {\"detail\":\"invalid\",\"errors\":[{\"pointer\":\"?dry_run\"}]}");
-    assertEquals(0, run("jobs", "pause", "a", "b", "--dry-run"), this::err);
-    assertEquals("2 jobs would be paused\n", out());
   }
 
   @Test

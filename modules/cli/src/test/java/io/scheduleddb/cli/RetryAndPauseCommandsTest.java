@@ -91,30 +91,10 @@ class RetryAndPauseCommandsTest extends CommandLineTest {
   }
 
   @Test
-  void aPauseWarnsIfTheServerCannotHoldRetries() {
-    String unknown = "400 {\"errors\":[{\"pointer\":\"/hold_retries\",\"detail\":\"unknown\"}]}";
-    first.put("POST /jobs/a/pause", unknown);
+  void aPauseHoldsRetries() {
     responses.put("POST /jobs/a/pause", "{}");
     assertEquals(0, run("jobs", "pause", "a"), this::err);
-    assertEquals(
-        List.of("POST /jobs/a/pause {\"hold_retries\":true}", "POST /jobs/a/pause {}"), requests);
-    assertTrue(err().contains("retries continue"), this::err);
-
-    first.put("POST /jobs/bulk?retrying=true", unknown);
-    responses.put("POST /jobs/bulk?retrying=true", "{\"done\":2}");
-    assertEquals(0, run("jobs", "pause", "--retrying"), this::err);
-    assertEquals("2 jobs paused\n", out());
-    assertTrue(err().contains("retries continue"), this::err);
-  }
-
-  @Test
-  void aDryRunEstimatesTheEndOfASleepOnAnOlderServer() {
-    responses.put(
-        "POST /jobs/a/retry?dry_run=true",
-        "400 {\"errors\":[{\"pointer\":\"?dry_run\",\"detail\":\"unknown\"}]}");
-    responses.put("GET /jobs/a", "{\"sleeping\":true,\"waiting_for\":\"sleep\"}");
-    assertEquals(0, run("jobs", "retry", "a", "--dry-run"), this::err);
-    assertEquals("job/a: sleep would be ended\n", out());
+    assertEquals(List.of("POST /jobs/a/pause {\"hold_retries\":true}"), requests);
   }
 
   @Test

@@ -1,5 +1,5 @@
 // The requests behind "Pause" and "Retry now", and the texts for the results of controls.
-import { ApiError, apiEvents, post } from '../lib/api.js';
+import { post } from '../lib/api.js';
 import { plural } from '../lib/format.js';
 import { query } from '../lib/links.js';
 
@@ -13,21 +13,10 @@ export const describeDropped = (dropped = 0) => dropped === 0 ? ''
   : `The pause drops ${dropped >= MAX_COUNTED_TIMES ? 'at least ' : ''}${plural(dropped, 'scheduled time')}.`;
 
 /**
- * Pauses jobs and holds their retries. During an upgrade, the request can reach a node that can't hold them.
+ * Pauses jobs and holds their retries.
  * @type {(url: string, body?: object, submit?: typeof post) => Promise<any>}
  */
-export async function pause(url, body, submit = post) {
-  try {
-    return await submit(url, { ...body, hold_retries: true });
-  } catch (error) {
-    if (!(error instanceof ApiError && error.errors.some(each => each.pointer === '/hold_retries'))) {
-      throw error;
-    }
-  }
-  const response = await submit(url, body);
-  apiEvents.onWarning('retries continue during this pause, because the server is older than release 1.4');
-  return response;
-}
+export const pause = (url, body, submit = post) => submit(url, { ...body, hold_retries: true });
 
 /**
  * Starts a job's pending retries. The job may be sleeping by now, and its own route would end that sleep.

@@ -3,7 +3,7 @@ import { html } from '../standalone.module.js';
 import { Tile } from '../components/data.js';
 import { periodLabel, withTimeRange } from '../components/filters.js';
 import { FAILURES, statusColor, statusIcon, statusLabel } from '../components/status.js';
-import { get, hasStatus } from '../lib/api.js';
+import { get } from '../lib/api.js';
 import { count } from '../lib/format.js';
 import { query } from '../lib/links.js';
 import { useData } from '../lib/use-data.js';
@@ -18,9 +18,8 @@ const statusOf = state => state === 'failed' ? FAILURES.join() : state;
 /** @type {(status: string) => boolean} */
 export const hasTab = status => STATES.some(state => statusOf(state) === status);
 
-/** @type {(filter: Filter) => Promise<Api.ExecutionCounts>} a node before release 1.5 rejects `status` */
-const loadCounts = filter => get(`/executions/counts${query({ ...filter, status: statusOf('failed') })}`)
-  .catch(error => hasStatus(error, 400) ? get(`/executions/counts${query(filter)}`) : Promise.reject(error));
+/** @type {(filter: Filter) => Promise<Api.ExecutionCounts>} */
+const loadCounts = filter => get(`/executions/counts${query({ ...filter, status: statusOf('failed') })}`);
 
 /** @type {(filter: Filter) => Source<Api.ExecutionCounts>} */
 export const useCounts = filter => useData(() => loadCounts(withTimeRange(filter)), [filter], 5);

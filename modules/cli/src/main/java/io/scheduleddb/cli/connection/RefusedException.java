@@ -51,17 +51,9 @@ public final class RefusedException extends RuntimeException {
     if (detail.isEmpty()) {
       detail = "the server responded with status " + response.status() + " and no explanation";
     }
-    boolean helps = !advice.isEmpty() && !hasKeysDisabled(problem);
+    // No credentials can help while API keys are disabled.
+    boolean helps = !advice.isEmpty() && !JsonFields.text(problem, "code").equals("api_keys_disabled");
     return new RefusedException(response.status(), helps ? detail + ". " + advice : detail, errors);
-  }
-
-  /// Returns whether no credentials can help. Servers before 1.3 send no code, but name the setting
-  /// that enables API keys.
-  private static boolean hasKeysDisabled(JsonObject problem) {
-    String code = JsonFields.text(problem, "code");
-    return code.isEmpty()
-        ? JsonFields.text(problem, "detail").contains("ADMIN_KEY_FILE")
-        : code.equals("api_keys_disabled");
   }
 
   private static JsonObject problem(byte[] body) {
@@ -99,11 +91,6 @@ public final class RefusedException extends RuntimeException {
   /// Returns whether another client modified the resource first.
   public boolean isChanged() {
     return status == CHANGED;
-  }
-
-  /// Returns whether the server rejected the field or query parameter at `pointer`.
-  public boolean concerns(String pointer) {
-    return errors.stream().anyMatch(error -> error.pointer().equals(pointer));
   }
 
   /// Describes the rejection of a resource from a file, with one line for each invalid field.

@@ -11,6 +11,7 @@ import io.scheduleddb.cli.terminal.CountText;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
 import jakarta.json.JsonObjectBuilder;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,17 +209,7 @@ public final class JobChangeCommands {
     if (hasOwnRules && !ids.isEmpty()) {
       return each(change, ids, invocation);
     }
-    try {
-      return bulk(change, ids, invocation);
-    } catch (RefusedException e) {
-      // Release 1.0 has no dry run for bulk actions, so the CLI can only count the matching jobs.
-      if (!e.concerns("?dry_run")) {
-        throw e;
-      }
-      long count = ids.isEmpty() ? matching(invocation).size() : ids.size();
-      invocation.terminal().out().println(CountText.of(count, "job") + " would be " + change.done);
-    }
-    return 0;
+    return bulk(change, ids, invocation);
   }
 
   private static int each(Change change, List<String> ids, Invocation invocation) {
@@ -258,12 +249,15 @@ public final class JobChangeCommands {
         String until = invocation.option("--until");
         add(body, "until", until == null ? null : TimeArgument.future(until, invocation));
         RequestUrl url = RequestUrl.of("jobs", id, change.verb);
-        reportDropped(id, PauseRequest.send(url, body.build(), invocation), invocation);
+        reportDropped(id, pause(url, body.build(), invocation), invocation);
       }
       case RESUME -> reportDropped(id, post(id, change, body, invocation), invocation);
       case TRIGGER -> trigger(id, invocation);
       case RETRY -> {
-        return RetryRequest.send(id, invocation) ? ": sleep" + tense + "ended" : done;
+        RequestUrl url =
+            RequestUrl.of("jobs", id, "retry").with("dry_run", invocation.has("--dry-run") ? true : null);
+        JsonObject response = invocation.server().send("POST", url, JsonValue.EMPTY_JSON_OBJECT).body();
+        return JsonFields.isTrue(response, "sleep_ended") ? ": sleep" + tense + "ended" : done;
       }
       case CANCEL -> {
         String status = JsonFields.text(post(id, change, body, invocation), "status");
@@ -383,11 +377,17 @@ public final class JobChangeCommands {
     return refused > 0 ? CliException.REFUSED : 0;
   }
 
+  /// Pauses jobs, and holds their retries.
+  private static JsonObject pause(RequestUrl url, JsonObject body, Invocation invocation) {
+    JsonObject holding = JsonDocuments.JSON.createObjectBuilder(body).add("hold_retries", true).build();
+    return invocation.server().send("POST", url, holding).body();
+  }
+
   /// Sends one bulk request. The server ignores idempotency keys on this route.
   private static JsonObject sendBulk(
       Change change, RequestUrl url, JsonObject body, Invocation invocation) {
     if (change == Change.PAUSE) {
-      return PauseRequest.send(url, body, invocation);
+      return pause(url, body, invocation);
     }
     return change.isIdempotent() || invocation.has("--dry-run")
         ? invocation.server().send("POST", url, body).body()

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Reads response fields. A missing field, as from an older server, yields an empty value.
+/// Reads response fields. A missing field yields an empty value.
 public final class JsonFields {
   private JsonFields() {}
 
