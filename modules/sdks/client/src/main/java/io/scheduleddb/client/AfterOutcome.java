@@ -11,6 +11,6 @@ public enum AfterOutcome {
   /** All predecessors ended, with any outcome. */
   ANY,
 
-  /** A predecessor or any job before it failed. Requires a server newer than release 1.1. */
+  /** A predecessor or any job before it failed. */
   UPSTREAM_FAILED
 }

@@ -128,11 +128,10 @@ public final class ApiException extends RuntimeException {
   }
 
   /**
-   * Returns what distinguishes this problem from others with the same status. Servers before 1.3
-   * send no code, so theirs is inferred from the message.
+   * Returns what distinguishes this problem from others with the same status.
    */
   public ProblemCode code() {
-    return ProblemCode.of(status, problem());
+    return ProblemCode.of(problem());
   }
 
   /** Returns a human-readable description of the problem. Its wording can change in any release. */

@@ -209,7 +209,7 @@ public final class ApiRequest {
     return headers.get("Idempotency-Key");
   }
 
-  /** Sets whether the response may omit the created jobs. Release 1.1 includes them anyway. */
+  /** Sets whether the response may omit the created jobs. */
   ApiRequest minimal(boolean isPreferred) {
     isMinimal = isPreferred;
     return this;

@@ -192,7 +192,7 @@ public final class AsyncExecutions {
         filter);
   }
 
-  /** Returns the job in an execution ID, because servers before 1.3 have only routes by job. */
+  /** Returns the job in an execution ID. */
   private static String jobOf(String executionId) {
     if (!executionId.matches(".+@-?\\d+")) {
       throw new IllegalArgumentException(

@@ -43,8 +43,6 @@ final class CallbackCall {
     lease.put("scheduled_at", call.scheduledAt().toString());
     lease.put("attempt", call.attempt());
     lease.put("data", call.payload());
-    // A call doesn't say whether the server accepts logs. If it doesn't, reports are resent without
-    // them.
     lease.put("max_log_bytes", AttemptDetails.MAX_BYTES);
     lease.put("after", envelope.get("after"));
     lease.put("traceparent", headers.find("traceparent"));

@@ -160,7 +160,6 @@ final class CreateBatcher {
     if (spans.stream().allMatch(spans.get(0)::equals)) {
       batch.traceparent(spans.get(0));
     } else {
-      // Release 1.2 ignores this header, and would link all jobs to the request's own span.
       batch.traceparent(null).header("Scheduled-Traceparents", String.join(",", spans));
     }
     return requests

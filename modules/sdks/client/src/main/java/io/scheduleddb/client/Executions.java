@@ -155,7 +155,6 @@ public final class Executions {
 
   /**
    * Returns the result that {@link #redeliverAll} would have now, without redelivering anything.
-   * Requires a server of release 1.1 or later.
    */
   public BulkResult previewRedeliverAll(ExecutionFilter filter, RequestOption... options) {
     return Requests.await(async.previewRedeliverAll(filter, options));

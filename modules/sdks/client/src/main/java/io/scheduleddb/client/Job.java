@@ -89,8 +89,7 @@ public final class Job extends ApiObject {
   }
 
   /**
-   * Returns the job's health. It is empty for a one-time or finished job, and until all nodes run
-   * release 1.4 or later.
+   * Returns the job's health. It is empty for a one-time or finished job.
    */
   public Optional<JobHealth> health() {
     return json().object("health").map(JobHealth::new);

@@ -36,18 +36,18 @@ public interface JobContext extends Resumable {
    * can end without this notice because of {@code retry.max_age} or a recurring job's next
    * execution. It turns false once the step that failed has succeeded or a wait has ended. If it is
    * true when the handler catches a step's exception, rethrowing that is final. It is false for
-   * callbacks, and with a server of release 1.1.
+   * callbacks.
    */
   default boolean isLastAttempt() {
     return false;
   }
 
-  /** Returns the job's priority, from 0 to 9. It is 5 for callbacks and before release 1.3. */
+  /** Returns the job's priority, from 0 to 9. It is 5 for callbacks. */
   default int priority() {
     return 5;
   }
 
-  /** Returns the job's concurrency key. It is empty for callbacks and before release 1.3. */
+  /** Returns the job's concurrency key. It is empty for callbacks. */
   default Optional<String> concurrencyKey() {
     return Optional.empty();
   }

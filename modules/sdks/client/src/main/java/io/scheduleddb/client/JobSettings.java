@@ -315,7 +315,7 @@ public abstract class JobSettings<T extends JobSettings<T>> {
 
   /**
    * Moves an excluded time to the same local time on the previous day that allows it, instead of
-   * skipping it. Requires release 1.5 of the server.
+   * skipping it.
    */
   public T moveExcludedToPreviousDay() {
     return set("exclude_policy", "previous_day");

@@ -204,8 +204,7 @@ public final class Jobs {
 
   /**
    * Starts the job's pending retries now. Unlike {@link #trigger}, this creates no execution: the
-   * call keeps its {@code webhook-id} and counts as one of the job's attempts. Requires a server of
-   * release 1.1 or later.
+   * call keeps its {@code webhook-id} and counts as one of the job's attempts.
    *
    * @param id the job's id
    * @param options options for this request
@@ -251,8 +250,7 @@ public final class Jobs {
   }
 
   /**
-   * Returns the result that {@link #changeAll} would have now, without changing any job. Requires a
-   * server of release 1.1 or later.
+   * Returns the result that {@link #changeAll} would have now, without changing any job.
    */
   public BulkResult previewChangeAll(
       JobFilter filter, BulkAction action, RequestOption... options) {

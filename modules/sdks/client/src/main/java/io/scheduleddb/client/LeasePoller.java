@@ -35,7 +35,6 @@ final class LeasePoller {
   private static final long BACKLOG_PAUSE_MS = 10;
   private static final long END_TIMEOUT_MS = 2000;
   private static final long OVERTAKEN_MS = 100;
-  private static final long UPGRADE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Requests requests;
   private final WorkerSettings settings;
@@ -46,11 +45,6 @@ final class LeasePoller {
   private final LeaseStarter starter;
   private final Thread thread;
   private volatile @Nullable Poll open;
-
-  /** False for a while after a 1.1 node has rejected the field {@code resumable}. */
-  private volatile boolean isResumable = true;
-
-  private long rejectedAt;
   private boolean isAnswered;
   private CompletableFuture<Boolean> cutShort = new CompletableFuture<>();
   private CompletableFuture<Boolean> requested = CompletableFuture.completedFuture(true);
@@ -132,30 +126,18 @@ final class LeasePoller {
   }
 
   private List<JsonObject> ask(Poll poll) {
-    isResumable = isResumable || System.nanoTime() - rejectedAt > UPGRADE_CHECK_NANOS;
-    while (true) {
       CompletableFuture<Boolean> confirmation = requested();
       // A poll that doesn't wait finds out sooner whether the connection works.
       Duration wait =
           isAnswered && confirmation.isDone() ? slots.maxWait(poll.maxWait()) : Duration.ZERO;
       CompletableFuture<List<JsonObject>> response = send(poll, wait);
       isAnswered = false;
-      try {
         List<JsonObject> leases =
             wait.isZero() ? Requests.await(response) : awaitOrRepeat(poll, response);
         isAnswered = true;
         lane.status().succeeded();
         confirmation.complete(true);
         return leases;
-      } catch (ApiException e) {
-        if (!isResumable
-            || e.errors().stream().noneMatch(each -> each.pointer().equals("/resumable"))) {
-          throw e;
-        }
-        isResumable = false;
-        rejectedAt = System.nanoTime();
-      }
-    }
   }
 
   /**
@@ -218,7 +200,7 @@ final class LeasePoller {
       request.header("Scheduled-Db-Prefetch", Integer.toString(poll.plan.prefetch()));
     }
     return requests.send(
-        (isResumable ? request.field("resumable", true) : request)
+        request.field("resumable", true)
             .field("worker", settings.name())
             .field("handlers", poll.handlers)
             .field("max", poll.plan.max())

@@ -89,7 +89,7 @@ final class LeaseReport {
   }
 
   /**
-   * Removes the log and the stack trace, which a 1.1 server rejects, and returns whether there were
+   * Removes the log and the stack trace, and returns whether there were
    * any.
    */
   boolean dropDetails() {
@@ -104,16 +104,6 @@ final class LeaseReport {
     fields.remove("result");
     fields.put("result_truncated", true);
     return true;
-  }
-
-  /** Removes the field that a 1.2 server rejects, and returns whether it was set. */
-  boolean dropWholeQueue() {
-    return fields.remove("whole_queue") != null;
-  }
-
-  /** Removes the field that a 1.1 server rejects, and returns whether it was set. */
-  boolean dropRateLimited() {
-    return fields.remove("rate_limited") != null;
   }
 
   /** Removes the fields that the application supplied, and returns whether there were any. */

@@ -38,10 +38,6 @@ final class LeaseSteps {
     if (origin == null) {
       throw JobFailedException.permanent("a callback can't use steps or waits; use a worker job");
     }
-    if (lease.value("steps") == null) {
-      throw new JobFailedException(
-          "steps and waits need a release later than 1.1 on all nodes of the cluster");
-    }
     this.requests = new StepRequests(origin, state);
     LeaseHost host =
         new LeaseHost(lease.string("handler").orElse(""), state, requests, origin.warnings());

@@ -1,7 +1,5 @@
 package io.scheduleddb.client;
 
-import java.util.regex.Pattern;
-
 /**
  * Distinguishes the rejections that have the same status. Unlike messages, codes don't change.
  *
@@ -9,61 +7,44 @@ import java.util.regex.Pattern;
  */
 public enum ProblemCode {
   /** The request needs an API key, but the server has API keys disabled. */
-  API_KEYS_DISABLED(401, "ADMIN_KEY_FILE"),
+  API_KEYS_DISABLED,
   /** The API key or the user's role lacks a scope. */
-  SCOPE_MISSING(403, "needs the scope"),
+  SCOPE_MISSING,
   /** The caller has no access to the namespace. */
-  NAMESPACE_NOT_ALLOWED(403, "no access to (some )?namespace"),
+  NAMESPACE_NOT_ALLOWED,
   /** The server doesn't accept the host name in the client's URL. */
-  HOST_NOT_ALLOWED(403, "doesn't serve the host"),
+  HOST_NOT_ALLOWED,
   /** The job doesn't exist, or the API key doesn't cover it. */
-  JOB_NOT_FOUND(404, "there is no job "),
+  JOB_NOT_FOUND,
   /** The namespace doesn't exist. */
-  NAMESPACE_NOT_FOUND(404, "there is no namespace "),
+  NAMESPACE_NOT_FOUND,
   /** A job with this ID exists, and has different content. */
-  JOB_EXISTS(409, "already exists"),
+  JOB_EXISTS,
   /** The job has finished, so it can't be paused or cancelled. */
-  JOB_FINISHED(409, "^job \\S+ has already finished"),
+  JOB_FINISHED,
   /** A job with this ID has completed, and was purged early. */
-  JOB_PURGED(409, "purged early"),
+  JOB_PURGED,
   /** An earlier request with this idempotency key succeeded, and its job is no longer stored. */
-  JOB_DELETED(409, "this Idempotency-Key"),
+  JOB_DELETED,
   /** Another job holds the unique key. */
-  UNIQUE_KEY_HELD(409, "unique_key is held by "),
+  UNIQUE_KEY_HELD,
   /** The job has reached the limit of open executions. */
-  TOO_MANY_OPEN_EXECUTIONS(409, "open executions"),
+  TOO_MANY_OPEN_EXECUTIONS,
   /** The namespace's {@code max_jobs} has no room for the request. */
-  MAX_JOBS_REACHED(429, "max_jobs of "),
+  MAX_JOBS_REACHED,
   /** The namespace's {@code max_bytes} has no room for the request. */
-  MAX_BYTES_REACHED(429, "max_bytes of "),
+  MAX_BYTES_REACHED,
   /** Jobs are being created faster than the namespace's {@code create_rate} allows. */
-  CREATE_RATE_REACHED(429, "create_rate of "),
+  CREATE_RATE_REACHED,
   /**
    * Any other problem, including one whose code a newer server added. The original value is in
    * {@link ApiException#problem}.
    */
-  OTHER(0, "");
+  OTHER;
 
-  private final int status;
-
-  /** Identifies the problem in the message of a server before 1.3, which sends no code. */
-  private final String oldWording;
-
-  ProblemCode(int status, String oldWording) {
-    this.status = status;
-    this.oldWording = oldWording;
-  }
-
-  static ProblemCode of(int status, JsonObject problem) {
-    if (problem.value("code") instanceof String code) {
-      return EnumNames.constant(ProblemCode.class, code, OTHER);
-    }
-    String detail = problem.string("detail").orElse("");
-    for (ProblemCode each : values()) {
-      if (each.status == status && Pattern.compile(each.oldWording).matcher(detail).find()) {
-        return each;
-      }
-    }
-    return OTHER;
+  static ProblemCode of(JsonObject problem) {
+    return problem.value("code") instanceof String code
+        ? EnumNames.constant(ProblemCode.class, code, OTHER)
+        : OTHER;
   }
 }

@@ -111,12 +111,7 @@ final class ReportSender {
     if (status(result) != 400) {
       return false;
     }
-    if (report.dropWholeQueue() || report.dropDetails() || report.flagLongResult()) {
-      return true;
-    }
-    if (report.dropRateLimited()) {
-      BackgroundLog.log(
-          Level.WARNING, "A rate limit is reported as an ordinary failure: " + problem(result));
+    if (report.dropDetails() || report.flagLongResult()) {
       return true;
     }
     if (report.dropOptionalFields()) {

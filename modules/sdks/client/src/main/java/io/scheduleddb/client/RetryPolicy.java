@@ -29,7 +29,7 @@ public final class RetryPolicy {
 
   /**
    * Keeps trying for this long after the first failure. The attempts and backoffs that you don't
-   * set are chosen to last that long. Requires release 1.5 of the server.
+   * set are chosen to last that long.
    */
   public RetryPolicy giveUpAfter(Duration length) {
     return set("give_up_after", length.toString());

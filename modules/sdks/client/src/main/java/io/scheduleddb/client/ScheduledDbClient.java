@@ -110,7 +110,7 @@ public final class ScheduledDbClient {
     String queue = String.valueOf(job.fields().get("queue"));
     StoredJobHandle.Duplicate duplicate =
         stored.isDuplicate()
-            ? new StoredJobHandle.Duplicate(queue, stored.isKnownAs(queue, task.name()))
+            ? new StoredJobHandle.Duplicate(stored.isKnownAs(queue, task.name()))
             : null;
     return new StoredJobHandle<>(
         requests, jobs, task, stored.id(), duplicate, stored.scheduledAt());

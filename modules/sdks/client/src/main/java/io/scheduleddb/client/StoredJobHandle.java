@@ -36,10 +36,9 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   /**
    * A request whose unique key was held.
    *
-   * @param queue the requested queue
    * @param isOwn whether the receipt shows the requested queue and handler
    */
-  record Duplicate(String queue, boolean isOwn) {}
+  record Duplicate(boolean isOwn) {}
 
   private final Requests requests;
   private final Jobs jobs;
@@ -299,24 +298,10 @@ final class StoredJobHandle<R extends @Nullable Object> implements JobHandle<R> 
   }
 
   private void requireOwnJob() {
-    if (duplicate != null && !duplicate.isOwn() && !isReadAsOwn(duplicate.queue())) {
+    if (duplicate != null && !duplicate.isOwn()) {
       throw new IllegalStateException(
           "the job \"%s\" holds the unique key, but has another queue or handler; expected a job of %s"
               .formatted(id, task));
-    }
-  }
-
-  /** Reads the holder, because the receipts of release 1.2 have no queue or handler. */
-  private boolean isReadAsOwn(String queue) {
-    try {
-      Job holder = jobs.get(id);
-      return holder.handler().orElse("").equals(task.name())
-          && holder.queue().orElse("").equals(queue);
-    } catch (ApiException e) {
-      if (e.status() == 403) {
-        return false;
-      }
-      throw e;
     }
   }
 

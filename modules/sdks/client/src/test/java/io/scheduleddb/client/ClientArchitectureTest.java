@@ -78,7 +78,7 @@ class ClientArchitectureTest {
         lines += text.startsWith("// Frozen inference") ? text.lines().count() : 0;
       }
     }
-    assertEquals(1758, lines, "see replay/package-info.java");
+    assertEquals(1757, lines, "see replay/package-info.java");
   }
 
   private static String packageOf(String type) {

@@ -488,19 +488,6 @@ class JavaWorkerFaultsTest {
   }
 
   @Test
-  void pollsAnOlderNodeWithoutSteps() throws Exception {
-    pollResponses.addAll(
-        List.of(
-            ScriptedNode.response(
-                400, "{\"detail\":\"invalid\",\"errors\":[{\"pointer\":\"/resumable\"}]}"),
-            leases("a")));
-    worker = builder().handle("h", job -> job.step("a", () -> {})).start();
-    assertEquals(true, polls.take().value("resumable"));
-    assertFalse(polls.take().asMap().containsKey("resumable"));
-    assertTrue(next("fail").toString().contains("later than 1.1"));
-  }
-
-  @Test
   void repeatsTheReportOfAStepAndReturnsTheStoredValue() throws Exception {
     AtomicBoolean isFull = new AtomicBoolean(true);
     result =

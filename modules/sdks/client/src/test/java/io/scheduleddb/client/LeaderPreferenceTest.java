@@ -117,7 +117,7 @@ class LeaderPreferenceTest {
   }
 
   @Test
-  void probesNothingWhileItsNodeHasRelease14() {
+  void probesNothingWhileResponsesLackTheHeader() {
     own.header = "Scheduled-Db-Index: 1";
     first.header = LEADS;
     assertStaysOn(own);

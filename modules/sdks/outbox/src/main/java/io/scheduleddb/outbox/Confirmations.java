@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Confirmations {
   /**
-   * Begins the key of a row whose job has a generated ID. Older nodes take it for any other key.
+   * Begins the key of a row whose job has a generated ID.
    */
   static final String PREFIX = "sdb-outbox.";
 
@@ -117,7 +117,6 @@ final class Confirmations {
     if (failure == null) {
       sendNext();
     } else {
-      // A node before release 1.3 refuses every confirmation.
       OutboxRelay.LOG.log(Level.DEBUG, "Could not confirm outbox rows", failure);
       CompletableFuture.delayedExecutor(
               PAUSE_AFTER_FAILURE.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)

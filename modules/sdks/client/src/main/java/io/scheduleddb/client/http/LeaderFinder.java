@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
  * probed, and no request waits for that. Thread-safe.
  */
 final class LeaderFinder {
-  /** Releases before 1.5 don't send it. */
   private static final String HEADER = "Scheduled-Db-Leader";
 
   /** A client that sends fewer requests gains nothing from a search. */

@@ -86,8 +86,7 @@ final class CaughtFailures {
   /** Notes where the handler is, before the suspension unwinds it. */
   void suspending() {
     outlastsFailures =
-        pass.stored.isOrdered
-            && hidden().isPresent()
+        hidden().isPresent()
             && pass.threads.isIn("invokeAll", "invokeAny");
   }
 
@@ -108,9 +107,7 @@ final class CaughtFailures {
     boolean isAlike = before != null && StoredFailures.areAlike(before.error, error);
     StepFailure failure = put(isAlike ? before : null, call, error);
     failure.isLast = pass.host.isLastAttempt();
-    if (pass.stored.isOrdered) {
-      names.finish(failure.id);
-    }
+    names.finish(failure.id);
     if (call.isBranch && !isCancelled && !pass.calls.stream().allMatch(StepCall::isStep)) {
       failure.siblings =
           pass.calls.stream()
@@ -171,7 +168,7 @@ final class CaughtFailures {
     for (StepFailure each : with(Status.UNSTORED).toList()) {
       boolean isRetry = call != null && call.id.name().equals(each.id.name());
       boolean isInScope = !each.call.isNested || (call != null && call.isBeside(each.call));
-      if (isRetry || !isInScope || !pass.stored.isOrdered) {
+      if (isRetry || !isInScope) {
         continue;
       }
       if (pass.stored.hasRoomForFailure() && StoredFailures.canRecreate(each.error)) {
@@ -198,9 +195,7 @@ final class CaughtFailures {
           failure.id, failure.error.getClass().getName());
     }
     Map<String, Object> value = StoredFailures.describe(failure.error);
-    if (pass.stored.isOrdered) {
-      value.putAll(Map.of("after", failure.call.rank.order(), "tries", failure.tries));
-    }
+    value.putAll(Map.of("after", failure.call.rank.order(), "tries", failure.tries));
     if (isProvisional || !failure.isSeen) {
       value.put(failure.isSeen ? "provisional" : "unseen", true);
     }

@@ -43,9 +43,6 @@ public final class Choices {
   }
 
   private void check(String name, List<String> events) {
-    if (!pass.marks.areStored) {
-      throw pass.needsRelease("1.4", "waitForAny(\"" + name + "\")");
-    }
     names.checkLength("the name of the waitForAny", name, Choice.DEADLINE);
     if (events.isEmpty() || events.size() > MAX_EVENTS) {
       throw pass.reject(

@@ -217,11 +217,6 @@ public final class HandlerPass {
     synchronized (pass) {
       for (StepCall other : pass.calls) {
         other.enclosesWait |= other.encloses(call);
-        if (!pass.stored.isOrdered
-            && other.wait != null
-            && (other.kind.equals("sleep") || call.kind.equals("sleep"))) {
-          throw pass.needsRelease("1.3", "a sleep that is concurrent with another wait");
-        }
       }
       call.wait = wait;
     }

@@ -211,10 +211,10 @@ final class LateCalls {
   void wake() {
     Suspension before = pass.suspension;
     isLate = true;
-    if (before != null && !before.isImmediate() && pass.stored.isOrdered) {
+    if (before != null && !before.isImmediate()) {
       pass.suspension = before.withoutDelay();
       if (isReported) {
-        pass.host.wake(before.withoutDelay().report(true, pass.marks.unsent()));
+        pass.host.wake(before.withoutDelay().report(pass.marks.unsent()));
       }
     }
   }
@@ -224,6 +224,6 @@ final class LateCalls {
     if (!awaited.isEmpty()) {
       suspects.forEach(each -> pass.marks.add(Mark.UNLIMITED, each.markId()));
     }
-    return suspension.report(pass.stored.isOrdered, pass.marks.unsent());
+    return suspension.report(pass.marks.unsent());
   }
 }

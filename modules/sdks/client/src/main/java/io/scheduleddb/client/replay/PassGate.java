@@ -292,7 +292,6 @@ final class PassGate {
     return pass.hasBranches
         || order.missing().anyMatch(PastCall::isBranch)
         || (!pass.marks.allowWakeUp()
-            && pass.stored.isOrdered
             && waiting.stream().anyMatch(each -> pass.stored.get(each.id) != null));
   }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * The short strings in which passes tell later ones how their calls were related. They are sent
- * with the next report. A server before 1.4 has none, so they then last for one pass.
+ * with the next report.
  */
 final class PassMarks {
   private static final int MAX_MARKS = 3900;
@@ -19,7 +19,6 @@ final class PassMarks {
   /** Keeps room for the marks of the calls, which decide results. */
   private static final int MAX_MARKS_FOR_WAKE_UPS = 2000;
 
-  final boolean areStored;
   private final NavigableSet<String> all = new TreeSet<>();
   private final Set<String> unsent = new HashSet<>();
 
@@ -27,7 +26,6 @@ final class PassMarks {
   private int count;
 
   PassMarks(Map<String, ?> lease) {
-    areStored = lease.get("marks") != null;
     if (lease.get("marks") instanceof List<?> marks) {
       marks.stream()
           .map(String::valueOf)
@@ -39,7 +37,7 @@ final class PassMarks {
 
   void add(Mark type, String words) {
     String mark = type.prefix + words;
-    if (all.add(mark) && areStored && ++count <= MAX_MARKS) {
+    if (all.add(mark) && ++count <= MAX_MARKS) {
       unsent.add(mark);
     }
   }
@@ -87,7 +85,7 @@ final class PassMarks {
   }
 
   boolean allowWakeUp() {
-    return areStored && count < MAX_MARKS_FOR_WAKE_UPS;
+    return count < MAX_MARKS_FOR_WAKE_UPS;
   }
 
   List<String> unsent() {

@@ -202,7 +202,7 @@ public final class PassOutcome {
             ? fresh
             : cause;
     pass.host.describeFailure(
-        named != null && named.status != Status.PERMANENT && pass.stored.isOrdered
+        named != null && named.status != Status.PERMANENT
             ? named.id.name()
             : null,
         isLast && !needsAnotherPass);
@@ -247,7 +247,7 @@ public final class PassOutcome {
 
   /** Returns the report that repeats a failed pass at once, if it has only replayed a failure. */
   public @Nullable Map<String, Object> anotherPass() {
-    return needsAnotherPass ? Suspension.of(List.of()).report(true, List.of()) : null;
+    return needsAnotherPass ? Suspension.of(List.of()).report(List.of()) : null;
   }
 
   /** Stores the failures that must outlast the lease, and returns whether it is suspended. */

@@ -75,7 +75,7 @@ final class PassReports {
   }
 
   void sendExpiry() {
-    isExpiryUnsent = pass.marks.areStored;
+    isExpiryUnsent = true;
   }
 
   boolean isExpiryUnsent() {
@@ -88,7 +88,7 @@ final class PassReports {
     List<Map<String, Object>> begun =
         Suspension.of(waiting.stream().filter(announced::add).toList()).waits();
     boolean isDue = !waiting.isEmpty() && pass.timer.millis() >= checkAt;
-    return pass.stored.isOrdered && (isDue || isExpiryUnsent || !begun.isEmpty())
+    return isDue || isExpiryUnsent || !begun.isEmpty()
         ? () -> check(begun)
         : null;
   }
@@ -118,9 +118,7 @@ final class PassReports {
     if (!marks.isEmpty()) {
       report.put("marks", marks);
     }
-    if (pass.stored.isOrdered) {
-      report.put("after", pass.locked(pass.stored::cursor));
-    }
+    report.put("after", pass.locked(pass.stored::cursor));
     Map<String, ?> response;
     try {
       response = pass.host.send(subject, report);
@@ -152,7 +150,7 @@ final class PassReports {
       // Release 1.3 doesn't report the reset, and grants it for any progress.
       if (response.get("budget_reset") instanceof Boolean isReset
           ? isReset
-          : hasProgress && pass.stored.isOrdered) {
+          : hasProgress) {
         pass.host.budgetWasReset();
       }
     }

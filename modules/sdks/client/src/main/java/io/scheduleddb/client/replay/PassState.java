@@ -108,11 +108,6 @@ final class PassState {
     return fail(host.newFailure(format.formatted(arguments), true));
   }
 
-  RuntimeException needsRelease(String release, String subject) {
-    String message = subject + " needs release " + release + " on all nodes of the cluster";
-    return fail(host.newFailure(message, false));
-  }
-
   void wakeAll() {
     calls.stream()
         .filter(call -> call.phase != Phase.ACTIVE)

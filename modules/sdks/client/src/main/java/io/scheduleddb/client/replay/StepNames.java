@@ -69,8 +69,6 @@ final class StepNames {
       StepEntry before = pass.stored.get(call.id.plus(-1));
       if (before == null || !before.is("event") || !before.has("timed_out")) {
         throw usedTwice(name, "but an event has one value; use a new name, such as \"reply-2\"");
-      } else if (!pass.marks.areStored) {
-        throw pass.needsRelease("1.4", "waiting again for the event \"" + name + "\"");
       }
     }
     if (successes.containsKey(name) && usedInsideSteps.contains(name)) {
@@ -102,12 +100,6 @@ final class StepNames {
       throw pass.reject(
           "the step %s exceeds the limit of %d steps; use children for more work",
           call.id, StoredSteps.MAX_STEPS);
-    }
-    if (!stored.isOrdered && call.kind.equals("event")) {
-      throw pass.needsRelease("1.3", "waiting for the event " + call.id);
-    }
-    if (!stored.isOrdered && call.id.use() > 1) {
-      throw pass.needsRelease("1.3", "using the step name \"" + call.id.name() + "\" twice");
     }
   }
 

@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 final class StoredSteps {
   static final int MAX_STEPS = 1000;
 
-  /** Whether the server has orders, numbered names, events and concurrent waits. */
-  final boolean isOrdered;
-
   final long attempt;
 
   /** The attempt with which the retry budget began, as it does after a redelivery. */
@@ -34,7 +31,6 @@ final class StoredSteps {
 
   StoredSteps(Map<String, ?> lease) {
     leased = StepEntry.listedIn(lease);
-    isOrdered = lease.get("last_order") != null;
     attempt = StepEntry.number(lease, "attempt", 1);
     cursor = StepEntry.number(lease, "last_order", leased.size());
     firstAttempt = attempt - StepEntry.number(lease, "failures", 0);
@@ -92,7 +88,7 @@ final class StoredSteps {
 
   /** Returns whether the worker may store steps that the handler could do without. */
   boolean hasRoom() {
-    return isOrdered && named.size() < MAX_STEPS - WorkerNotes.MAX_NOTES;
+    return named.size() < MAX_STEPS - WorkerNotes.MAX_NOTES;
   }
 
   boolean hasRoomForFailure() {

@@ -49,16 +49,14 @@ record Suspension(
     return Duration.ZERO.equals(delay);
   }
 
-  /** Returns the report. A server without orders takes one wait, so the others come later. */
-  Map<String, Object> report(boolean isOrdered, List<String> marks) {
+  /** Returns the report. */
+  Map<String, Object> report(List<String> marks) {
     Map<String, Object> report = new HashMap<>(Map.of("action", "suspend"));
-    if (isOrdered && (!waits.isEmpty() || isImmediate() || !marks.isEmpty())) {
+    if (!waits.isEmpty() || isImmediate() || !marks.isEmpty()) {
       report.put("waits", waits);
-    } else if (delay == null) {
-      report.putAll(waits.get(0));
     }
     if (delay != null) {
-      report.put("delay", isImmediate() && !isOrdered ? "PT1S" : delay.toString());
+      report.put("delay", delay.toString());
     }
     if (!marks.isEmpty()) {
       report.put("marks", marks);

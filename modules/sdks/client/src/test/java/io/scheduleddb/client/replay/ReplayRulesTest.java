@@ -300,12 +300,4 @@ class ReplayRulesTest {
         List.of("j:"),
         execution.server.marks.stream().map(each -> each.substring(0, 2)).distinct().toList());
   }
-
-  @Test
-  void aRaceKeepsItsWinnerOnAServerWithoutMarks() throws Exception {
-    execution.editLease = lease -> lease.remove("marks");
-    execution.run(race(read(10_000), 0));
-    assertCompleted(0, "after ok");
-    assertEquals(Set.of(), execution.server.marks);
-  }
 }
