@@ -202,7 +202,7 @@ class JobInspectionTest extends CommandLineTest {
     responses.put(
         path,
         """
-        {"job_id":"a","webhook_id":"a@1","state":"failed","input":{"handler":"sync","payload":{"price":19.90}},
+        {"job_id":"a","execution_id":"a@1","state":"failed","input":{"handler":"sync","payload":{"price":19.90}},
          "attempts":[{"attempt":1,"worker":"w1","started_at":"2026-12-24T08:01:49Z","queued_ms":108979,
          "response_time_ms":12,"error_message":"boom","stack_trace":["boom","\\tat A.b"],
          "log":["\\u001b[2Jdisk full"],"result":[1]}]}

@@ -37,7 +37,7 @@ record ExecutionDescription(Terminal terminal, OutputFormat format) {
     line("Job", JsonFields.text(execution, "job_id"));
     line(
         terminal.isInteractive() ? "Execution ID" : "Webhook ID",
-        JsonFields.text(execution, "webhook_id"));
+        JsonFields.text(execution, "execution_id"));
     line("Scheduled", time(execution, "scheduled_at"));
     line(
         "State",

@@ -75,7 +75,7 @@ public final class ListWatch {
         invocation.server().forEach(url, "executions", MAX_EXECUTIONS_PER_POLL, found::add);
         Set<String> still = new HashSet<>();
         for (JsonObject each : found.reversed()) {
-          String id = JsonFields.text(each, "webhook_id") + JsonFields.text(each, "recorded_at");
+          String id = JsonFields.text(each, "execution_id") + JsonFields.text(each, "recorded_at");
           still.add(id);
           if (!seen.contains(id)) {
             printer.add(each);

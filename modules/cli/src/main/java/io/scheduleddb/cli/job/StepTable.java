@@ -55,7 +55,7 @@ final class StepTable {
     if (steps.stream().anyMatch(step -> JsonFields.number(step, "total") > 0)) {
       terminal.show(
           "List the children with: scheduled-db jobs list --parent "
-              + JsonFields.text(execution, "webhook_id"));
+              + JsonFields.text(execution, "execution_id"));
     }
   }
 

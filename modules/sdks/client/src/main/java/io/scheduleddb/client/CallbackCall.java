@@ -39,7 +39,7 @@ final class CallbackCall {
     Map<?, ?> envelope = WebhookCall.envelope(body, call.jobId());
     lease.put("token", token(address));
     lease.put("job_id", call.jobId());
-    lease.put("webhook_id", call.id());
+    lease.put("execution_id", call.id());
     lease.put("scheduled_at", call.scheduledAt().toString());
     lease.put("attempt", call.attempt());
     lease.put("data", call.payload());

@@ -32,8 +32,7 @@ public final class Execution extends ApiObject {
 
   /** Returns the execution's ID, which is the same for all attempts. */
   public String executionId() {
-    // Servers before 1.3 send only this name.
-    return requiredString("webhook_id");
+    return requiredString("execution_id");
   }
 
   /** Returns {@link #executionId()}, under its older name. */
@@ -98,7 +97,7 @@ public final class Execution extends ApiObject {
   }
 
   /**
-   * Returns the {@code job_id}, {@code webhook_id}, {@code group} and {@code key} of a child's
+   * Returns the {@code job_id}, {@code execution_id}, {@code group} and {@code key} of a child's
    * parent. Lists don't include them.
    */
   public Optional<JsonObject> parent() {

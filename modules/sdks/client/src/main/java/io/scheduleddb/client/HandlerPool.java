@@ -289,7 +289,7 @@ final class HandlerPool {
 
   /** Sends the report for a lease whose handler has not started. */
   void decline(JsonObject lease, LeaseReport report) {
-    reports.add(report, lease.string("webhook_id").orElse(""), () -> {});
+    reports.add(report, lease.string("execution_id").orElse(""), () -> {});
   }
 
   AbandonedHandlers abandoned() {

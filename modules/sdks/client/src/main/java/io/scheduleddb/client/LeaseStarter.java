@@ -103,7 +103,7 @@ final class LeaseStarter {
         pool.decline(lease, overLimit.get());
         lookahead += 2;
       } else if (free == 0) {
-        slots.released(lease.string("webhook_id").orElse(""));
+        slots.released(lease.string("execution_id").orElse(""));
         pool.release(lease);
       } else {
         free--;

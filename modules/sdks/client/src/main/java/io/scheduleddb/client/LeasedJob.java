@@ -45,7 +45,7 @@ final class LeasedJob implements JobContext {
 
   @Override
   public String webhookId() {
-    return lease.string("webhook_id").orElseThrow();
+    return lease.string("execution_id").orElseThrow();
   }
 
   @Override
@@ -212,7 +212,7 @@ final class LeasedJob implements JobContext {
   public String idempotencyKey(String step) {
     LeaseSteps used = steps;
     String use = used == null ? step : used.pass().keyText(step);
-    String identity = webhookId() + "\n" + lease.integer("restarts").orElse(0L) + "\n" + use;
+    String identity = executionId() + "\n" + lease.integer("restarts").orElse(0L) + "\n" + use;
     String shared = used == null ? null : used.pass().tries().sharedKey(step);
     return shared == null ? StepId.digest(identity, 16) : shared;
   }
@@ -358,7 +358,7 @@ final class LeasedJob implements JobContext {
     return "attempt "
         + attempt()
         + " of "
-        + webhookId()
+        + executionId()
         + " (job "
         + jobId()
         + (handler().isEmpty() ? "" : ", handler " + handler())

@@ -20,8 +20,7 @@ public final class Occurrence extends ApiObject {
 
   /** Returns the execution's ID, which is the same for all attempts. */
   public String executionId() {
-    // Servers before 1.3 send only this name.
-    return requiredString("webhook_id");
+    return requiredString("execution_id");
   }
 
   /** Returns {@link #executionId()}, under its older name. */

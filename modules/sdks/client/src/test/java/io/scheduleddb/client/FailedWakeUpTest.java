@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 class FailedWakeUpTest {
   private static final String LEASE =
       """
-      {"token":"t","job_id":"a","handler":"h","webhook_id":"a@0","attempt":1,"steps":[],"last_order":0}\
+      {"token":"t","job_id":"a","handler":"h","execution_id":"a@0","attempt":1,"steps":[],"last_order":0}\
       """;
 
   private final Logger logger = Logger.getLogger("io.scheduleddb.client");

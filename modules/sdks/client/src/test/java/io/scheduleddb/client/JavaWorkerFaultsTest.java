@@ -105,7 +105,7 @@ class JavaWorkerFaultsTest {
         Stream.of(ids)
             .map(id ->
                 """
-                {"token":"sdbl_%s","job_id":"%1$s","handler":"h","webhook_id":"%1$s@0","attempt":1}\
+                {"token":"sdbl_%s","job_id":"%1$s","handler":"h","execution_id":"%1$s@0","attempt":1}\
                 """
                     .formatted(id))
             .collect(Collectors.joining(",", "{\"leases\":[", "]}")));
@@ -298,7 +298,7 @@ class JavaWorkerFaultsTest {
   private void offer(String job, int time, String fields) {
     String lease =
         """
-        {"leases":[{"token":"%s@%d","job_id":"%1$s","handler":"h","webhook_id":"%1$s@%2$d","attempt":1%s}]}
+        {"leases":[{"token":"%s@%d","job_id":"%1$s","handler":"h","execution_id":"%1$s@%2$d","attempt":1%s}]}
         """
             .formatted(job, time, fields);
     pollResponses.add(ScriptedNode.response(200, lease));

@@ -27,7 +27,7 @@ class LeaderPreferenceTest {
   private static final String POLL = "POST /queues/q/leases ";
   private static final String LEASE =
       """
-      {"token":"t","job_id":"a","handler":"h","attempt":1,"fence":1,"webhook_id":"w",\
+      {"token":"t","job_id":"a","handler":"h","attempt":1,"fence":1,"execution_id":"w",\
       "scheduled_at":"2030-01-01T00:00:00.000Z","heartbeat_timeout":"PT30S"}\
       """;
 

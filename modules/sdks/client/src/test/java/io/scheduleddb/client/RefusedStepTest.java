@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 class RefusedStepTest {
   private static final String LEASE =
       """
-      {"token":"t","job_id":"a","handler":"h","webhook_id":"a@0","attempt":1,"steps":[]}\
+      {"token":"t","job_id":"a","handler":"h","execution_id":"a@0","attempt":1,"steps":[]}\
       """;
   private static final String FULL =
       """

@@ -104,7 +104,7 @@ public class ContractHandlers {
   @JobHandler("await")
   public void await() {
     String id = queue + "-awaited";
-    client.executions().await(id, client.jobs().trigger(id).webhookId(), Duration.ofMinutes(5));
+    client.executions().await(id, client.jobs().trigger(id).executionId(), Duration.ofMinutes(5));
   }
 
   @JobHandler("script")

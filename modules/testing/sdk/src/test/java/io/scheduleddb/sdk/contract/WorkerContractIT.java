@@ -114,13 +114,13 @@ class WorkerContractIT {
   }
 
   private static Execution assertOutcome(Outcome expected, String id) {
-    String webhookId =
+    String executionId =
         Await.LONG
             .untilValue(
                 id + " is due", () -> client.jobs().executions(id).findFirst(), Optional::isPresent)
             .orElseThrow()
-            .webhookId();
-    Execution execution = client.executions().await(id, webhookId, Duration.ofMinutes(1));
+            .executionId();
+    Execution execution = client.executions().await(id, executionId, Duration.ofMinutes(1));
     assertEquals(Optional.of(expected), execution.outcome(), execution::toString);
     return execution;
   }

@@ -180,7 +180,7 @@ abstract class StepScenarios extends LedgerFixture {
                               jdbc.update(
                                   "INSERT INTO scheduled_db_steps VALUES (?, 'default', 'job', ?, '\"winner\"', 0)",
                                   job.idempotencyKey("book"),
-                                  job.webhookId()));
+                                  job.executionId()));
                       return "loser";
                     })));
 

@@ -64,7 +64,7 @@ class JavaWorkerIT {
         () -> NODE.client().jobs().executions(id).anyMatch(each -> each.outcome().isPresent()));
     return NODE.client()
         .executions()
-        .get(id, NODE.client().jobs().executions(id).findFirst().orElseThrow().webhookId());
+        .get(id, NODE.client().jobs().executions(id).findFirst().orElseThrow().executionId());
   }
 
   @Test
@@ -192,7 +192,7 @@ class JavaWorkerIT {
                 ? List.of(job.payload())
                 : job.predecessors().getFirst().result()));
 
-    String run = jobs.triggerWith("export", 7).webhookId();
+    String run = jobs.triggerWith("export", 7).executionId();
     assertEquals(
         Optional.of(Outcome.COMPLETED),
         NODE.client().executions().await("export", run, Duration.ofMinutes(1)).outcome());

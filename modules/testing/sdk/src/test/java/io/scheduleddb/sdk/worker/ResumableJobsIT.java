@@ -314,8 +314,8 @@ class ResumableJobsIT {
     assertTrue(NODE.sendEvent(early.id(), "answer", "yes"));
     assertFalse(early.sendEvent("answer", "no"));
     NODE.advance(Duration.ofHours(2));
-    String webhookId = execution(awaited.id()).webhookId();
-    assertTrue(NODE.client().executions().sendEvent(awaited.id(), webhookId, "answer", "no"));
+    String executionId = execution(awaited.id()).executionId();
+    assertTrue(NODE.client().executions().sendEvent(awaited.id(), executionId, "answer", "no"));
     NODE.advance(DAY);
     assertEquals(
         409, assertThrows(ApiException.class, () -> late.sendEvent("answer", "")).status());
@@ -460,7 +460,7 @@ class ResumableJobsIT {
                 }));
     create("a");
     NODE.advance(Duration.ofMinutes(1));
-    String parent = execution("a").webhookId();
+    String parent = execution("a").executionId();
     Job failed =
         NODE.client()
             .jobs()
@@ -632,7 +632,7 @@ class ResumableJobsIT {
     create("a");
     NODE.advance(DAY);
     assertEquals(List.of("a 1", "c 1", "c 2"), events);
-    NODE.client().executions().redeliver("a", execution("a").webhookId());
+    NODE.client().executions().redeliver("a", execution("a").executionId());
     NODE.advance(Duration.ZERO);
     assertEquals(Optional.of(Outcome.COMPLETED), execution("a").outcome());
   }
