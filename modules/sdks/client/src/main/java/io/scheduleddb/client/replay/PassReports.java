@@ -140,17 +140,8 @@ final class PassReports {
       ended.add(new StepEntry(own));
     }
     synchronized (pass) {
-      boolean hasProgress = false;
-      for (StepEntry entry : ended) {
-        hasProgress |=
-            pass.stored.add(entry)
-                && !entry.is("failure")
-                && pass.stored.named.contains(entry.id());
-      }
-      // Release 1.3 doesn't report the reset, and grants it for any progress.
-      if (response.get("budget_reset") instanceof Boolean isReset
-          ? isReset
-          : hasProgress) {
+      ended.forEach(pass.stored::add);
+      if (response.get("budget_reset") instanceof Boolean isReset && isReset) {
         pass.host.budgetWasReset();
       }
     }
