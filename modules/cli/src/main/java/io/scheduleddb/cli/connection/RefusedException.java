@@ -52,7 +52,8 @@ public final class RefusedException extends RuntimeException {
       detail = "the server responded with status " + response.status() + " and no explanation";
     }
     // No credentials can help while API keys are disabled.
-    boolean helps = !advice.isEmpty() && !JsonFields.text(problem, "code").equals("api_keys_disabled");
+    boolean helps =
+        !advice.isEmpty() && !JsonFields.text(problem, "code").equals("api_keys_disabled");
     return new RefusedException(response.status(), helps ? detail + ". " + advice : detail, errors);
   }
 

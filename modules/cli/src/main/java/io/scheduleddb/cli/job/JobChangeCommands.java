@@ -11,8 +11,8 @@ import io.scheduleddb.cli.terminal.CountText;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -255,8 +255,10 @@ public final class JobChangeCommands {
       case TRIGGER -> trigger(id, invocation);
       case RETRY -> {
         RequestUrl url =
-            RequestUrl.of("jobs", id, "retry").with("dry_run", invocation.has("--dry-run") ? true : null);
-        JsonObject response = invocation.server().send("POST", url, JsonValue.EMPTY_JSON_OBJECT).body();
+            RequestUrl.of("jobs", id, "retry")
+                .with("dry_run", invocation.has("--dry-run") ? true : null);
+        JsonObject response =
+            invocation.server().send("POST", url, JsonValue.EMPTY_JSON_OBJECT).body();
         return JsonFields.isTrue(response, "sleep_ended") ? ": sleep" + tense + "ended" : done;
       }
       case CANCEL -> {
@@ -379,7 +381,8 @@ public final class JobChangeCommands {
 
   /// Pauses jobs, and holds their retries.
   private static JsonObject pause(RequestUrl url, JsonObject body, Invocation invocation) {
-    JsonObject holding = JsonDocuments.JSON.createObjectBuilder(body).add("hold_retries", true).build();
+    JsonObject holding =
+        JsonDocuments.JSON.createObjectBuilder(body).add("hold_retries", true).build();
     return invocation.server().send("POST", url, holding).body();
   }
 

@@ -127,9 +127,7 @@ public final class ApiException extends RuntimeException {
     return problem().string("type").orElse("");
   }
 
-  /**
-   * Returns what distinguishes this problem from others with the same status.
-   */
+  /** Returns what distinguishes this problem from others with the same status. */
   public ProblemCode code() {
     return ProblemCode.of(problem());
   }

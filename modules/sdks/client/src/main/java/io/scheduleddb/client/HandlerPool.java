@@ -46,7 +46,8 @@ final class HandlerPool {
   private final RunningExecutions executions;
   private final AbandonedHandlers abandoned;
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("scheduled-db-timeouts").daemon().factory());
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("scheduled-db-timeouts").daemon().factory());
   private final PayloadCodec codec;
   private final @Nullable StepOrigin origin;
   private final ThreadPoolExecutor threads;

@@ -88,9 +88,7 @@ public final class Job extends ApiObject {
         .map(word -> EnumNames.constant(Outcome.class, word, Outcome.UNRECOGNIZED));
   }
 
-  /**
-   * Returns the job's health. It is empty for a one-time or finished job.
-   */
+  /** Returns the job's health. It is empty for a one-time or finished job. */
   public Optional<JobHealth> health() {
     return json().object("health").map(JobHealth::new);
   }

@@ -249,9 +249,7 @@ public final class Jobs {
     return Requests.await(async.changeAll(filter, action, options));
   }
 
-  /**
-   * Returns the result that {@link #changeAll} would have now, without changing any job.
-   */
+  /** Returns the result that {@link #changeAll} would have now, without changing any job. */
   public BulkResult previewChangeAll(
       JobFilter filter, BulkAction action, RequestOption... options) {
     return Requests.await(async.previewChangeAll(filter, action, options));

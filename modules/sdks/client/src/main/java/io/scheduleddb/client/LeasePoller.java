@@ -126,18 +126,18 @@ final class LeasePoller {
   }
 
   private List<JsonObject> ask(Poll poll) {
-      CompletableFuture<Boolean> confirmation = requested();
-      // A poll that doesn't wait finds out sooner whether the connection works.
-      Duration wait =
-          isAnswered && confirmation.isDone() ? slots.maxWait(poll.maxWait()) : Duration.ZERO;
-      CompletableFuture<List<JsonObject>> response = send(poll, wait);
-      isAnswered = false;
-        List<JsonObject> leases =
-            wait.isZero() ? Requests.await(response) : awaitOrRepeat(poll, response);
-        isAnswered = true;
-        lane.status().succeeded();
-        confirmation.complete(true);
-        return leases;
+    CompletableFuture<Boolean> confirmation = requested();
+    // A poll that doesn't wait finds out sooner whether the connection works.
+    Duration wait =
+        isAnswered && confirmation.isDone() ? slots.maxWait(poll.maxWait()) : Duration.ZERO;
+    CompletableFuture<List<JsonObject>> response = send(poll, wait);
+    isAnswered = false;
+    List<JsonObject> leases =
+        wait.isZero() ? Requests.await(response) : awaitOrRepeat(poll, response);
+    isAnswered = true;
+    lane.status().succeeded();
+    confirmation.complete(true);
+    return leases;
   }
 
   /**
@@ -200,7 +200,8 @@ final class LeasePoller {
       request.header("Scheduled-Db-Prefetch", Integer.toString(poll.plan.prefetch()));
     }
     return requests.send(
-        request.field("resumable", true)
+        request
+            .field("resumable", true)
             .field("worker", settings.name())
             .field("handlers", poll.handlers)
             .field("max", poll.plan.max())

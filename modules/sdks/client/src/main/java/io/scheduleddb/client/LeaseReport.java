@@ -88,10 +88,7 @@ final class LeaseReport {
     return this;
   }
 
-  /**
-   * Removes the log and the stack trace, and returns whether there were
-   * any.
-   */
+  /** Removes the log and the stack trace, and returns whether there were any. */
   boolean dropDetails() {
     return fields.keySet().removeAll(List.of("log", "stack_trace"));
   }

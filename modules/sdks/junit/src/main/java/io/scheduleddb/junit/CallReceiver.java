@@ -34,7 +34,8 @@ public final class CallReceiver {
   private final String host;
   private final HttpServer server;
   private final ExecutorService threads =
-      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("scheduled-db-receiver").factory());
+      Executors.newThreadPerTaskExecutor(
+          Thread.ofVirtual().name("scheduled-db-receiver").factory());
   private final Map<String, Function<WebhookCall, ReceiverAnswer>> handlers =
       new ConcurrentHashMap<>();
   private final List<ReceivedCall> calls = new ArrayList<>();

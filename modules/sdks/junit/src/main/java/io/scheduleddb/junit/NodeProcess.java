@@ -71,7 +71,9 @@ final class NodeProcess {
 
   private static String url(Path program, Process process) {
     CompletableFuture<@Nullable String> line =
-        CompletableFuture.supplyAsync(() -> firstLine(process), Thread.ofPlatform().name("scheduled-db-start").daemon()::start);
+        CompletableFuture.supplyAsync(
+            () -> firstLine(process),
+            Thread.ofPlatform().name("scheduled-db-start").daemon()::start);
     String printed;
     try {
       printed = line.get(START_SECONDS, TimeUnit.SECONDS);

@@ -19,9 +19,7 @@ import org.jspecify.annotations.Nullable;
  * this class never delays the relay, and drops what it can't send. Thread-safe.
  */
 final class Confirmations {
-  /**
-   * Begins the key of a row whose job has a generated ID.
-   */
+  /** Begins the key of a row whose job has a generated ID. */
   static final String PREFIX = "sdb-outbox.";
 
   /** The age from which the cluster may be unable to determine whether a row has run. */

@@ -119,7 +119,10 @@ final class EmbeddedWorker implements SmartInitializingSingleton, SmartLifecycle
           "Running the handlers " + handlers.keySet() + " of the queue \"" + queue.name() + "\"");
     }
     Thread thread =
-        Thread.ofPlatform().name("scheduled-db-declarations").daemon().unstarted(() -> declarations.synchronizeEvery(properties.syncInterval()));
+        Thread.ofPlatform()
+            .name("scheduled-db-declarations")
+            .daemon()
+            .unstarted(() -> declarations.synchronizeEvery(properties.syncInterval()));
     synchronizer = thread;
     thread.start();
   }

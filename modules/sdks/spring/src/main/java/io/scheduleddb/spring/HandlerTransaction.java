@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -22,8 +23,9 @@ final class HandlerTransaction {
   private static final Log LOG = LogFactory.getLog(HandlerTransaction.class);
   private static final long CHECK_INTERVAL_MS = 250;
   private static final long CANCEL_INTERVAL_MS = 1000;
+  private static final ThreadFactory THREADS = Thread.ofPlatform().name("scheduled-db-transactions").daemon().factory();
   private static final ScheduledThreadPoolExecutor TIMER =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().name("scheduled-db-transactions").daemon().factory());
+      new ScheduledThreadPoolExecutor(1, THREADS);
 
   static {
     TIMER.setRemoveOnCancelPolicy(true);
@@ -104,7 +106,7 @@ final class HandlerTransaction {
   private synchronized void check() {
     if (attempt.isStopped() && checks != null && checks.cancel(false)) {
       // An unreachable database must not block the timer.
-      daemon(this::enforceStop).start();
+      THREADS.newThread(this::enforceStop).start();
     }
   }
 

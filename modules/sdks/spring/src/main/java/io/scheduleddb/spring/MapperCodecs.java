@@ -12,8 +12,8 @@ import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Adapts the application's JSON mapper: Jackson 3, or Jackson 2 if the application uses that instead.
- * Each adapter is a separate class, so that it is loaded only if its library is present.
+ * Adapts the application's JSON mapper: Jackson 3, or Jackson 2 if the application uses that
+ * instead. Each adapter is a separate class, so that it is loaded only if its library is present.
  *
  * <p>A value of a generic type is written inside an {@code AtomicReference}, which adds nothing to
  * the JSON. Jackson then treats it like a property: the declared type supplies the type IDs, and

@@ -72,7 +72,13 @@ final class StepRecordTable implements AutoCloseable {
 
   /** Like the outbox's thread, this one inherits no tenant. */
   private final ScheduledExecutorService cleaner =
-      Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("scheduled-db-step-records").inheritInheritableThreadLocals(false).daemon().factory());
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform()
+              .name("scheduled-db-step-records")
+              .inheritInheritableThreadLocals(false)
+              .daemon()
+              .factory());
+
   private volatile boolean hasWarned;
 
   private record Row(String key, String jobId, String execution) {}

@@ -69,9 +69,7 @@ public final class ChildProgram implements AutoCloseable {
     assertTrue(block.group(1).lines().count() <= MAX_QUICK_START_LINES, block.group(1));
     Path source = folder.resolve(name + ".java");
     Files.writeString(source, edit.apply(block.group(1)));
-    String[] options = {
-      "-proc:none", "-cp", classPath, "-d", folder.toString(), source.toString()
-    };
+    String[] options = {"-proc:none", "-cp", classPath, "-d", folder.toString(), source.toString()};
     assertEquals(
         0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, options));
     return start(folder, folder + File.pathSeparator + classPath, main, arguments);

@@ -17,7 +17,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class DedicatedThreads {
   private static final ExecutorService THREADS =
-      Executors.newCachedThreadPool(Thread.ofPlatform().name("scheduled-db-request").inheritInheritableThreadLocals(false).daemon().factory());
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform()
+              .name("scheduled-db-request")
+              .inheritInheritableThreadLocals(false)
+              .daemon()
+              .factory());
 
   private static final Queue<Runnable> TASKS = new ConcurrentLinkedQueue<>();
   private static final AtomicBoolean IS_ADDING_THREAD = new AtomicBoolean();

@@ -85,9 +85,7 @@ final class CaughtFailures {
 
   /** Notes where the handler is, before the suspension unwinds it. */
   void suspending() {
-    outlastsFailures =
-        hidden().isPresent()
-            && pass.threads.isIn("invokeAll", "invokeAny");
+    outlastsFailures = hidden().isPresent() && pass.threads.isIn("invokeAll", "invokeAny");
   }
 
   /** Returns a branch's failure that a wait would hide from the handler until it ends. */

@@ -202,9 +202,7 @@ public final class PassOutcome {
             ? fresh
             : cause;
     pass.host.describeFailure(
-        named != null && named.status != Status.PERMANENT
-            ? named.id.name()
-            : null,
+        named != null && named.status != Status.PERMANENT ? named.id.name() : null,
         isLast && !needsAnotherPass);
     if (isFromHandler && isFinal && caught.hasLaterStep) {
       pass.host.log(

@@ -88,9 +88,7 @@ final class PassReports {
     List<Map<String, Object>> begun =
         Suspension.of(waiting.stream().filter(announced::add).toList()).waits();
     boolean isDue = !waiting.isEmpty() && pass.timer.millis() >= checkAt;
-    return isDue || isExpiryUnsent || !begun.isEmpty()
-        ? () -> check(begun)
-        : null;
+    return isDue || isExpiryUnsent || !begun.isEmpty() ? () -> check(begun) : null;
   }
 
   private void check(List<Map<String, Object>> begun) {

@@ -51,9 +51,7 @@ public final class GuideExamples implements AutoCloseable {
     StringBuilder cases = new StringBuilder();
     bodies.forEach((name, body) -> cases.append("case \"%s\" -> {\n%s}\n".formatted(name, body)));
     Path source = Files.writeString(folder.resolve("Examples.java"), program(cases));
-    String[] options = {
-      "-proc:none", "-cp", ChildProgram.TEST_CLASS_PATH, source.toString()
-    };
+    String[] options = {"-proc:none", "-cp", ChildProgram.TEST_CLASS_PATH, source.toString()};
     assertEquals(
         0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, options));
     loader = new URLClassLoader(new URL[] {folder.toUri().toURL()}, Shop.class.getClassLoader());
