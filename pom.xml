@@ -83,8 +83,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
-    <!-- The line that Spring Boot 4 and the JSON schema validator use. -->
-    <jackson.version>3.1.10</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <postgresql.version>42.7.15</postgresql.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -129,6 +128,14 @@
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <!-- The modules that import Spring Boot's BOM get its Jackson instead, as applications do. -->
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -364,16 +371,6 @@
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
         <version>${json-schema-validator.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>tools.jackson.core</groupId>
-        <artifactId>jackson-databind</artifactId>
-        <version>${jackson.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>tools.jackson.dataformat</groupId>
-        <artifactId>jackson-dataformat-yaml</artifactId>
-        <version>${jackson.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.ratis</groupId>

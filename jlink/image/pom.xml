@@ -213,6 +213,12 @@
                   <outputDirectory>${project.build.directory}/legal/jakarta.json</outputDirectory>
                 </artifactItem>
                 <artifactItem>
+                  <groupId>tools.jackson.core</groupId>
+                  <artifactId>jackson-core</artifactId>
+                  <includes>META-INF/*LICENSE,META-INF/NOTICE</includes>
+                  <outputDirectory>${project.build.directory}/legal/tools.jackson.core</outputDirectory>
+                </artifactItem>
+                <artifactItem>
                   <groupId>org.eclipse.parsson</groupId>
                   <artifactId>parsson</artifactId>
                   <outputDirectory>${project.build.directory}/legal/org.eclipse.parsson</outputDirectory>

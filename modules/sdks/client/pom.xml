@@ -20,6 +20,11 @@
 
   <dependencies>
     <dependency>
+      <!-- Data binding would need records to be open to Jackson, and shares its annotations with Jackson 2. -->
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
       <!-- The reference implementation for tests of signature verification. -->
       <groupId>com.standardwebhooks</groupId>
       <artifactId>standardwebhooks</artifactId>

@@ -3,6 +3,7 @@
 @SuppressWarnings("module") // The modules that use the internal packages are compiled later.
 module io.scheduleddb.client {
   requires java.net.http;
+  requires tools.jackson.core;
   requires static org.jspecify;
 
   exports io.scheduleddb.client;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class ImageIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
   private static final Path GOLDEN = Path.of("src/test/golden/modules.txt");
-  private static final long MAX_BYTES = 81_500_000;
+  private static final long MAX_BYTES = 82_140_000;
   private static final long MEBI = 1 << 20;
 
   /// Libraries whose jars are repackaged into our modules.

@@ -122,9 +122,11 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyTheCliAndItsOutboxUseTheClientWhichNeedsOnlyTheJdk() {
+  void onlyTheCliAndItsOutboxUseTheClientWhichNeedsOnlyJackson() {
     assertEquals(Set.of(OURS + "cli", OURS + "outbox"), ownersOf(r -> r.equals(OURS + "client")));
-    assertEquals(Set.of("java.base", "java.net.http"), requiredBy(ALL.get(OURS + "client")));
+    assertEquals(
+        Set.of("java.base", "java.net.http", "tools.jackson.core"),
+        requiredBy(ALL.get(OURS + "client")));
   }
 
   @Test

@@ -6,7 +6,7 @@ import io.scheduleddb.client.json.JsonWriter;
 import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
-/** The default codec, which needs no JSON library. */
+/** The default codec. */
 enum PlainCodec implements PayloadCodec {
   INSTANCE;
 

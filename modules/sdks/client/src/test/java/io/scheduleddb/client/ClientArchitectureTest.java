@@ -25,10 +25,10 @@ class ClientArchitectureTest {
   private static final Module CLIENT = ScheduledDbClient.class.getModule();
 
   @Test
-  void needsNothingButTheJdk() {
+  void needsOnlyTheJdkAndJacksonsCore() {
     ModuleDescriptor client = CLIENT.getDescriptor();
     assertEquals(
-        Set.of("java.base", "java.net.http"),
+        Set.of("java.base", "java.net.http", "tools.jackson.core"),
         client.requires().stream()
             .filter(each -> !each.modifiers().contains(Requires.Modifier.STATIC))
             .map(Requires::name)

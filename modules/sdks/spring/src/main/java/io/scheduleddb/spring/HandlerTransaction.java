@@ -23,7 +23,8 @@ final class HandlerTransaction {
   private static final Log LOG = LogFactory.getLog(HandlerTransaction.class);
   private static final long CHECK_INTERVAL_MS = 250;
   private static final long CANCEL_INTERVAL_MS = 1000;
-  private static final ThreadFactory THREADS = Thread.ofPlatform().name("scheduled-db-transactions").daemon().factory();
+  private static final ThreadFactory THREADS =
+      Thread.ofPlatform().name("scheduled-db-transactions").daemon().factory();
   private static final ScheduledThreadPoolExecutor TIMER =
       new ScheduledThreadPoolExecutor(1, THREADS);
 

@@ -4,7 +4,6 @@ import static io.scheduleddb.system.NodeUnderTest.IMAGE;
 import static io.scheduleddb.system.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.system.MarkdownPage.Block;
 import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.NodePlace;
@@ -140,12 +139,10 @@ class ExamplesIT {
 
   /// Adapts a text to this test's node, free ports and freshly built client.
   private static String here(String text, List<String> ports) {
-    String client =
-        ScheduledDbClient.class.getProtectionDomain().getCodeSource().getLocation().getPath();
     return text.replace("http://localhost:8080", node.url())
         .replaceAll("\\b9000\\b", ports.getFirst())
         .replaceAll("\\b9001\\b", ports.getLast())
-        .replaceAll("~/\\.m2/\\S+/client-[0-9.]+\\.jar", client);
+        .replaceAll("\\S+/client/target/lib/\\S+", ClientLibrary.PATH);
   }
 
   private static String changed(String text, Example example) {

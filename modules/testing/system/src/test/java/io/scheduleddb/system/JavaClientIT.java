@@ -17,7 +17,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,7 +90,7 @@ class JavaClientIT {
         Files.writeString(folder.resolve(name + ".java"), "package app;\n" + here);
       }
     }
-    String path = client() + File.pathSeparator + compiled(client());
+    String path = ClientLibrary.PATH + File.pathSeparator + compiled(ClientLibrary.PATH);
 
     ProcessBuilder receiver = java("-cp", path, "app.VerifyingReceiver");
     receiver.environment().put("WEBHOOK_SECRET", SECRET);
@@ -110,11 +109,6 @@ class JavaClientIT {
       assertEquals(0, reminder.waitFor(), () -> "see " + outputFile);
       assertTrue(Files.readString(outputFile).contains(" is due at "), () -> "see " + outputFile);
     }
-  }
-
-  private static String client() throws Exception {
-    URI place = ScheduledDbClient.class.getProtectionDomain().getCodeSource().getLocation().toURI();
-    return Path.of(place).toString();
   }
 
   private static ProcessBuilder java(String... arguments) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.log.LogFeature;
-import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.PostgresServer;
 import io.scheduleddb.testkit.cluster.ServerProcess;
@@ -76,7 +75,7 @@ final class ReleasedClients implements AutoCloseable {
 
   private void startClients(Release release) throws Exception {
     start("old-java", java("ClientLoad", release.javaClient()));
-    start("new-java", java("ClientLoad", location(ScheduledDbClient.class)));
+    start("new-java", java("ClientLoad", ClientLibrary.CLIENT, ClientLibrary.JACKSON));
     String program = release.image().resolve("bin/scheduled-db").toString();
     start("old-cli", List.of("sh", SOURCES.resolve("cli-load.sh").toString()), program);
   }
@@ -104,7 +103,10 @@ final class ReleasedClients implements AutoCloseable {
     }
     // The old outbox must be the one that creates the table.
     awaitRound();
-    start("new-worker", java("WorkerLoad", location(ScheduledDbClient.class), outbox, driver), url);
+    start(
+        "new-worker",
+        java("WorkerLoad", ClientLibrary.CLIENT, ClientLibrary.JACKSON, outbox, driver),
+        url);
   }
 
   private static List<String> java(String program, Path... libraries) {

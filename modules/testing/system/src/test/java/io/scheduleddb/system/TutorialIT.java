@@ -3,7 +3,6 @@ package io.scheduleddb.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.system.MarkdownPage.Block;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ExternalProgram;
@@ -118,10 +117,8 @@ class TutorialIT {
   private static ProcessBuilder shell(String commands, Path project, NodeUnderTest node)
       throws Exception {
     ProcessBuilder shell = UserShell.of(commands, project, node.node.url());
-    URI client =
-        ScheduledDbClient.class.getProtectionDomain().getCodeSource().getLocation().toURI();
     Map<String, String> environment = shell.environment();
-    environment.put("CLASSPATH", Path.of(client).toString());
+    environment.put("CLASSPATH", ClientLibrary.PATH);
     environment.put(
         "PYTHONPATH",
         MarkdownPage.TOP.resolve("modules/sdks/python/src").toAbsolutePath().toString());

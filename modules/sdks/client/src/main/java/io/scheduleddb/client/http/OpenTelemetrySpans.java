@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and sets OpenTelemetry's current span as a W3C {@code traceparent}. It uses reflection,
- * because the client has no dependencies, and the Java agent has the API under another name.
+ * because the client doesn't depend on it, and the Java agent has the API under another name.
  */
 public final class OpenTelemetrySpans {
   private static final Pattern TRACEPARENT =

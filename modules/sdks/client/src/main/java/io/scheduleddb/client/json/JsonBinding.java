@@ -1,9 +1,10 @@
 package io.scheduleddb.client.json;
 
+import static io.scheduleddb.client.json.OversizedNumber.toDecimal;
+
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InaccessibleObjectException;
-import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -55,6 +56,27 @@ public final class JsonBinding {
     }
   }
 
+  /** The members of a record class, which take much longer to look up than to call. */
+  private record Members(List<RecordComponent> components, Constructor<?> constructor) {}
+
+  private static final ClassValue<Members> MEMBERS =
+      new ClassValue<>() {
+        @Override
+        protected Members computeValue(Class<?> type) {
+          List<RecordComponent> components = List.of(type.getRecordComponents());
+          try {
+            Constructor<?> constructor =
+                type.getDeclaredConstructor(
+                    components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            components.forEach(each -> each.getAccessor().setAccessible(true));
+            return new Members(components, constructor);
+          } catch (NoSuchMethodException | InaccessibleObjectException e) {
+            throw failure(type, e);
+          }
+        }
+      };
+
   private JsonBinding() {}
 
   /** Returns whether a value is written as the string that {@link #text} returns. */
@@ -69,12 +91,10 @@ public final class JsonBinding {
   static Map<String, @Nullable Object> fields(Record value) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     try {
-      for (RecordComponent component : value.getClass().getRecordComponents()) {
-        Method accessor = component.getAccessor();
-        accessor.setAccessible(true);
-        fields.put(component.getName(), accessor.invoke(value));
+      for (RecordComponent component : MEMBERS.get(value.getClass()).components()) {
+        fields.put(component.getName(), component.getAccessor().invoke(value));
       }
-    } catch (ReflectiveOperationException | InaccessibleObjectException e) {
+    } catch (ReflectiveOperationException e) {
       throw failure(value.getClass(), e);
     }
     return fields;
@@ -133,35 +153,34 @@ public final class JsonBinding {
   }
 
   private static Object scalar(Object json, Class<?> wanted) {
-    Function<String, Object> parser = TEXTS.get(wanted);
-    if (wanted.isInstance(json)) {
-      return json;
-    } else if (json instanceof Number number && wanted == Integer.class) {
-      return OversizedNumber.toDecimal(number).intValueExact();
-    } else if (json instanceof Number number && wanted == Short.class) {
-      return OversizedNumber.toDecimal(number).shortValueExact();
-    } else if (json instanceof Number number && wanted == Byte.class) {
-      return OversizedNumber.toDecimal(number).byteValueExact();
-    } else if (json instanceof Number number && wanted == Double.class) {
-      return number.doubleValue();
-    } else if (json instanceof Number number && wanted == Float.class) {
-      return number.floatValue();
-    } else if (json instanceof Number number && wanted == BigDecimal.class) {
-      return OversizedNumber.toDecimal(number);
-    } else if (json instanceof Long number && wanted == BigInteger.class) {
-      return BigInteger.valueOf(number);
-    } else if (json instanceof String text && parser != null) {
-      return parser.apply(text);
-    } else if (wanted.isEnum()) {
-      Object[] constants = wanted.getEnumConstants();
-      return Arrays.stream(constants)
-          .filter(each -> text(each).equals(json))
-          .findFirst()
-          .orElseThrow(() ->
-              new IllegalArgumentException(
-                  "the value is \"" + json + "\"; expected one of " + Arrays.toString(constants)));
+    return switch (json) {
+      case Object _ when wanted.isInstance(json) -> json;
+      case Number number when wanted == Integer.class -> toDecimal(number).intValueExact();
+      case Number number when wanted == Short.class -> toDecimal(number).shortValueExact();
+      case Number number when wanted == Byte.class -> toDecimal(number).byteValueExact();
+      case Number number when wanted == Double.class -> number.doubleValue();
+      case Number number when wanted == Float.class -> number.floatValue();
+      case Number number when wanted == BigDecimal.class -> toDecimal(number);
+      case Long number when wanted == BigInteger.class -> BigInteger.valueOf(number);
+      case Object _ when wanted.isEnum() -> constant(json, wanted.getEnumConstants());
+      default -> {
+        Function<String, Object> parser = TEXTS.get(wanted);
+        if (parser == null || !(json instanceof String text)) {
+          throw mismatch(wanted);
+        }
+        yield parser.apply(text);
+      }
+    };
+  }
+
+  private static Object constant(Object json, Object[] constants) {
+    for (Object each : constants) {
+      if (text(each).equals(json)) {
+        return each;
+      }
     }
-    throw mismatch(wanted);
+    throw new IllegalArgumentException(
+        "the value is \"" + json + "\"; expected one of " + Arrays.toString(constants));
   }
 
   private static Object newRecord(Map<?, ?> fields, Class<?> raw, Target target) {
@@ -169,9 +188,9 @@ public final class JsonBinding {
     for (Type variable : raw.getTypeParameters()) {
       variables.put(variable, target.argument(variables.size()));
     }
-    RecordComponent[] components = raw.getRecordComponents();
+    Members members = MEMBERS.get(raw);
     List<@Nullable Object> values = new ArrayList<>();
-    for (RecordComponent each : components) {
+    for (RecordComponent each : members.components()) {
       try {
         values.add(
             convert(fields.get(each.getName()), new Target(each.getGenericType(), variables)));
@@ -180,12 +199,8 @@ public final class JsonBinding {
       }
     }
     try {
-      Constructor<?> constructor =
-          raw.getDeclaredConstructor(
-              Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
-      constructor.setAccessible(true);
-      return constructor.newInstance(values.toArray());
-    } catch (ReflectiveOperationException | InaccessibleObjectException e) {
+      return members.constructor().newInstance(values.toArray());
+    } catch (ReflectiveOperationException e) {
       throw failure(raw, e);
     }
   }

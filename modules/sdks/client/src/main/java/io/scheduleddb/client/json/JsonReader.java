@@ -7,10 +7,19 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
- * A strict RFC 8259 parser, which rejects comments, trailing commas and duplicate names.
+ * Parses strict JSON, without comments, trailing commas or duplicate names.
  *
  * <p>Objects become ordered maps and arrays become lists. Integers become {@link Long} or {@link
  * BigInteger} and other numbers {@link BigDecimal}, so no precision is lost. A number beyond their
@@ -23,15 +32,28 @@ public final class JsonReader {
   /** The maximum length of a number that is converted, because parsing takes superlinear time. */
   static final int MAX_NUMBER = 1000;
 
-  private static final int LONG_DIGITS = 18;
+  /**
+   * Accepts whatever the server stores, because one job's payload must not make a whole poll
+   * unreadable. So lengths have no limit, and names get no table that collisions could overflow.
+   */
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxNestingDepth(MAX_DEPTH)
+                  .maxNameLength(Integer.MAX_VALUE)
+                  .maxNumberLength(Integer.MAX_VALUE)
+                  .maxStringLength(Integer.MAX_VALUE)
+                  .build())
+          .build();
 
-  private final String text;
-  private int at;
-  private int depth;
+  /** Also matches an escaped backslash, which begins no further escape. */
+  private static final Pattern ESCAPED_SURROGATE =
+      Pattern.compile("\\\\(?:\\\\|u([dD][89a-fA-F]\\p{XDigit}{2}))");
 
-  private JsonReader(String text) {
-    this.text = text;
-  }
+  private JsonReader() {}
 
   /**
    * Parses a JSON value.
@@ -40,204 +62,77 @@ public final class JsonReader {
    *     the position
    */
   public static @Nullable Object read(String text) {
-    JsonReader reader = new JsonReader(text);
-    reader.skipSpace();
-    Object value = reader.value();
-    reader.skipSpace();
-    if (reader.at < text.length()) {
-      throw reader.syntaxError("unexpected content after the value");
+    try (JsonParser parser =
+        FACTORY.createParser(ObjectReadContext.empty(), unescapeSurrogates(text))) {
+      try {
+        Object value = value(parser, parser.nextToken());
+        if (parser.nextToken() != null) {
+          throw new StreamReadException(parser, "unexpected content after the value");
+        }
+        return value;
+      } catch (JacksonException e) {
+        throw new IllegalArgumentException(
+            "invalid JSON at character %d: %s"
+                .formatted(parser.currentLocation().getCharOffset(), e.getOriginalMessage()),
+            e);
+      }
     }
-    return value;
   }
 
-  private @Nullable Object value() {
-    return switch (peek()) {
-      case '{' -> nested(true);
-      case '[' -> nested(false);
-      case '"' -> string();
-      case 't' -> word("true", true);
-      case 'f' -> word("false", false);
-      case 'n' -> word("null", null);
-      default -> number();
+  /** Avoids Jackson's rejection of an unpaired surrogate in a name, which applies to escapes. */
+  private static String unescapeSurrogates(String text) {
+    if (!text.contains("\\u")) {
+      return text;
+    }
+    return ESCAPED_SURROGATE
+        .matcher(text)
+        .replaceAll(escape ->
+            escape.group(1) == null
+                ? "$0"
+                : Character.toString(Integer.parseInt(escape.group(1), 16)));
+  }
+
+  private static @Nullable Object value(JsonParser parser, @Nullable JsonToken token) {
+    return switch (token) {
+      case START_OBJECT -> object(parser);
+      case START_ARRAY -> array(parser);
+      case VALUE_STRING -> parser.getString();
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser);
+      case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+      case VALUE_NULL -> null;
+      case null, default -> throw new StreamReadException(parser, "expected a JSON value");
     };
   }
 
-  private Object nested(boolean isObject) {
-    if (++depth > MAX_DEPTH) {
-      throw syntaxError("more than " + MAX_DEPTH + " levels");
-    }
-    at++;
-    skipSpace();
-    Object value = isObject ? object() : array();
-    depth--;
-    return value;
-  }
-
-  private Map<String, @Nullable Object> object() {
+  private static Map<String, @Nullable Object> object(JsonParser parser) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    if (take('}')) {
-      return Collections.unmodifiableMap(fields);
-    }
-    do {
-      skipSpace();
-      if (peek() != '"') {
-        throw syntaxError("expected a quoted name");
-      }
-      String name = string();
-      skipSpace();
-      if (!take(':')) {
-        throw syntaxError("expected ':'");
-      }
-      skipSpace();
-      if (fields.containsKey(name)) {
-        throw syntaxError("\"" + name + "\" is a duplicate name");
-      }
-      fields.put(name, value());
-      skipSpace();
-    } while (take(','));
-    if (!take('}')) {
-      throw syntaxError("expected ',' or '}'");
+    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+      fields.put(name, value(parser, parser.nextToken()));
     }
     return Collections.unmodifiableMap(fields);
   }
 
-  private List<@Nullable Object> array() {
+  private static List<@Nullable Object> array(JsonParser parser) {
     List<@Nullable Object> items = new ArrayList<>();
-    if (take(']')) {
-      return Collections.unmodifiableList(items);
-    }
-    do {
-      skipSpace();
-      items.add(value());
-      skipSpace();
-    } while (take(','));
-    if (!take(']')) {
-      throw syntaxError("expected ',' or ']'");
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      items.add(value(parser, parser.currentToken()));
     }
     return Collections.unmodifiableList(items);
   }
 
-  private @Nullable Object word(String word, @Nullable Object value) {
-    if (!text.startsWith(word, at)) {
-      throw syntaxError("expected a JSON value");
+  private static Number number(JsonParser parser) {
+    if (parser.getStringLength() > MAX_NUMBER) {
+      return new OversizedNumber(parser.getString());
     }
-    at += word.length();
-    return value;
-  }
-
-  private Number number() {
-    int start = at;
-    take('-');
-    if (!take('0')) {
-      digits();
-    }
-    boolean isWhole = true;
-    if (take('.')) {
-      isWhole = false;
-      digits();
-    }
-    if (take('e') || take('E')) {
-      isWhole = false;
-      if (!take('-')) {
-        take('+');
-      }
-      digits();
-    }
-    return number(text.substring(start, at), isWhole);
-  }
-
-  private Number number(String digits, boolean isWhole) {
-    if (digits.length() > MAX_NUMBER) {
-      return new OversizedNumber(digits);
-    }
-    if (isWhole && digits.length() <= LONG_DIGITS) {
-      return Long.valueOf(digits);
+    if (parser.isExpectedNumberIntToken()) {
+      return parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
+          ? parser.getBigIntegerValue()
+          : Long.valueOf(parser.getLongValue());
     }
     try {
-      if (!isWhole) {
-        return new BigDecimal(digits);
-      }
+      return new BigDecimal(parser.getString());
     } catch (NumberFormatException e) {
-      return new OversizedNumber(digits);
+      return new OversizedNumber(parser.getString());
     }
-    BigInteger whole = new BigInteger(digits);
-    return whole.bitLength() < Long.SIZE ? (Number) whole.longValue() : whole;
-  }
-
-  private void digits() {
-    int start = at;
-    while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
-      at++;
-    }
-    if (at == start) {
-      throw syntaxError(
-          start > 0 && start < text.length() ? "expected a JSON value" : "unexpected end of input");
-    }
-  }
-
-  private String string() {
-    int start = ++at;
-    StringBuilder escaped = null;
-    for (; ; at++) {
-      char c = peek();
-      if (c == '"') {
-        String rest = text.substring(start, at++);
-        return escaped == null ? rest : escaped.append(rest).toString();
-      }
-      if (c < ' ') {
-        throw syntaxError("a control character in a string isn't escaped");
-      }
-      if (c == '\\') {
-        escaped = escaped == null ? new StringBuilder() : escaped;
-        escaped.append(text, start, at++).append(escape());
-        start = at + 1;
-      }
-    }
-  }
-
-  /** Decodes an escape sequence, and leaves the position on its last character. */
-  private char escape() {
-    char c = peek();
-    int known = "\"\\/bfnrt".indexOf(c);
-    if (known >= 0) {
-      return "\"\\/\b\f\n\r\t".charAt(known);
-    }
-    if (c != 'u') {
-      throw syntaxError("invalid escape \\" + c);
-    }
-    int code = 0;
-    for (int i = 0; i < 4; i++) {
-      at++;
-      char each = peek();
-      int digit = each < 128 ? Character.digit(each, 16) : -1;
-      if (digit < 0) {
-        throw syntaxError("\\u needs four hexadecimal digits");
-      }
-      code = code * 16 + digit;
-    }
-    return (char) code;
-  }
-
-  private void skipSpace() {
-    while (at < text.length() && " \t\n\r".indexOf(text.charAt(at)) >= 0) {
-      at++;
-    }
-  }
-
-  private boolean take(char wanted) {
-    boolean isThere = at < text.length() && text.charAt(at) == wanted;
-    at += isThere ? 1 : 0;
-    return isThere;
-  }
-
-  private char peek() {
-    if (at >= text.length()) {
-      throw syntaxError("unexpected end of input");
-    }
-    return text.charAt(at);
-  }
-
-  private IllegalArgumentException syntaxError(String what) {
-    return new IllegalArgumentException("invalid JSON at character " + at + ": " + what);
   }
 }

@@ -1,19 +1,60 @@
 package io.scheduleddb.client.json;
 
-import java.math.BigDecimal;
+import java.io.StringWriter;
+import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /**
  * Writes maps, lists, strings, numbers, booleans, null and the types of {@link JsonBinding} as
- * compact JSON.
+ * compact JSON. The text of a value must not change, because stored checksums depend on it.
  */
 public final class JsonWriter {
-  private final StringBuilder text = new StringBuilder();
-  private int depth;
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .enable(StreamWriteFeature.STRICT_DUPLICATE_DETECTION)
+          .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
+          .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE, JsonWriteFeature.ESCAPE_FORWARD_SLASHES)
+          .characterEscapes(new HexadecimalEscapes())
+          .streamWriteConstraints(
+              StreamWriteConstraints.builder().maxNestingDepth(JsonReader.MAX_DEPTH).build())
+          .build();
+
+  /** UTF-8 would encode these as question marks. */
+  private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("\\p{Cs}");
+
+  /** Writes all control characters in hexadecimal, including those that have a short escape. */
+  private static final class HexadecimalEscapes extends CharacterEscapes {
+    private static final long serialVersionUID = 1;
+
+    private final int[] codes = standardAsciiEscapesForJSON();
+
+    HexadecimalEscapes() {
+      Arrays.fill(codes, 0, ' ', ESCAPE_STANDARD);
+    }
+
+    @Override
+    public int[] getEscapeCodesForAscii() {
+      return codes;
+    }
+
+    @Override
+    public @Nullable SerializableString getEscapeSequence(int character) {
+      return null;
+    }
+  }
 
   private JsonWriter() {}
 
@@ -23,72 +64,49 @@ public final class JsonWriter {
    * @throws IllegalArgumentException if the value contains something that JSON cannot represent
    */
   public static String write(@Nullable Object value) {
-    JsonWriter writer = new JsonWriter();
-    writer.value(value);
-    return writer.text.toString();
-  }
-
-  private void value(@Nullable Object value) {
-    if (value == null || value instanceof Boolean) {
-      text.append(value);
-    } else if (value instanceof CharSequence) {
-      string(value.toString());
-    } else if (value instanceof Number number) {
-      number(number);
-    } else if (value instanceof Map<?, ?> || isSequence(value)) {
-      nested(value);
-    } else if (value instanceof Record fields) {
-      nested(JsonBinding.fields(fields));
-    } else if (JsonBinding.isText(value)) {
-      string(JsonBinding.text(value));
-    } else {
+    StringWriter text = new StringWriter();
+    try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
+      write(value, out);
+    } catch (StreamConstraintsException e) {
       throw new IllegalArgumentException(
-          "JSON has maps, lists, strings, numbers, booleans and null, but no "
-              + value.getClass().getName()
-              + "; convert it to one of these, or give the client a PayloadCodec");
-    }
-  }
-
-  /** A record that is only iterable may have more components than its elements. */
-  private static boolean isSequence(Object value) {
-    return value instanceof Record ? value instanceof Collection<?> : value instanceof Iterable<?>;
-  }
-
-  private void nested(Object value) {
-    if (++depth > JsonReader.MAX_DEPTH) {
+          "the value has more than " + JsonReader.MAX_DEPTH + " levels, or contains itself", e);
+    } catch (JacksonException e) {
       throw new IllegalArgumentException(
-          "the value has more than " + JsonReader.MAX_DEPTH + " levels, or contains itself");
+          "JSON cannot represent the value: " + e.getOriginalMessage(), e);
     }
-    if (value instanceof Map<?, ?> map) {
-      object(map);
-    } else if (value instanceof Iterable<?> items) {
-      array(items);
-    }
-    depth--;
+    return UNPAIRED_SURROGATE
+        .matcher(text.toString())
+        .replaceAll(half -> "\\\\u" + Integer.toHexString(half.group().charAt(0)));
   }
 
-  private void object(Map<?, ?> fields) {
-    char before = '{';
-    Set<Object> converted = null;
-    for (Map.Entry<?, ?> field : fields.entrySet()) {
-      String name = name(field.getKey());
-      if (!(field.getKey() instanceof String)) {
-        if (converted == null) {
-          converted =
-              new HashSet<>(fields.keySet().stream().filter(String.class::isInstance).toList());
-        }
-        if (!converted.add(name)) {
-          throw new IllegalArgumentException(
-              "two keys of a map have the name \"" + name + "\" in JSON");
-        }
+  private static void write(@Nullable Object value, JsonGenerator out) {
+    switch (value) {
+      case null -> out.writeNull();
+      case Boolean flag -> out.writeBoolean(flag);
+      case CharSequence text -> out.writeString(text.toString());
+      case Number number -> out.writeNumber(digits(number));
+      case Map<?, ?> fields -> object(fields, out);
+      // A record that is only iterable may have more components than its elements.
+      case Record fields when !(fields instanceof Collection<?>) ->
+          object(JsonBinding.fields(fields), out);
+      case Iterable<?> items -> {
+        out.writeStartArray();
+        items.forEach(item -> write(item, out));
+        out.writeEndArray();
       }
-      text.append(before);
-      string(name);
-      text.append(':');
-      value(field.getValue());
-      before = ',';
+      case Object text when JsonBinding.isText(text) -> out.writeString(JsonBinding.text(text));
+      default ->
+          throw new IllegalArgumentException(
+              "JSON has maps, lists, strings, numbers, booleans and null, but no "
+                  + value.getClass().getName()
+                  + "; convert it to one of these, or give the client a PayloadCodec");
     }
-    text.append(before == '{' ? "{}" : "}");
+  }
+
+  private static void object(Map<?, ?> fields, JsonGenerator out) {
+    out.writeStartObject();
+    fields.forEach((key, value) -> write(value, out.writeName(name(key))));
+    out.writeEndObject();
   }
 
   private static String name(@Nullable Object key) {
@@ -104,46 +122,12 @@ public final class JsonWriter {
             + "; expected a string, an enum, an Integer, a Long, a UUID or a time");
   }
 
-  private void array(Iterable<?> items) {
-    char before = '[';
-    for (Object item : items) {
-      text.append(before);
-      value(item);
-      before = ',';
-    }
-    text.append(before == '[' ? "[]" : "]");
-  }
-
-  private void number(Number number) {
+  private static String digits(Number number) {
     try {
-      text.append(number instanceof OversizedNumber ? number : new BigDecimal(number.toString()));
+      return (number instanceof OversizedNumber ? number : OversizedNumber.toDecimal(number))
+          .toString();
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException("JSON cannot represent the number " + number, e);
     }
-  }
-
-  private void string(String value) {
-    text.append('"');
-    for (int i = 0; i < value.length(); i++) {
-      char c = value.charAt(i);
-      if (c == '"' || c == '\\') {
-        text.append('\\').append(c);
-      } else if (c < ' ' || isUnpairedSurrogate(value, i)) {
-        text.append("\\u%04x".formatted((int) c));
-      } else {
-        text.append(c);
-      }
-    }
-    text.append('"');
-  }
-
-  /** Returns whether this is an unpaired surrogate, which UTF-8 would encode as a question mark. */
-  private static boolean isUnpairedSurrogate(String value, int i) {
-    char c = value.charAt(i);
-    if (Character.isHighSurrogate(c)) {
-      return i + 1 == value.length() || !Character.isLowSurrogate(value.charAt(i + 1));
-    }
-    return Character.isLowSurrogate(c)
-        && (i == 0 || !Character.isHighSurrogate(value.charAt(i - 1)));
   }
 }

@@ -27,7 +27,9 @@ public final class OversizedNumber extends Number {
       throw new IllegalArgumentException(
           "the number has more than " + JsonReader.MAX_NUMBER + " digits or too large an exponent");
     }
-    return new BigDecimal(number.toString());
+    return number instanceof Long whole
+        ? BigDecimal.valueOf(whole)
+        : new BigDecimal(number.toString());
   }
 
   @Override

@@ -174,6 +174,19 @@ class JsonTextTest {
     assertThrows(IllegalArgumentException.class, () -> JsonWriter.write(itself));
   }
 
+  /** Stored checksums depend on the text. */
+  @Test
+  void writesControlCharactersInHexadecimal() {
+    assertEquals("{\"\\u0009\":\"\\u000a/\\u001f\"}", JsonWriter.write(Map.of("\t", "\n/\u001f")));
+  }
+
+  @Test
+  void readsEveryNameThatTheServerStores() {
+    assertEquals(Map.of("\\ud800\udc00", 1L), JsonReader.read("{\"\\\\ud800\\uDC00\":1}"));
+    String name = "a".repeat(100_000);
+    assertEquals(Map.of(name, 1L), JsonReader.read("{\"" + name + "\":1}"));
+  }
+
   /** UTF-8 cannot encode unpaired surrogates, but escapes preserve them. */
   @Test
   void escapesUnpairedSurrogates() {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
 
 /// Builds the released libraries from the Git history, and compiles each release's handlers against
 /// its own library. The same compiled handlers then also run with the current library.
@@ -98,10 +99,10 @@ final class Programs {
   }
 
   private Program java(String release, String library) throws Exception {
-    Path client =
+    String client =
         library.equals(CURRENT)
-            ? location(ScheduledDbClient.class)
-            : folder.resolve(library + "/client");
+            ? location(ScheduledDbClient.class) + ":" + location(JsonParser.class)
+            : folder.resolve(library + "/client").toString();
     return new Program(
         "java",
         release,
