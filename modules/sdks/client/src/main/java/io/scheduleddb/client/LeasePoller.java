@@ -155,7 +155,7 @@ final class LeasePoller {
         List<JsonObject> leases = Requests.await(send(poll, Duration.ZERO));
         confirmation.complete(true);
         if (!leases.isEmpty()) {
-          CompletableFuture<?> unused = original.thenAccept(late -> releaseExcept(leases, late));
+          var _ = original.thenAccept(late -> releaseExcept(leases, late));
           return leases;
         }
       }

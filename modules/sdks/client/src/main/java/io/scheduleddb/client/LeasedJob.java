@@ -274,7 +274,7 @@ final class LeasedJob implements JobContext {
       steps = used;
       if (hasReadLastAttempt) {
         // The pass must know what the handler was told before its first step.
-        var unused = isLastAttempt();
+        var _ = isLastAttempt();
       }
     }
     return used;

@@ -60,7 +60,7 @@ final class StepRequests {
 
   /** Sends a report after the pass has ended, when no thread is left to act on the response. */
   void sendInBackground(LeaseReport report) {
-    var unused =
+    var _ =
         requests
             .send(LeaseReport.request(List.of(report)), ReportSender::onlyResult)
             .whenComplete((result, failure) -> {

@@ -100,7 +100,7 @@ final class Confirmations {
     if (!keys.isEmpty()) {
       ApiRequest request =
           ApiRequest.post("/jobs/confirm").field("idempotency_keys", keys).repeatable();
-      var unused =
+      var _ =
           CompletableFuture.completedFuture(request)
               .thenCompose(client::sendAsync)
               .whenComplete((response, thrown) -> continueAfter(thrown));

@@ -80,7 +80,7 @@ final class OutboxThread {
       do {
         flushOnce();
         long pauseMs = Math.max(interval.toMillis(), failure == null ? 0 : MIN_RETRY_PAUSE_MS);
-        boolean unused = wakeUps.tryAcquire(pauseMs, TimeUnit.MILLISECONDS);
+        boolean _ = wakeUps.tryAcquire(pauseMs, TimeUnit.MILLISECONDS);
       } while (!isClosed);
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();

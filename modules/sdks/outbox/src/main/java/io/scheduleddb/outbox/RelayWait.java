@@ -94,7 +94,7 @@ final class RelayWait {
 
   private void pause(long ms) throws InterruptedException {
     if (delivery != null && delivery.sent.getCount() > 0) {
-      boolean unused = delivery.sent.await(ms, TimeUnit.MILLISECONDS);
+      boolean _ = delivery.sent.await(ms, TimeUnit.MILLISECONDS);
     } else {
       Thread.sleep(ms);
     }

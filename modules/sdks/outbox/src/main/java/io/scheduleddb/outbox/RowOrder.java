@@ -147,7 +147,7 @@ final class RowOrder {
             && !isBlocked(turn)
             && runs.getOrDefault(key, List.of()).size() < maxRows
             && mayFollow.test(head, turn.row())) {
-          runs.computeIfAbsent(key, unused -> new ArrayList<>()).add(turn.row());
+          runs.computeIfAbsent(key, _ -> new ArrayList<>()).add(turn.row());
         } else {
           openHeads.remove(key);
         }

@@ -93,7 +93,7 @@ final class IsolationWatch {
     }
 
     @Override
-    public <T> @Nullable T execute(TransactionCallback<T> action) {
+    public <T extends @Nullable Object> T execute(TransactionCallback<T> action) {
       StepGuard.checkIsolation(this, this::getTransactionManager, subject);
       return super.execute(action);
     }

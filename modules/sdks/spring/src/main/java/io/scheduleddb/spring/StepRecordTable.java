@@ -92,7 +92,7 @@ final class StepRecordTable implements AutoCloseable {
     }
     records.checkTable();
     long seconds = CLEANUP_INTERVAL.toSeconds();
-    var unused =
+    var _ =
         records.cleaner.scheduleWithFixedDelay(
             () -> records.cleanUp(System.currentTimeMillis()), seconds, seconds, TimeUnit.SECONDS);
     return records;
