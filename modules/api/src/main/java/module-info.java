@@ -12,6 +12,7 @@ module io.scheduleddb.api {
   exports io.scheduleddb.api.codec;
   exports io.scheduleddb.api.delivery;
   exports io.scheduleddb.api.dependency;
+  exports io.scheduleddb.api.http;
   exports io.scheduleddb.api.job;
   exports io.scheduleddb.api.lease;
   exports io.scheduleddb.api.log;

@@ -1,5 +1,11 @@
 package io.scheduleddb.link;
 
+import io.scheduleddb.api.http.StatusLine;
+import io.scheduleddb.api.http.ResponseBody;
+import io.scheduleddb.api.http.ResponseHead;
+import io.scheduleddb.api.http.ResponseReader;
+import java.net.ProtocolException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
@@ -23,7 +29,8 @@ final class PeerConnection implements AutoCloseable {
   private final LinkOptions options;
   private final SocketChannel channel;
   private @Nullable OutputStream out;
-  private @Nullable PeerResponseReader reader;
+  private @Nullable ResponseReader reader;
+  private boolean keepsAlive;
   private long lastUsedNanos;
 
   PeerConnection(String address, LinkOptions options) throws IOException {
@@ -47,12 +54,27 @@ final class PeerConnection implements AutoCloseable {
     if (reader == null) {
       Socket socket = connect(PeerAddress.at(options.scheme(), address, ""));
       out = socket.getOutputStream();
-      reader = new PeerResponseReader(socket.getInputStream());
+      reader = new ResponseReader(socket.getInputStream());
     }
     Objects.requireNonNull(out).write(request);
-    PeerResponse response = reader.read(limit);
+    PeerResponse response = read(reader, limit);
     lastUsedNanos = System.nanoTime();
     return response;
+  }
+
+  private PeerResponse read(ResponseReader in, int limit) throws IOException {
+    keepsAlive = false;
+    in.begin();
+    // A TLS alert has no line break, so look at the first byte before waiting for one.
+    int first = in.peek();
+    if (first != 'H') {
+      throw first < 0 ? new EOFException("the connection was closed") : new ProtocolException("invalid status line");
+    }
+    ResponseHead head = ResponseHead.read(StatusLine.read(in), in);
+    ResponseBody body = ResponseBody.of(head, "POST", in);
+    byte[] bytes = body.readAll(limit);
+    keepsAlive = head.keepsAlive() && !head.isMalformed() && body.isComplete() && in.isEmpty();
+    return new PeerResponse(head.status(), Objects.requireNonNullElse(head.contentType(), ""), bytes);
   }
 
   private Socket connect(URI node) throws IOException {
@@ -98,7 +120,7 @@ final class PeerConnection implements AutoCloseable {
   /// Returns, without blocking, whether another request can be sent. If the other node has closed
   /// the connection, a request would fail with an unknown outcome.
   boolean isReusable() {
-    if (reader == null || !reader.isReusable()) {
+    if (!keepsAlive) {
       return false;
     }
     try {

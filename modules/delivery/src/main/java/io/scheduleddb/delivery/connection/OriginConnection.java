@@ -1,6 +1,6 @@
 package io.scheduleddb.delivery.connection;
 
-import io.scheduleddb.delivery.response.ResponseReader;
+import io.scheduleddb.api.http.ResponseReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;

@@ -1,9 +1,9 @@
 package io.scheduleddb.delivery.egress;
 
 import io.scheduleddb.delivery.connection.Origin;
-import io.scheduleddb.delivery.response.ResponseHead;
-import io.scheduleddb.delivery.response.ResponseReader;
-import io.scheduleddb.delivery.response.StatusLine;
+import io.scheduleddb.api.http.ResponseHead;
+import io.scheduleddb.api.http.ResponseReader;
+import io.scheduleddb.api.http.StatusLine;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,2 +1,2 @@
-/// Reads the responses of receivers.
+/// Reads what a call records of its response.
 package io.scheduleddb.delivery.response;

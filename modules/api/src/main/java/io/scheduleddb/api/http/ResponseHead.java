@@ -1,10 +1,10 @@
-package io.scheduleddb.delivery.response;
+package io.scheduleddb.api.http;
 
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The response headers that a call needs (RFC 9112 §5). A malformed header never fails the call:
+/// The response headers that a request needs (RFC 9112 §5). A malformed header is no failure:
 /// it is parsed leniently, and the connection is not reused.
 public final class ResponseHead {
   /// How much of each header is kept, in bytes.
@@ -20,6 +20,7 @@ public final class ResponseHead {
   private @Nullable String coding;
   private @Nullable String connection;
   private @Nullable String retryAfter;
+  private @Nullable String type;
 
   private ResponseHead(StatusLine line) {
     this.line = line;
@@ -58,6 +59,7 @@ public final class ResponseHead {
     switch (end) {
       case 10 -> connection = is(field, "connection") ? joined(connection, field) : connection;
       case 11 -> retryAfter = is(field, "retry-after") ? first(retryAfter, field) : retryAfter;
+      case 12 -> type = is(field, "content-type") ? first(type, field) : type;
       case 14 -> length = is(field, "content-length") ? joined(length, field) : length;
       case 17 -> coding = is(field, "transfer-encoding") ? joined(coding, field) : coding;
       default -> {}
@@ -99,19 +101,24 @@ public final class ResponseHead {
   }
 
   /// Returns the first `Retry-After` header, or null if there is none.
-  @Nullable String retryAfter() {
+  public @Nullable String retryAfter() {
     return retryAfter;
   }
 
-  /// Returns whether the receiver allows another request on this connection.
-  boolean keepsAlive() {
+  /// Returns the first `Content-Type` header, or null if there is none.
+  public @Nullable String contentType() {
+    return type;
+  }
+
+  /// Returns whether the server allows another request on this connection.
+  public boolean keepsAlive() {
     return line.current()
         && line.status() != 101
         && (connection == null || !connection.contains("close"));
   }
 
   /// Returns whether the headers are so irregular that it is uncertain where the response ends.
-  boolean isMalformed() {
+  public boolean isMalformed() {
     return malformed;
   }
 }

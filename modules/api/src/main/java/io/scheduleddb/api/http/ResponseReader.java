@@ -1,4 +1,4 @@
-package io.scheduleddb.delivery.response;
+package io.scheduleddb.api.http;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
 
-/// A buffered reader of a receiver's responses. Not thread-safe.
+/// A buffered reader of the responses on one connection. Not thread-safe.
 public final class ResponseReader {
   /// The limit on the total size of a response's header lines, chunk size lines and trailer lines.
   private static final int MAX_LINE_BYTES_PER_RESPONSE = 1 << 20;
@@ -43,8 +43,16 @@ public final class ResponseReader {
     return position == end;
   }
 
-  /// Reads at least one byte, or returns -1 at the end of the stream.
+  /// Returns the next byte without consuming it, or -1 at the end of the stream.
+  public int peek() throws IOException {
+    return isEmpty() && !fill() ? -1 : Byte.toUnsignedInt(buffer[position]);
+  }
+
+  /// Reads at least one byte of a body, or returns -1 at the end of the stream.
   int read(byte[] bytes, int offset, int length) throws IOException {
+    if (isEmpty() && length > buffer.length) {
+      return in.read(bytes, offset, length);
+    }
     if (isEmpty() && !fill()) {
       return -1;
     }

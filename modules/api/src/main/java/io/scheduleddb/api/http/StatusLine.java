@@ -1,4 +1,4 @@
-package io.scheduleddb.delivery.response;
+package io.scheduleddb.api.http;
 
 import java.io.IOException;
 import java.net.ProtocolException;
@@ -6,7 +6,7 @@ import java.net.ProtocolException;
 /// The first line of a response (RFC 9112 §4). The final status decides the result of a call, even
 /// if the rest of the response is malformed.
 ///
-/// @param current whether the receiver uses HTTP/1.1; an HTTP/1.0 receiver closes the connection
+/// @param current whether the server uses HTTP/1.1; an HTTP/1.0 server closes the connection
 ///   after each response
 public record StatusLine(int status, boolean current) {
   private static final String VERSION = "HTTP/1.";

@@ -1,4 +1,4 @@
-package io.scheduleddb.delivery.response;
+package io.scheduleddb.api.http;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -6,7 +6,7 @@ import java.net.ProtocolException;
 import java.util.Arrays;
 
 /// Reads a response body, whose length follows from the headers (RFC 9112 §6.3).
-final class ResponseBody {
+public final class ResponseBody {
   private static final long TO_THE_END = -1;
   private static final long UNREADABLE = -2;
 
@@ -32,7 +32,7 @@ final class ResponseBody {
 
   /// Returns the body that follows `head`. It is empty if the response cannot have a body, or if
   /// its length is invalid.
-  static ResponseBody of(ResponseHead head, String method, ResponseReader reader) {
+  public static ResponseBody of(ResponseHead head, String method, ResponseReader reader) {
     int status = head.status();
     if (method.equals("HEAD") || status == 304) {
       return new ResponseBody(reader, false, 0);
@@ -66,19 +66,19 @@ final class ResponseBody {
   }
 
   /// Returns whether the whole body was read, so that another response can follow.
-  boolean isComplete() {
+  public boolean isComplete() {
     return complete && left == 0;
   }
 
   /// Returns whether the body has no declared length, and so ends only when the connection closes.
-  boolean isEndless() {
+  public boolean isEndless() {
     return left == TO_THE_END;
   }
 
   /// Reads at least one byte, or returns -1 at the end of the body.
   ///
   /// @throws EOFException if the connection ends first
-  int read(byte[] bytes, int offset, int length) throws IOException {
+  public int read(byte[] bytes, int offset, int length) throws IOException {
     if (chunked && left == 0 && !complete) {
       nextChunk();
     }
@@ -97,6 +97,27 @@ final class ResponseBody {
     left -= read;
     complete = left == 0 && !chunked;
     return read;
+  }
+
+  /// Reads the whole body.
+  ///
+  /// @throws ProtocolException if it has more than `limit` bytes, or its length is invalid
+  public byte[] readAll(int limit) throws IOException {
+    if (left == UNREADABLE) {
+      throw new ProtocolException("the response has an invalid length");
+    }
+    byte[] bytes = new byte[Math.clamp(left, 0, limit)];
+    int length = 0;
+    while (!complete && length <= limit) {
+      if (length == bytes.length) {
+        bytes = Arrays.copyOf(bytes, Math.clamp(2L * length + MAX_LINE_BYTES, 0, limit + 1));
+      }
+      length += Math.max(0, read(bytes, length, bytes.length - length));
+    }
+    if (length > limit) {
+      throw new ProtocolException("the body has more than " + limit + " bytes");
+    }
+    return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
   }
 
   private void nextChunk() throws IOException {
