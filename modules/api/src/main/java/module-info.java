@@ -17,6 +17,7 @@ module io.scheduleddb.api {
   exports io.scheduleddb.api.lease;
   exports io.scheduleddb.api.log;
   exports io.scheduleddb.api.namespace;
+  exports io.scheduleddb.api.proxy;
   exports io.scheduleddb.api.schedule;
   exports io.scheduleddb.api.schema;
   exports io.scheduleddb.api.secret;

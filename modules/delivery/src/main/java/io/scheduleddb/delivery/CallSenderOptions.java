@@ -1,7 +1,7 @@
 package io.scheduleddb.delivery;
 
 import io.scheduleddb.api.Invariant;
-import io.scheduleddb.delivery.egress.EgressProxies;
+import io.scheduleddb.api.proxy.EgressProxies;
 import io.scheduleddb.delivery.egress.EgressRules;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

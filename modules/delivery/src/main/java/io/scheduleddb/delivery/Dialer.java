@@ -1,5 +1,6 @@
 package io.scheduleddb.delivery;
 
+import io.scheduleddb.delivery.egress.ProxyTunnel;
 import io.scheduleddb.delivery.connection.AddressOrder;
 import io.scheduleddb.delivery.connection.HandshakeException;
 import io.scheduleddb.delivery.connection.HappyEyeballs;
@@ -8,9 +9,9 @@ import io.scheduleddb.delivery.connection.OriginConnection;
 import io.scheduleddb.delivery.connection.Resolver;
 import io.scheduleddb.delivery.connection.TlsClient;
 import io.scheduleddb.delivery.egress.BlockedTargetException;
-import io.scheduleddb.delivery.egress.EgressProxies;
+import io.scheduleddb.api.proxy.EgressProxies;
 import io.scheduleddb.delivery.egress.EgressRules;
-import io.scheduleddb.delivery.egress.ProxyServer;
+import io.scheduleddb.api.proxy.ProxyServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -108,7 +109,7 @@ final class Dialer {
       }
     }
     if (proxy.tunnels(origin.tls())) {
-      proxy.tunnel(origin.host(), origin.port(), socket);
+      ProxyTunnel.open(proxy, origin, socket);
     }
     return socket;
   }

@@ -1,5 +1,6 @@
 package io.scheduleddb.delivery;
 
+import io.scheduleddb.api.proxy.AddressLiterals;
 import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.delivery.connection.Origin;
 import io.scheduleddb.delivery.connection.Resolver;
@@ -62,7 +63,7 @@ final class TargetCheck {
     // Host names are resolved only if the operator has restricted egress, because a slow name
     // server
     // would delay every new job.
-    if (!Resolver.isLiteral(origin.host()) && !rules.isRestricted()) {
+    if (!AddressLiterals.isLiteral(origin.host()) && !rules.isRestricted()) {
       return new Result(null, now);
     }
     Result known = results.get(origin);

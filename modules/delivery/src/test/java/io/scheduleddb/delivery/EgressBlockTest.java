@@ -11,7 +11,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.delivery.connection.Origin;
 import io.scheduleddb.delivery.connection.Resolver;
 import io.scheduleddb.delivery.egress.BlockedTargetException;
-import io.scheduleddb.delivery.egress.EgressProxies;
+import io.scheduleddb.api.proxy.EgressProxies;
 import io.scheduleddb.delivery.egress.EgressRules;
 import io.scheduleddb.delivery.egress.EgressRules.Preset;
 import java.io.IOException;

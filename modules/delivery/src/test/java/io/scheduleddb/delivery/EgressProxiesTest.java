@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.ErrorType;
-import io.scheduleddb.delivery.egress.EgressProxies;
+import io.scheduleddb.api.proxy.EgressProxies;
 import io.scheduleddb.delivery.egress.EgressRules;
 import io.scheduleddb.delivery.egress.EgressRules.Preset;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.OAuthClient.Authentication;
 import io.scheduleddb.api.job.Target;
-import io.scheduleddb.delivery.egress.EgressProxies;
+import io.scheduleddb.api.proxy.EgressProxies;
 import io.scheduleddb.delivery.egress.EgressRules;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -16,7 +16,7 @@ import io.scheduleddb.api.delivery.CallSender;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
-import io.scheduleddb.delivery.egress.EgressProxies;
+import io.scheduleddb.api.proxy.EgressProxies;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;

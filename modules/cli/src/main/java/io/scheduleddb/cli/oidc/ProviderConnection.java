@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.oidc;
 
+import io.scheduleddb.api.proxy.ProxyServer;
 import io.scheduleddb.cli.connection.CaFile;
 import io.scheduleddb.cli.connection.LostConnection;
 import io.scheduleddb.cli.connection.ResponseDate;
@@ -151,7 +152,7 @@ public final class ProviderConnection implements AutoCloseable {
   }
 
   private ServerResponse send(URI url, HttpRequest.Builder request) {
-    ProxyVariables.HttpProxy proxy = proxies.proxy(url);
+    ProxyServer proxy = proxies.proxy(url);
     if (proxy != null && proxy.authorization() != null) {
       request.header("Proxy-Authorization", proxy.authorization());
     }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.cli.oidc.ProxyVariables.HttpProxy;
+import io.scheduleddb.api.proxy.ProxyServer;
 import io.scheduleddb.cli.terminal.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProxyVariablesTest {
   private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
 
-  private HttpProxy proxy(String url, String proxy, String exceptions) {
+  private ProxyServer proxy(String url, String proxy, String exceptions) {
     return variables(proxy, exceptions).proxy(URI.create(url));
   }
 
@@ -66,9 +66,9 @@ class ProxyVariablesTest {
 
   @Test
   void readsCredentials() {
-    assertEquals(
-        new HttpProxy("my_proxy", 80, "Basic dTpwQCtA"),
-        proxy("https://id.example.com", "http://u:p@+%40@my_proxy/", ""));
+    ProxyServer proxy = proxy("https://id.example.com", "http://u:p@+%40@my_proxy/", "");
+ assertEquals("my_proxy:80", proxy.toString());
+ assertEquals("Basic dTpwQCtA", proxy.authorization());
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.scheduleddb.delivery.connection;
 
+import io.scheduleddb.api.proxy.AddressLiterals;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -47,7 +48,7 @@ public final class Resolver implements AutoCloseable {
   /// Resolves `host`, and treats a lookup that exceeds `timeout` as an unknown host.
   public InetAddress[] addresses(String host, Duration timeout)
       throws UnknownHostException, InterruptedException {
-    if (isLiteral(host)) {
+    if (AddressLiterals.isLiteral(host)) {
       return literal(host);
     }
     Future<InetAddress[]> lookup = lookups.submit(() -> names.addresses(host));
@@ -72,21 +73,6 @@ public final class Resolver implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       throw new UnknownHostException(host);
     }
-  }
-
-  /// Returns whether `host` is an IP address.
-  public static boolean isLiteral(String host) {
-    return host.indexOf(':') >= 0 || isDotted(host);
-  }
-
-  private static boolean isDotted(String host) {
-    for (int i = 0; i < host.length(); i++) {
-      char c = host.charAt(i);
-      if (c != '.' && (c < '0' || c > '9')) {
-        return false;
-      }
-    }
-    return true;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.scheduleddb.delivery.connection;
 
+import io.scheduleddb.api.proxy.AddressLiterals;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +57,7 @@ public final class TlsClient {
           (SSLSocket)
               context.getSocketFactory().createSocket(connection, host, origin.port(), true);
       SSLParameters parameters = socket.getSSLParameters();
-      if (!Resolver.isLiteral(host)) {
+      if (!AddressLiterals.isLiteral(host)) {
         parameters.setServerNames(sendServerName ? List.of(new Name(host)) : List.of());
       }
       parameters.setEndpointIdentificationAlgorithm(ordinary ? "HTTPS" : null);

@@ -1,5 +1,6 @@
 package io.scheduleddb.delivery.egress;
 
+import io.scheduleddb.api.proxy.EgressPattern;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Arrays;

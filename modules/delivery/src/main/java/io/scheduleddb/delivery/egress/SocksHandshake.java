@@ -1,5 +1,7 @@
 package io.scheduleddb.delivery.egress;
 
+import io.scheduleddb.api.proxy.ProxyServer;
+import io.scheduleddb.api.proxy.AddressLiterals;
 import io.scheduleddb.delivery.connection.Resolver;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -13,9 +15,6 @@ import java.nio.charset.StandardCharsets;
 /// proxy resolves host names. The JDK's own SOCKS client doesn't work on a socket channel, and
 /// takes its credentials from global state.
 final class SocksHandshake {
-  /// The maximum length of a user name, password or host name.
-  static final int MAX_FIELD_BYTES = 255;
-
   private static final byte VERSION = 5;
   private static final byte NO_AUTHENTICATION = 0;
   private static final byte PASSWORD = 2;
@@ -39,7 +38,7 @@ final class SocksHandshake {
     authenticate();
     ByteArrayOutputStream request = new ByteArrayOutputStream();
     request.writeBytes(new byte[] {VERSION, CONNECT, 0});
-    if (Resolver.isLiteral(host)) {
+    if (AddressLiterals.isLiteral(host)) {
       byte[] address = InetAddress.ofLiteral(host).getAddress();
       request.write(address.length == 4 ? IPV4 : IPV6);
       request.writeBytes(address);
@@ -79,8 +78,8 @@ final class SocksHandshake {
 
   private void writeField(ByteArrayOutputStream request, String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    if (bytes.length > MAX_FIELD_BYTES) {
-      throw failure("accepts only names of up to " + MAX_FIELD_BYTES + " bytes");
+    if (bytes.length > ProxyServer.MAX_SOCKS_FIELD_BYTES) {
+      throw failure("accepts only names of up to " + ProxyServer.MAX_SOCKS_FIELD_BYTES + " bytes");
     }
     request.write(bytes.length);
     request.writeBytes(bytes);

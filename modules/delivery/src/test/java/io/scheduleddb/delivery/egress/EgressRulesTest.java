@@ -1,5 +1,6 @@
 package io.scheduleddb.delivery.egress;
 
+import io.scheduleddb.api.proxy.EgressPattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 

@@ -1,6 +1,6 @@
 package io.scheduleddb.server.config;
 
-import io.scheduleddb.delivery.egress.EgressProxies;
+import io.scheduleddb.api.proxy.EgressProxies;
 import io.scheduleddb.delivery.egress.EgressRules;
 import io.scheduleddb.server.credentials.EgressTls;
 import java.io.IOException;

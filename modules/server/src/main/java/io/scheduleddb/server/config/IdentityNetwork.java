@@ -1,7 +1,7 @@
 package io.scheduleddb.server.config;
 
-import io.scheduleddb.delivery.egress.EgressProxies;
-import io.scheduleddb.delivery.egress.ProxyServer;
+import io.scheduleddb.api.proxy.EgressProxies;
+import io.scheduleddb.api.proxy.ProxyServer;
 import io.scheduleddb.identity.ProviderNetwork;
 import io.scheduleddb.server.credentials.EgressTls;
 import java.io.IOException;

@@ -1,12 +1,12 @@
-package io.scheduleddb.delivery.egress;
+package io.scheduleddb.api.proxy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.delivery.egress.ProxyServer.Credentials;
-import io.scheduleddb.delivery.egress.ProxyServer.Protocol;
+import io.scheduleddb.api.proxy.ProxyServer.Credentials;
+import io.scheduleddb.api.proxy.ProxyServer.Protocol;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -1,6 +1,5 @@
-package io.scheduleddb.delivery.egress;
+package io.scheduleddb.api.proxy;
 
-import io.scheduleddb.delivery.connection.Origin;
 import io.scheduleddb.api.http.ResponseHead;
 import io.scheduleddb.api.http.ResponseReader;
 import io.scheduleddb.api.http.StatusLine;
@@ -18,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// @param credentials null if the proxy needs none
 public record ProxyServer(
     Protocol protocol, String host, int port, @Nullable Credentials credentials) {
+
+  /// The maximum length of a user name, password or host name in SOCKS5.
+  public static final int MAX_SOCKS_FIELD_BYTES = 255;
 
   /// The protocol between a node and the proxy.
   public enum Protocol {
@@ -51,39 +53,9 @@ public record ProxyServer(
     return tls || protocol == Protocol.SOCKS5;
   }
 
-  /// Opens a tunnel, after which `connection` leads to the receiver.
-  public void tunnel(String receiverHost, int receiverPort, Socket connection) throws IOException {
-    try {
-      if (protocol == Protocol.SOCKS5) {
-        new SocksHandshake(this, connection).connect(receiverHost, receiverPort);
-      } else {
-        connect(new Origin(true, receiverHost, receiverPort).toString(), connection);
-      }
-    } catch (EOFException e) {
-      throw new IOException("the proxy " + this + " closed the connection", e);
-    }
-  }
-
-  private void connect(String receiver, Socket connection) throws IOException {
-    StringBuilder head = new StringBuilder("CONNECT " + receiver + " HTTP/1.1\r\n");
-    head.append("Host: ").append(receiver).append("\r\n");
-    if (credentials != null) {
-      head.append("Proxy-Authorization: ").append(authorization()).append("\r\n");
-    }
-    OutputStream out = connection.getOutputStream();
-    out.write(head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
-    out.flush();
-    ResponseReader reader = new ResponseReader(connection.getInputStream());
-    reader.begin();
-    int status = ResponseHead.read(StatusLine.read(reader), reader).status();
-    if (status / 100 != 2) {
-      throw new IOException("the proxy " + this + " answered " + status);
-    }
-  }
-
   /// Omits the credentials.
   @Override
   public String toString() {
-    return new Origin(false, host, port).toString();
+    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }
 }

@@ -1,6 +1,5 @@
-package io.scheduleddb.delivery.egress;
+package io.scheduleddb.api.proxy;
 
-import io.scheduleddb.delivery.connection.Origin;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -65,8 +64,7 @@ public final class EgressProxies {
 
   /// Returns the proxy for a receiver, or null for a direct connection.
   public @Nullable ProxyServer of(boolean tls, String host, int port) {
-    Origin origin = new Origin(tls, host, port);
     ProxyServer proxy = tls ? encrypted : plain;
-    return proxy == null || direct.contains(origin) ? null : proxy;
+    return proxy == null || direct.contains(host, port) ? null : proxy;
   }
 }

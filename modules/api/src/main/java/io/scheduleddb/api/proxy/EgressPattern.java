@@ -1,7 +1,5 @@
-package io.scheduleddb.delivery.egress;
+package io.scheduleddb.api.proxy;
 
-import io.scheduleddb.delivery.connection.Origin;
-import io.scheduleddb.delivery.connection.Resolver;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.Locale;
@@ -10,8 +8,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Matches receivers by address, address range, host or wildcard domain, with an optional port.
-final class EgressPattern {
-  static final String SHAPE =
+public final class EgressPattern {
+  public static final String SHAPE =
       "an address, a range such as 10.0.0.0/8, a host, or *.example.com, each with an optional :port";
 
   /// Captures the host, prefix length and port. An IPv6 address with a port is in brackets.
@@ -43,7 +41,7 @@ final class EgressPattern {
   }
 
   /// @throws IllegalArgumentException if the pattern is invalid
-  static EgressPattern of(String text) {
+  public static EgressPattern of(String text) {
     Matcher parts = PARTS.matcher(text);
     if (!parts.matches()) {
       throw new IllegalArgumentException(text);
@@ -53,7 +51,7 @@ final class EgressPattern {
     if (port > 65_535 || (port == 0 && parts.group(4) != null)) {
       throw new IllegalArgumentException(text);
     }
-    if (Resolver.isLiteral(name)) {
+    if (AddressLiterals.isLiteral(name)) {
       // Java would read 10.1 as 10.0.0.1.
       if (name.indexOf(':') < 0 && name.split("\\.", -1).length != 4) {
         throw new IllegalArgumentException(text);
@@ -79,7 +77,7 @@ final class EgressPattern {
   }
 
   /// Returns whether a receiver matches by name.
-  boolean hasHost(String name, int port) {
+  public boolean hasHost(String name, int port) {
     if (host == null || !hasPort(port)) {
       return false;
     }
@@ -90,17 +88,15 @@ final class EgressPattern {
   }
 
   /// Returns whether a receiver matches by address.
-  boolean hasAddress(InetAddress address, int port) {
+  public boolean hasAddress(InetAddress address, int port) {
     byte[] other = address.getAddress();
     return host == null && hasPort(port) && other.length == network.length && isWithin(other);
   }
 
   /// Returns whether this pattern matches the host in a receiver's URL, which may be a name or an
   /// IP address.
-  boolean hasOrigin(Origin origin) {
-    return Resolver.isLiteral(origin.host())
-        ? hasAddress(InetAddress.ofLiteral(origin.host()), origin.port())
-        : hasHost(origin.host(), origin.port());
+  boolean matches(String name, int port) {
+    return AddressLiterals.isLiteral(name) ? hasAddress(InetAddress.ofLiteral(name), port) : hasHost(name, port);
   }
 
   private boolean hasPort(int other) {

@@ -1,8 +1,7 @@
-package io.scheduleddb.delivery.egress;
+package io.scheduleddb.api.proxy;
 
-import io.scheduleddb.delivery.connection.Resolver;
-import io.scheduleddb.delivery.egress.ProxyServer.Credentials;
-import io.scheduleddb.delivery.egress.ProxyServer.Protocol;
+import io.scheduleddb.api.proxy.ProxyServer.Credentials;
+import io.scheduleddb.api.proxy.ProxyServer.Protocol;
 import java.net.InetAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +55,7 @@ final class ProxyUrlParser {
 
   private static String host(String host) {
     try {
-      if (Resolver.isLiteral(host)) {
+      if (AddressLiterals.isLiteral(host)) {
         var _ = InetAddress.ofLiteral(host);
       }
       return host;
@@ -102,7 +101,7 @@ final class ProxyUrlParser {
       throw new IllegalArgumentException("a % in its user name or password must be written as %25");
     }
     if (protocol == Protocol.SOCKS5
-        && decoded.getBytes(StandardCharsets.UTF_8).length > SocksHandshake.MAX_FIELD_BYTES) {
+        && decoded.getBytes(StandardCharsets.UTF_8).length > ProxyServer.MAX_SOCKS_FIELD_BYTES) {
       throw new IllegalArgumentException(
           "its user name and password must each have at most 255 bytes");
     }

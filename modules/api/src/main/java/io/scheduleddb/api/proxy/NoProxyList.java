@@ -1,7 +1,5 @@
-package io.scheduleddb.delivery.egress;
+package io.scheduleddb.api.proxy;
 
-import io.scheduleddb.delivery.connection.Origin;
-import io.scheduleddb.delivery.connection.Resolver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -25,7 +23,7 @@ record NoProxyList(List<Entry> entries, List<String> ignored) {
   /// A parsed entry.
   @FunctionalInterface
   interface Entry {
-    boolean matches(Origin origin);
+    boolean matches(String host, int port);
   }
 
   static NoProxyList parse(String list) {
@@ -45,21 +43,21 @@ record NoProxyList(List<Entry> entries, List<String> ignored) {
 
   private static Entry entry(String text) {
     if (text.equalsIgnoreCase("<local>")) {
-      return origin -> !origin.host().contains(".") && !Resolver.isLiteral(origin.host());
+      return (host, _) -> !host.contains(".") && !AddressLiterals.isLiteral(host);
     }
     Matcher range = SHORT_RANGE.matcher(text);
     if (range.matches()) {
       int octets = range.group(1).split("\\.", -1).length;
       String prefix = range.group(2) == null ? "/" + octets * Byte.SIZE : range.group(2);
-      return EgressPattern.of(range.group(1) + ".0".repeat(4 - octets) + prefix)::hasOrigin;
+      return EgressPattern.of(range.group(1) + ".0".repeat(4 - octets) + prefix)::matches;
     }
     String name = DOMAIN_PREFIX.matcher(text).replaceFirst("");
     EgressPattern exact = EgressPattern.of(name);
     if (!isDomain(name)) {
-      return exact::hasOrigin;
+      return exact::matches;
     }
     EgressPattern subdomains = EgressPattern.of("*." + name);
-    return origin -> exact.hasOrigin(origin) || subdomains.hasOrigin(origin);
+    return (host, port) -> exact.matches(host, port) || subdomains.matches(host, port);
   }
 
   /// Returns whether `name` is a host name, with an optional port. Such a name has at most one
@@ -70,7 +68,7 @@ record NoProxyList(List<Entry> entries, List<String> ignored) {
         && name.indexOf(':') == name.lastIndexOf(':');
   }
 
-  boolean contains(Origin origin) {
-    return entries.stream().anyMatch(entry -> entry.matches(origin));
+  boolean contains(String host, int port) {
+    return entries.stream().anyMatch(entry -> entry.matches(host, port));
   }
 }
