@@ -1,5 +1,6 @@
 package io.scheduleddb.identity;
 
+import io.scheduleddb.api.ByteOrderMark;
 import jakarta.json.Json;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
@@ -14,14 +15,12 @@ import java.util.Set;
 /// Reads a JSON configuration file. A plain `JsonReader` would silently drop part of the file if a
 /// key is repeated, or if a misplaced brace ends the object early.
 final class ConfigurationJson {
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
-
   private ConfigurationJson() {}
 
   /// @param entry what each member of the object defines, such as `role`
   /// @throws IllegalArgumentException if the text is not exactly one object with unique keys
   static JsonObject read(String text, String entry) {
-    String json = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+    String json = ByteOrderMark.strip(text);
     try (JsonParser parser = Json.createParser(new StringReader(json));
         JsonReader reader = Json.createReader(new StringReader(json))) {
       JsonObject object = reader.readObject();

@@ -1,5 +1,7 @@
 package io.scheduleddb.cli.terminal;
 
+import java.util.Objects;
+import io.scheduleddb.api.ByteOrderMark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -15,8 +17,6 @@ import java.nio.file.Path;
 /// Reads files that are named on the command line. `-` means standard input.
 public final class TextFile {
   private static final int MAX_BYTES = 1 << 30;
-  private static final byte[] UTF_16_BIG = {(byte) 0xFE, (byte) 0xFF};
-  private static final byte[] UTF_16_LITTLE = {(byte) 0xFF, (byte) 0xFE};
 
   private TextFile() {}
 
@@ -25,14 +25,10 @@ public final class TextFile {
   /// @throws CliException if the file cannot be read
   public static String read(String file, Terminal terminal) {
     byte[] bytes = bytes(file, terminal);
-    Charset charset =
-        starts(bytes, UTF_16_BIG) || starts(bytes, UTF_16_LITTLE)
-            ? StandardCharsets.UTF_16
-            : StandardCharsets.UTF_8;
+    Charset charset = Objects.requireNonNullElse(ByteOrderMark.charset(bytes), StandardCharsets.UTF_8);
     ByteBuffer input = ByteBuffer.wrap(bytes);
     try {
-      String text = charset.newDecoder().decode(input).toString();
-      return text.startsWith("\uFEFF") ? text.substring(1) : text;
+      return ByteOrderMark.strip(charset.newDecoder().decode(input).toString());
     } catch (CharacterCodingException e) {
       long line = (new String(bytes, 0, input.position(), charset) + ".").lines().count();
       throw CliException.badData(
@@ -66,9 +62,5 @@ public final class TextFile {
       throw CliException.badData(name + " is larger than 1 GiB; split it into several files");
     }
     return bytes;
-  }
-
-  private static boolean starts(byte[] bytes, byte[] mark) {
-    return bytes.length >= 2 && bytes[0] == mark[0] && bytes[1] == mark[1];
   }
 }

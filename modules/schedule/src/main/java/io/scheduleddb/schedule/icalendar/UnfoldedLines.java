@@ -1,5 +1,6 @@
 package io.scheduleddb.schedule.icalendar;
 
+import io.scheduleddb.api.ByteOrderMark;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -31,9 +32,9 @@ final class UnfoldedLines {
     if (wide != null) {
       return unfolded(new String(file, wide), text -> text);
     }
-    boolean marked = startsWith(file, 0xef, 0xbb, 0xbf);
+    boolean marked = ByteOrderMark.charset(file) != null;
     Charset charset = marked || declared == null ? StandardCharsets.UTF_8 : declared;
-    int begin = marked ? 3 : 0;
+    int begin = marked ? ByteOrderMark.UTF_8_BYTES : 0;
     return unfolded(
         new String(file, begin, file.length - begin, StandardCharsets.ISO_8859_1),
         octets -> decoded(octets.getBytes(StandardCharsets.ISO_8859_1), charset));
@@ -42,22 +43,13 @@ final class UnfoldedLines {
   /// Detects UTF-16 by its byte-order mark or a zero byte in the first character. Returns null for
   /// other encodings.
   private static @Nullable Charset wide(byte[] file) {
-    if (startsWith(file, 0xff, 0xfe) || startsWith(file, 0xfe, 0xff)) {
+    if (StandardCharsets.UTF_16.equals(ByteOrderMark.charset(file))) {
       return StandardCharsets.UTF_16;
     }
     if (file.length < 2 || (file[0] == 0) == (file[1] == 0)) {
       return null;
     }
     return file[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
-  }
-
-  private static boolean startsWith(byte[] file, int... mark) {
-    for (int i = 0; i < mark.length; i++) {
-      if (i == file.length || Byte.toUnsignedInt(file[i]) != mark[i]) {
-        return false;
-      }
-    }
-    return true;
   }
 
   private static String decoded(byte[] line, Charset charset) {

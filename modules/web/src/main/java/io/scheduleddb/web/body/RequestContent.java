@@ -4,7 +4,7 @@ import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.web.json.ByteOrderMark;
+import io.scheduleddb.api.ByteOrderMark;
 import io.scheduleddb.web.json.JsonInput;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.json;
 
+import io.scheduleddb.api.ByteOrderMark;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import jakarta.json.Json;
@@ -49,7 +50,7 @@ public final class JsonInput implements AutoCloseable {
         throw refused("the body is not valid UTF-8");
       }
     }
-    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    return ByteOrderMark.strip(text);
   }
 
   /// Advances to the next event and returns it.

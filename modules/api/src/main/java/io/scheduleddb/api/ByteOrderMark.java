@@ -1,5 +1,7 @@
-package io.scheduleddb.web.json;
+package io.scheduleddb.api;
 
+import org.jspecify.annotations.Nullable;
+import java.nio.charset.Charset;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,32 +16,45 @@ import java.util.Arrays;
 /// Decodes text that starts with a byte-order mark. Windows editors, PowerShell and Excel write
 /// such text.
 public final class ByteOrderMark {
+  /// The length of the mark in UTF-8.
+  public static final int UTF_8_BYTES = 3;
+
   private ByteOrderMark() {}
+
+  /// Returns the encoding that the mark at the start of `text` names, or null if there is no mark.
+  /// UTF-16's decoder removes the mark, but UTF-8's doesn't.
+  public static @Nullable Charset charset(byte[] text) {
+    if (begins(text, 0xef, 0xbb, 0xbf)) {
+      return StandardCharsets.UTF_8;
+    }
+    return begins(text, 0xff, 0xfe) || begins(text, 0xfe, 0xff) ? StandardCharsets.UTF_16 : null;
+  }
+
+  /// Removes the mark from decoded text.
+  public static String strip(String text) {
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
 
   /// Converts `text` to UTF-8 and removes the mark. Text without a mark is returned unchanged.
   public static byte[] toUtf8(byte[] text) {
-    if (text.length == 0 || text[0] >= 0) {
-      // Fast path: nearly all requests start with an ASCII character.
+    Charset charset = text.length == 0 || text[0] >= 0 ? null : charset(text);
+    if (charset == null) {
       return text;
     }
-    if (begins(text, 0xef, 0xbb, 0xbf)) {
-      return Arrays.copyOfRange(text, 3, text.length);
-    }
-    if (begins(text, 0xff, 0xfe) || begins(text, 0xfe, 0xff)) {
-      return new String(text, StandardCharsets.UTF_16).getBytes(StandardCharsets.UTF_8);
-    }
-    return text;
+    return charset.equals(StandardCharsets.UTF_8)
+        ? Arrays.copyOfRange(text, UTF_8_BYTES, text.length)
+        : new String(text, charset).getBytes(StandardCharsets.UTF_8);
   }
 
   /// Converts a stream to UTF-8 and removes the mark.
   public static InputStream toUtf8(InputStream text) throws IOException {
-    byte[] mark = text.readNBytes(3);
-    if (begins(mark, 0xef, 0xbb, 0xbf)) {
+    byte[] mark = text.readNBytes(UTF_8_BYTES);
+    Charset charset = charset(mark);
+    if (StandardCharsets.UTF_8.equals(charset)) {
       return text;
     }
     InputStream whole = new SequenceInputStream(new ByteArrayInputStream(mark), text);
-    boolean wide = begins(mark, 0xff, 0xfe) || begins(mark, 0xfe, 0xff);
-    return wide ? new Encoded(new InputStreamReader(whole, StandardCharsets.UTF_16)) : whole;
+    return charset == null ? whole : new Encoded(new InputStreamReader(whole, charset));
   }
 
   /// Encodes a reader's characters as UTF-8.
