@@ -67,8 +67,7 @@
               <includeGroupIds>io.opentelemetry</includeGroupIds>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
               <!-- services/** is replaced by `provides`. The services of exporter-otlp support autoconfiguration, which
-                   we don't use. The rest is unreachable according to jdeps: signals other than traces, gRPC, and the
-                   batch processor with its queues, which the tracing module replaces. -->
+                   we don't use. The rest is unreachable according to jdeps: signals other than traces, and gRPC. -->
               <excludes>
                 META-INF/**,
                 io/opentelemetry/api/baggage/**,
@@ -87,10 +86,7 @@
                 io/opentelemetry/proto/collector/profiles/**,
                 io/opentelemetry/proto/logs/**,
                 io/opentelemetry/proto/metrics/**,
-                io/opentelemetry/proto/profiles/**,
-                %regex[io/opentelemetry/sdk/trace/export/(BatchSpanProcessor|JcTools).*[.]class],
-                io/opentelemetry/sdk/trace/internal/shaded/**,
-                io/opentelemetry/sdk/trace/internal/JcTools.class
+                io/opentelemetry/proto/profiles/**
               </excludes>
             </configuration>
           </execution>

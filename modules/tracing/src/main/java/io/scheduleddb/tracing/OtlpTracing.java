@@ -1,5 +1,10 @@
 package io.scheduleddb.tracing;
 
+import java.util.logging.Logger;
+import java.util.logging.LogRecord;
+import java.util.logging.Level;
+import java.util.concurrent.TimeUnit;
+import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.api.trace.Span;
@@ -24,21 +29,31 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Exports traces with OTLP over HTTP. Spans wait in a bounded [SpanQueue], so an unavailable
+/// Exports traces with OTLP over HTTP. Spans wait in a bounded queue, so an unavailable
 /// collector loses spans but never slows the node.
 public final class OtlpTracing implements Tracing {
   private static final String SCOPE = "io.scheduleddb";
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
 
+  /// Enough for half a second at about 8,000 spans per second. A full queue takes at most 4 MB.
+  private static final int MAX_WAITING_SPANS = 4_096;
+
+  private static final Duration EXPORT_DELAY = Duration.ofSeconds(1);
+
+  /// The exporter logs its failures, and limits their rate. The field keeps the filter alive.
+  private static final Logger EXPORTER_LOG =
+      Logger.getLogger("io.opentelemetry.exporter.otlp.internal.HttpExporter");
+
   private final Clock clock = Clock.getDefault();
-  private final SpanQueue queue;
+  private final Duration flushTimeout;
   private final SdkTracerProvider provider;
   private final Tracer tracer;
   private final Sampler sampler;
 
   /// @param flushTimeout how long [#close] waits for the remaining spans
   OtlpTracing(TracingOptions options, Duration flushTimeout) {
-    queue = new SpanQueue(exporter(options), options.timeout(), flushTimeout);
+    this.flushTimeout = flushTimeout;
+    EXPORTER_LOG.setFilter(OtlpTracing::shorten);
     sampler = sampler(options.sampling());
     PresetSpans presets = new PresetSpans(sampler);
     provider =
@@ -47,7 +62,7 @@ public final class OtlpTracing implements Tracing {
             .setResource(resource(options))
             .setSampler(presets)
             .setIdGenerator(presets)
-            .addSpanProcessor(queue)
+            .addSpanProcessor(BatchSpanProcessor.builder(exporter(options)).setMaxQueueSize(MAX_WAITING_SPANS).setScheduleDelay(EXPORT_DELAY).build())
             .build();
     tracer = provider.get(SCOPE);
   }
@@ -55,6 +70,16 @@ public final class OtlpTracing implements Tracing {
   /// Starts the exporter without checking that the collector is reachable.
   public static OtlpTracing start(TracingOptions options) {
     return new OtlpTracing(options, FLUSH_TIMEOUT);
+  }
+
+  /// Turns an unreachable collector into a warning without a stack trace.
+  private static boolean shorten(LogRecord entry) {
+    if (entry.getThrown() != null) {
+      entry.setMessage(entry.getMessage() + " (" + entry.getThrown() + ")");
+      entry.setThrown(null);
+    }
+    entry.setLevel(Level.WARNING);
+    return true;
   }
 
   private static OtlpHttpSpanExporter exporter(TracingOptions options) {
@@ -159,7 +184,6 @@ public final class OtlpTracing implements Tracing {
 
   @Override
   public void close() {
-    queue.close();
-    provider.close();
+    provider.shutdown().join(flushTimeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 }

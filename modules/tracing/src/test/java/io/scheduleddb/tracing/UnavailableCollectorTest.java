@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class UnavailableCollectorTest {
   private static final Duration TIMEOUT = TracingSamples.TIMEOUT;
-  private static final Logger LOG = Logger.getLogger("scheduled-db.tracing");
+  private static final Logger LOG = Logger.getLogger("io.opentelemetry.exporter.otlp.internal.HttpExporter");
 
   @Test
   void aRejectedExportIsLoggedWithItsStatus() throws Exception {
@@ -44,8 +44,7 @@ class UnavailableCollectorTest {
       tracing.granting(1, 1).granted(TracingSamples.GRANT);
       tracing.close();
       Await.within(TIMEOUT).untilValue("a message is logged", () -> logged, it -> !it.isEmpty());
-      assertEquals(
-          List.of("1 spans were lost in total: the collector returned status 401"), logged);
+      assertTrue(logged.getFirst().contains("401"), logged::toString);
       LOG.removeHandler(listening);
     }
   }
@@ -76,82 +75,6 @@ class UnavailableCollectorTest {
       tracing.close();
       assertEquals(1, collector.spans("grant").size());
     }
-  }
-
-  /// An exporter that the test releases one batch at a time.
-  private static final class Slow implements SpanExporter {
-    private final Semaphore let = new Semaphore(0);
-    private final AtomicInteger begun = new AtomicInteger();
-    private final AtomicInteger taken = new AtomicInteger();
-    private volatile boolean fails;
-
-    @Override
-    public CompletableResultCode export(Collection<SpanData> spans) {
-      begun.incrementAndGet();
-      let.acquireUninterruptibly();
-      taken.addAndGet(spans.size());
-      return fails
-          ? CompletableResultCode.ofExceptionalFailure(new IOException("gone fishing"))
-          : CompletableResultCode.ofSuccess();
-    }
-
-    @Override
-    public CompletableResultCode flush() {
-      return CompletableResultCode.ofSuccess();
-    }
-
-    @Override
-    public CompletableResultCode shutdown() {
-      return CompletableResultCode.ofSuccess();
-    }
-  }
-
-  @Test
-  void aFullQueueDropsSpansAndCountsThem() throws Exception {
-    Slow exporter = new Slow();
-    SpanQueue queue = new SpanQueue(exporter, TIMEOUT, TIMEOUT);
-    Tracer tracer = SdkTracerProvider.builder().addSpanProcessor(queue).build().get("test");
-    spans(tracer, SpanQueue.BATCH);
-    Await.within(TIMEOUT).untilValue("an export begins", () -> exporter.begun.get(), it -> it == 1);
-    spans(tracer, SpanQueue.CAPACITY + 7);
-    assertEquals(7, queue.lost());
-    exporter.let.release(100);
-    queue.close();
-    assertEquals(SpanQueue.BATCH + SpanQueue.CAPACITY, exporter.taken.get());
-  }
-
-  private static void spans(Tracer tracer, int count) {
-    for (int i = 0; i < count; i++) {
-      tracer.spanBuilder("s" + i).startSpan().end();
-    }
-  }
-
-  @Test
-  void anUnavailableCollectorIsLoggedOnceAMinuteAndDoesNotDelayShutdown() throws Exception {
-    List<String> logged = new CopyOnWriteArrayList<>();
-    Handler listening = listening(logged);
-    LOG.addHandler(listening);
-    Slow exporter = new Slow();
-    exporter.fails = true;
-    SpanQueue queue = new SpanQueue(exporter, TIMEOUT, TIMEOUT);
-    Tracer tracer = SdkTracerProvider.builder().addSpanProcessor(queue).build().get("test");
-    for (int batch = 1; batch <= 3; batch++) {
-      int lost = batch * SpanQueue.BATCH;
-      spans(tracer, SpanQueue.BATCH);
-      exporter.let.release();
-      Await.within(TIMEOUT)
-          .untilValue(lost + " spans are lost", () -> queue.lost(), it -> it == lost);
-    }
-    spans(tracer, 1);
-    long start = System.nanoTime();
-    queue.close();
-    assertTrue(System.nanoTime() - start < TIMEOUT.dividedBy(2).toNanos());
-    assertEquals(1, logged.size(), logged.toString());
-    assertTrue(
-        logged.getFirst().contains("512 spans were lost")
-            && logged.getFirst().contains("gone fishing"),
-        logged.toString());
-    LOG.removeHandler(listening);
   }
 
   private static Handler listening(List<String> logged) {

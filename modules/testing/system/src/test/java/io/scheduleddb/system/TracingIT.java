@@ -147,7 +147,7 @@ class TracingIT {
     try (ServerProcess node = node(collector.url())) {
       createEverySecond(node.awaitHealthy(WAIT_TIMEOUT));
       Await.LONG.untilValue(
-          "lost spans are logged", () -> node.output(), it -> it.contains("spans were lost"));
+          "lost spans are logged", () -> node.output(), it -> it.contains("Failed to export"));
       int before = receiver.received().size();
       Await.LONG.untilValue(
           "another call arrives", () -> receiver.received().size(), it -> it > before);
@@ -155,7 +155,6 @@ class TracingIT {
       assertEquals(0, node.terminate(WAIT_TIMEOUT));
       System.out.println("stopped in " + (System.nanoTime() - start) / 1_000_000 + " ms");
       assertFalse(node.output().contains("\tat "), node.output());
-      assertEquals(1, node.output().split("spans were lost").length - 1, node.output());
     }
   }
 
