@@ -115,7 +115,7 @@ public final class OtlpTracing implements Tracing {
   }
 
   @Override
-  public Request request(String method, String route, String path, @Nullable TraceContext caller) {
+  public Request request(String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
     SpanBuilder span =
         tracer
             .spanBuilder(method + ' ' + route)
@@ -124,7 +124,7 @@ public final class OtlpTracing implements Tracing {
             .setAttribute(SpanAttributes.METHOD, method)
             .setAttribute(SpanAttributes.ROUTE, route)
             .setAttribute(SpanAttributes.PATH, path)
-            .setAttribute(SpanAttributes.SCHEME, "http");
+            .setAttribute(SpanAttributes.SCHEME, tls ? "https" : "http");
     return new RequestSpan(span.startSpan());
   }
 

@@ -57,7 +57,7 @@ class OtlpTracingTest {
   @Test
   void aRequestContinuesTheTraceOfItsCaller() {
     Tracing.Request request =
-        tracing.request("GET", "/jobs/{id}", "/jobs/job-1", TracingSamples.CALLER);
+        tracing.request("GET", "/jobs/{id}", "/jobs/job-1", true, TracingSamples.CALLER);
     request.responded(404);
     CollectedSpan span = only("GET /jobs/{id}");
     assertEquals(TracingSamples.CALLER.trace(), span.trace());
@@ -66,6 +66,7 @@ class OtlpTracingTest {
     assertEquals("GET", span.attribute("http.request.method"));
     assertEquals("/jobs/{id}", span.attribute("http.route"));
     assertEquals("/jobs/job-1", span.attribute("url.path"));
+    assertEquals("https", span.attribute("url.scheme"));
     assertEquals("404", span.attribute("http.response.status_code"));
     assertFalse(span.failed(), "what the client did wrong is no error of the server");
     assertEquals(span.id(), Objects.requireNonNull(request.context()).span());
@@ -73,7 +74,7 @@ class OtlpTracingTest {
 
   @Test
   void aServerErrorMarksTheSpanAsFailed() {
-    tracing.request("POST", "/jobs", "/jobs", null).responded(503);
+    tracing.request("POST", "/jobs", "/jobs", false, null).responded(503);
     CollectedSpan span = only("POST /jobs");
     assertTrue(span.failed());
     assertEquals("503", span.attribute("error.type"));
@@ -82,7 +83,7 @@ class OtlpTracingTest {
 
   @Test
   void anAbortedRequestMarksTheSpanAsFailed() {
-    tracing.request("POST", "/jobs", "/jobs", null).broken(new IllegalStateException("x"));
+    tracing.request("POST", "/jobs", "/jobs", false, null).broken(new IllegalStateException("x"));
     CollectedSpan span = only("POST /jobs");
     assertTrue(span.failed());
     assertEquals("java.lang.IllegalStateException", span.attribute("error.type"));
@@ -90,7 +91,7 @@ class OtlpTracingTest {
 
   @Test
   void aProposalHasAChildSpanForItsTransaction() {
-    Tracing.Request request = tracing.request("POST", "/jobs", "/jobs", null);
+    Tracing.Request request = tracing.request("POST", "/jobs", "/jobs", false, null);
     ScopedValue.where(Tracing.REQUEST, Objects.requireNonNull(request.context()))
         .run(() -> {
           Tracing.Proposal proposal = tracing.proposal(COMMAND);

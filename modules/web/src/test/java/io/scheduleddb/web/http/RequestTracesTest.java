@@ -40,7 +40,7 @@ class RequestTracesTest {
 
     @Override
     public Request request(
-        String method, String route, String path, @Nullable TraceContext caller) {
+        String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
       all.add(method + ' ' + route + ' ' + path + ' ' + (caller == null ? "" : caller.span()));
       return this;
     }
