@@ -58,10 +58,6 @@ public final class TimeParser {
   /// Parses an instant, or a local time or date whose zone is specified elsewhere.
   static TimeValue time(String input) {
     String text = input.strip();
-    Instant usual = Rfc3339Parser.parse(text);
-    if (usual != null) {
-      return new TimeValue.Exact(roundUpToMillis(usual));
-    }
     if (text.length() > MAX_LENGTH) {
       throw new InvalidFieldException(SHAPE_OF_INSTANT);
     }
