@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// Routes this node's commands to the leader: to the local [Proposer] or, for client commands, over
 /// the peer link. Whenever the thread `forwarder` becomes free, it sends all waiting commands in
 /// one message. A client command that was definitely not logged is retried until it times out, or
-/// this node has lost its leader ([LeaderContact#refusal]).
+/// this node has lost its leader ([PendingRequests#giveUp]).
 public final class CommandForwarder implements AutoCloseable {
   /// The reason for rejecting a request while this node is far behind after its start.
   public static final String CATCHING_UP =
@@ -55,7 +55,6 @@ public final class CommandForwarder implements AutoCloseable {
   private final Leadership leadership;
   private final Proposer proposer;
   private final MemberRoutes routes;
-  private final LeaderContact contact;
   private final FormatNegotiation formats;
   private final PeerLink link;
   private final Duration timeout;
@@ -85,7 +84,6 @@ public final class CommandForwarder implements AutoCloseable {
       Leadership leadership,
       Proposer proposer,
       MemberRoutes routes,
-      LeaderContact contact,
       FormatNegotiation formats,
       PeerLink link,
       FatalErrors failure) {
@@ -96,7 +94,6 @@ public final class CommandForwarder implements AutoCloseable {
     this.leadership = leadership;
     this.proposer = proposer;
     this.routes = routes;
-    this.contact = contact;
     this.formats = formats;
     this.link = link;
     this.failure = failure;
@@ -136,21 +133,12 @@ public final class CommandForwarder implements AutoCloseable {
       requests.refuse(request, unavailable("this node is shutting down"));
     } else if (leadership.term() != Leadership.NONE || !request.isFromClient()) {
       propose(request);
-    } else {
-      enqueue(request);
-    }
-    return request.response();
-  }
-
-  private void enqueue(PendingRequest request) {
-    String refusal = contact.refusal();
-    if (refusal != null) {
-      requests.refuse(request, unavailable(refusal));
     } else if (queue.size() >= limits.waitingCommands()) {
       requests.refuse(request, unavailable("too many requests are waiting for a leader"));
     } else {
       queue.add(request);
     }
+    return request.response();
   }
 
   /// Implements [io.scheduleddb.api.log.Replicator#together].
