@@ -1,7 +1,5 @@
 package io.scheduleddb.api;
 
-import org.jspecify.annotations.Nullable;
-import java.nio.charset.Charset;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,8 +8,10 @@ import java.io.Reader;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Decodes text that starts with a byte-order mark. Windows editors, PowerShell and Excel write
 /// such text.

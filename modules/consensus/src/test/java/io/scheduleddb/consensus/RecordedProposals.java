@@ -47,7 +47,8 @@ public final class RecordedProposals implements Tracing, Tracing.Proposal {
   }
 
   @Override
-  public Request request(String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
+  public Request request(
+      String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
     return NONE.request(method, route, path, caller);
   }
 

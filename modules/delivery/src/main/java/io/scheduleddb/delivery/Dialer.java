@@ -1,6 +1,7 @@
 package io.scheduleddb.delivery;
 
-import io.scheduleddb.delivery.egress.ProxyTunnel;
+import io.scheduleddb.api.proxy.EgressProxies;
+import io.scheduleddb.api.proxy.ProxyServer;
 import io.scheduleddb.delivery.connection.AddressOrder;
 import io.scheduleddb.delivery.connection.HandshakeException;
 import io.scheduleddb.delivery.connection.HappyEyeballs;
@@ -9,9 +10,8 @@ import io.scheduleddb.delivery.connection.OriginConnection;
 import io.scheduleddb.delivery.connection.Resolver;
 import io.scheduleddb.delivery.connection.TlsClient;
 import io.scheduleddb.delivery.egress.BlockedTargetException;
-import io.scheduleddb.api.proxy.EgressProxies;
 import io.scheduleddb.delivery.egress.EgressRules;
-import io.scheduleddb.api.proxy.ProxyServer;
+import io.scheduleddb.delivery.egress.ProxyTunnel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

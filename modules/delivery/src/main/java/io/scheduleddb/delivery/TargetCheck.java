@@ -1,7 +1,7 @@
 package io.scheduleddb.delivery;
 
-import io.scheduleddb.api.proxy.AddressLiterals;
 import io.scheduleddb.api.HttpUrl;
+import io.scheduleddb.api.proxy.AddressLiterals;
 import io.scheduleddb.delivery.connection.Origin;
 import io.scheduleddb.delivery.connection.Resolver;
 import io.scheduleddb.delivery.egress.BlockedTargetException;

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.proxy.EgressProxies;
 import io.scheduleddb.delivery.connection.Origin;
 import io.scheduleddb.delivery.connection.Resolver;
 import io.scheduleddb.delivery.egress.BlockedTargetException;
-import io.scheduleddb.api.proxy.EgressProxies;
 import io.scheduleddb.delivery.egress.EgressRules;
 import io.scheduleddb.delivery.egress.EgressRules.Preset;
 import java.io.IOException;

@@ -1,15 +1,15 @@
 package io.scheduleddb.link;
 
-import io.scheduleddb.api.http.StatusLine;
 import io.scheduleddb.api.http.ResponseBody;
 import io.scheduleddb.api.http.ResponseHead;
 import io.scheduleddb.api.http.ResponseReader;
-import java.net.ProtocolException;
+import io.scheduleddb.api.http.StatusLine;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
@@ -68,13 +68,16 @@ final class PeerConnection implements AutoCloseable {
     // A TLS alert has no line break, so look at the first byte before waiting for one.
     int first = in.peek();
     if (first != 'H') {
-      throw first < 0 ? new EOFException("the connection was closed") : new ProtocolException("invalid status line");
+      throw first < 0
+          ? new EOFException("the connection was closed")
+          : new ProtocolException("invalid status line");
     }
     ResponseHead head = ResponseHead.read(StatusLine.read(in), in);
     ResponseBody body = ResponseBody.of(head, "POST", in);
     byte[] bytes = body.readAll(limit);
     keepsAlive = head.keepsAlive() && !head.isMalformed() && body.isComplete() && in.isEmpty();
-    return new PeerResponse(head.status(), Objects.requireNonNullElse(head.contentType(), ""), bytes);
+    return new PeerResponse(
+        head.status(), Objects.requireNonNullElse(head.contentType(), ""), bytes);
   }
 
   private Socket connect(URI node) throws IOException {

@@ -1,10 +1,5 @@
 package io.scheduleddb.tracing;
 
-import java.util.logging.Logger;
-import java.util.logging.LogRecord;
-import java.util.logging.Level;
-import java.util.concurrent.TimeUnit;
-import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.api.trace.Span;
@@ -16,6 +11,7 @@ import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporterBuilder;
 import io.opentelemetry.sdk.common.Clock;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -27,10 +23,14 @@ import io.scheduleddb.api.telemetry.AttemptTrace;
 import io.scheduleddb.api.telemetry.Tracing;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/// Exports traces with OTLP over HTTP. Spans wait in a bounded queue, so an unavailable
-/// collector loses spans but never slows the node.
+/// Exports traces with OTLP over HTTP. Spans wait in a bounded queue, so an unavailable collector
+/// loses spans but never slows the node.
 public final class OtlpTracing implements Tracing {
   private static final String SCOPE = "io.scheduleddb";
   private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
@@ -62,7 +62,11 @@ public final class OtlpTracing implements Tracing {
             .setResource(resource(options))
             .setSampler(presets)
             .setIdGenerator(presets)
-            .addSpanProcessor(BatchSpanProcessor.builder(exporter(options)).setMaxQueueSize(MAX_WAITING_SPANS).setScheduleDelay(EXPORT_DELAY).build())
+            .addSpanProcessor(
+                BatchSpanProcessor.builder(exporter(options))
+                    .setMaxQueueSize(MAX_WAITING_SPANS)
+                    .setScheduleDelay(EXPORT_DELAY)
+                    .build())
             .build();
     tracer = provider.get(SCOPE);
   }
@@ -115,7 +119,8 @@ public final class OtlpTracing implements Tracing {
   }
 
   @Override
-  public Request request(String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
+  public Request request(
+      String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
     SpanBuilder span =
         tracer
             .spanBuilder(method + ' ' + route)

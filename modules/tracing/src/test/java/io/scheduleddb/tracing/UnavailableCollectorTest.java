@@ -3,11 +3,6 @@ package io.scheduleddb.tracing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.opentelemetry.api.trace.Tracer;
-import io.opentelemetry.sdk.common.CompletableResultCode;
-import io.opentelemetry.sdk.trace.SdkTracerProvider;
-import io.opentelemetry.sdk.trace.data.SpanData;
-import io.opentelemetry.sdk.trace.export.SpanExporter;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.receiver.Collector;
 import io.scheduleddb.tracing.TracingOptions.Kind;
@@ -15,11 +10,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -32,7 +24,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 class UnavailableCollectorTest {
   private static final Duration TIMEOUT = TracingSamples.TIMEOUT;
-  private static final Logger LOG = Logger.getLogger("io.opentelemetry.exporter.otlp.internal.HttpExporter");
+  private static final Logger LOG =
+      Logger.getLogger("io.opentelemetry.exporter.otlp.internal.HttpExporter");
 
   @Test
   void aRejectedExportIsLoggedWithItsStatus() throws Exception {

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The response headers that a request needs (RFC 9112 §5). A malformed header is no failure:
-/// it is parsed leniently, and the connection is not reused.
+/// The response headers that a request needs (RFC 9112 §5). A malformed header is no failure: it is
+/// parsed leniently, and the connection is not reused.
 public final class ResponseHead {
   /// How much of each header is kept, in bytes.
   private static final int MAX_FIELD_BYTES = 4096;

@@ -6,8 +6,8 @@ import java.net.ProtocolException;
 /// The first line of a response (RFC 9112 §4). The final status decides the result of a call, even
 /// if the rest of the response is malformed.
 ///
-/// @param current whether the server uses HTTP/1.1; an HTTP/1.0 server closes the connection
-///   after each response
+/// @param current whether the server uses HTTP/1.1; an HTTP/1.0 server closes the connection after
+///   each response
 public record StatusLine(int status, boolean current) {
   private static final String VERSION = "HTTP/1.";
 

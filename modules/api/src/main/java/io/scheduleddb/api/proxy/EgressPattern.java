@@ -96,7 +96,9 @@ public final class EgressPattern {
   /// Returns whether this pattern matches the host in a receiver's URL, which may be a name or an
   /// IP address.
   boolean matches(String name, int port) {
-    return AddressLiterals.isLiteral(name) ? hasAddress(InetAddress.ofLiteral(name), port) : hasHost(name, port);
+    return AddressLiterals.isLiteral(name)
+        ? hasAddress(InetAddress.ofLiteral(name), port)
+        : hasHost(name, port);
   }
 
   private boolean hasPort(int other) {

@@ -1,12 +1,5 @@
 package io.scheduleddb.api.proxy;
 
-import io.scheduleddb.api.http.ResponseHead;
-import io.scheduleddb.api.http.ResponseReader;
-import io.scheduleddb.api.http.StatusLine;
-import java.io.EOFException;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;

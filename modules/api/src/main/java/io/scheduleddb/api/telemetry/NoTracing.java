@@ -22,7 +22,8 @@ enum NoTracing
   }
 
   @Override
-  public Request request(String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
+  public Request request(
+      String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
     return this;
   }
 

@@ -38,7 +38,8 @@ public interface Tracing extends AutoCloseable {
   ///
   /// @param route the path template
   /// @param caller the caller's span; null if it sent none
-  Request request(String method, String route, String path, boolean tls, @Nullable TraceContext caller);
+  Request request(
+      String method, String route, String path, boolean tls, @Nullable TraceContext caller);
 
   /// Starts the span that covers logging and applying a command. The span is recorded only if it is
   /// part of a traced [#REQUEST].

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Selects a proxy by `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`, as a node does. Loopback addresses
-/// are always reached directly.
+/// Selects a proxy by `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`, as a node does. Loopback
+/// addresses are always reached directly.
 final class ProxyVariables extends ProxySelector {
   private static final String LOOPBACK = "localhost,127.0.0.0/8,::1,";
 

@@ -1,6 +1,5 @@
 package io.scheduleddb.cli.terminal;
 
-import java.util.Objects;
 import io.scheduleddb.api.ByteOrderMark;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 
 /// Reads files that are named on the command line. `-` means standard input.
 public final class TextFile {
@@ -25,7 +25,8 @@ public final class TextFile {
   /// @throws CliException if the file cannot be read
   public static String read(String file, Terminal terminal) {
     byte[] bytes = bytes(file, terminal);
-    Charset charset = Objects.requireNonNullElse(ByteOrderMark.charset(bytes), StandardCharsets.UTF_8);
+    Charset charset =
+        Objects.requireNonNullElse(ByteOrderMark.charset(bytes), StandardCharsets.UTF_8);
     ByteBuffer input = ByteBuffer.wrap(bytes);
     try {
       return ByteOrderMark.strip(charset.newDecoder().decode(input).toString());

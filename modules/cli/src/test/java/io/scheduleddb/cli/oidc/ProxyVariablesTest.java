@@ -67,8 +67,8 @@ class ProxyVariablesTest {
   @Test
   void readsCredentials() {
     ProxyServer proxy = proxy("https://id.example.com", "http://u:p@+%40@my_proxy/", "");
- assertEquals("my_proxy:80", proxy.toString());
- assertEquals("Basic dTpwQCtA", proxy.authorization());
+    assertEquals("my_proxy:80", proxy.toString());
+    assertEquals("Basic dTpwQCtA", proxy.authorization());
   }
 
   @ParameterizedTest

@@ -11,7 +11,6 @@ import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
-import io.scheduleddb.consensus.leadership.LeaderContact;
 import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import java.time.Duration;

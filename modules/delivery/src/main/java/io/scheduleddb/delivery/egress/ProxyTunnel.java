@@ -16,7 +16,8 @@ public final class ProxyTunnel {
   private ProxyTunnel() {}
 
   /// Opens a tunnel, after which `connection` leads to the receiver.
-  public static void open(ProxyServer proxy, Origin receiver, Socket connection) throws IOException {
+  public static void open(ProxyServer proxy, Origin receiver, Socket connection)
+      throws IOException {
     try {
       if (proxy.protocol() == ProxyServer.Protocol.SOCKS5) {
         new SocksHandshake(proxy, connection).connect(receiver.host(), receiver.port());
@@ -28,7 +29,8 @@ public final class ProxyTunnel {
     }
   }
 
-  private static void connect(ProxyServer proxy, Origin receiver, Socket connection) throws IOException {
+  private static void connect(ProxyServer proxy, Origin receiver, Socket connection)
+      throws IOException {
     StringBuilder head = new StringBuilder("CONNECT " + receiver + " HTTP/1.1\r\n");
     head.append("Host: ").append(receiver).append("\r\n");
     if (proxy.credentials() != null) {

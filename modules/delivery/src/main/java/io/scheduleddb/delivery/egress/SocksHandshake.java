@@ -1,8 +1,7 @@
 package io.scheduleddb.delivery.egress;
 
-import io.scheduleddb.api.proxy.ProxyServer;
 import io.scheduleddb.api.proxy.AddressLiterals;
-import io.scheduleddb.delivery.connection.Resolver;
+import io.scheduleddb.api.proxy.ProxyServer;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

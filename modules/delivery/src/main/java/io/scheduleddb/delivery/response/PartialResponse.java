@@ -1,9 +1,9 @@
 package io.scheduleddb.delivery.response;
 
-import io.scheduleddb.api.http.StatusLine;
 import io.scheduleddb.api.http.ResponseBody;
 import io.scheduleddb.api.http.ResponseHead;
 import io.scheduleddb.api.http.ResponseReader;
+import io.scheduleddb.api.http.StatusLine;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.scheduleddb.delivery.egress;
 
-import io.scheduleddb.api.proxy.EgressPattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.scheduleddb.api.proxy.EgressPattern;
 import io.scheduleddb.delivery.egress.EgressRules.Preset;
 import java.math.BigInteger;
 import java.net.InetAddress;

@@ -2,9 +2,9 @@ package io.scheduleddb.web.body;
 
 import io.helidon.http.HeaderNames;
 import io.helidon.webserver.http.ServerRequest;
+import io.scheduleddb.api.ByteOrderMark;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.ByteOrderMark;
 import io.scheduleddb.web.json.JsonInput;
 import java.nio.file.Path;
 import java.util.List;

@@ -18,7 +18,11 @@ public record RequestTraces(Tracing tracing) {
       return Tracing.UNTRACED;
     }
     return tracing.request(
-        request.prologue().method().text(), endpoint.template(), path, request.isSecure(), caller(request));
+        request.prologue().method().text(),
+        endpoint.template(),
+        path,
+        request.isSecure(),
+        caller(request));
   }
 
   private static @Nullable TraceContext caller(ServerRequest request) {

@@ -22,7 +22,8 @@ record ObservedTracing(Consumer<Delivery> started, Consumer<Delivery> lost) impl
   }
 
   @Override
-  public Request request(String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
+  public Request request(
+      String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
     return NONE.request(method, route, path, caller);
   }
 
