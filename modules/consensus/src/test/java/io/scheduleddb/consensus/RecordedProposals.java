@@ -49,7 +49,7 @@ public final class RecordedProposals implements Tracing, Tracing.Proposal {
   @Override
   public Request request(
       String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
-    return NONE.request(method, route, path, caller);
+    return NONE.request(method, route, path, tls, caller);
   }
 
   @Override

@@ -24,7 +24,7 @@ record ObservedTracing(Consumer<Delivery> started, Consumer<Delivery> lost) impl
   @Override
   public Request request(
       String method, String route, String path, boolean tls, @Nullable TraceContext caller) {
-    return NONE.request(method, route, path, caller);
+    return NONE.request(method, route, path, tls, caller);
   }
 
   @Override
