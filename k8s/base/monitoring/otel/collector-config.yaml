@@ -13,7 +13,6 @@ processors:
     check_interval: 1s
     limit_percentage: 80
     spike_limit_percentage: 25
-  batch: {}
 
 exporters:
   # Logs span counts and discards the spans. To keep them, add a backend here and use it in the pipeline instead:
@@ -41,5 +40,5 @@ service:
   pipelines:
     traces:
       receivers: [otlp]
-      processors: [memory_limiter, batch]
+      processors: [memory_limiter]
       exporters: [debug]

@@ -153,7 +153,7 @@ class ManifestsTest {
     assertFalse(pipelines.isEmpty());
     for (String name : pipelines.keySet()) {
       assertEquals(
-          List.of("memory_limiter", "batch"), YamlTree.map(pipelines, name).get("processors"));
+          List.of("memory_limiter"), YamlTree.map(pipelines, name).get("processors"));
     }
     assertEquals(4317, port("otel-collector", "otlp-grpc"));
     assertEquals(4318, port("otel-collector", "otlp-http"));
