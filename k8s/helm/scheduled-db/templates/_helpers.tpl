@@ -1,5 +1,5 @@
 {{/*
-`helm upgrade --reuse-values` replaces values.yaml with that of the installed chart. A value that chart 1.1 lacks can
+`helm upgrade --reuse-values` replaces values.yaml with that of the installed chart. A value that chart 1.5 lacks can
 therefore be absent, so the templates must supply its default.
 */}}
 

@@ -37,7 +37,7 @@ class HelmValuesTest {
     Path chart = Kustomize.copy(folder).resolve("helm/scheduled-db");
     Files.writeString(
         chart.resolve("values.yaml"),
-        Files.readString(Path.of("src/test/released/values-1.1.yaml")));
+        Files.readString(Path.of("src/test/released/values-1.5.yaml")));
     String values = "image.tag=mine,backups.enabled=true,backups.rcloneImage=mine";
     assertEquals(Helm.chart(values), Helm.render(chart, values));
   }
