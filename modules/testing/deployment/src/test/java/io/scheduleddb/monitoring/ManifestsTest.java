@@ -152,8 +152,7 @@ class ManifestsTest {
     Map<String, Object> pipelines = YamlTree.at(config, "service", "pipelines");
     assertFalse(pipelines.isEmpty());
     for (String name : pipelines.keySet()) {
-      assertEquals(
-          List.of("memory_limiter"), YamlTree.map(pipelines, name).get("processors"));
+      assertEquals(List.of("memory_limiter"), YamlTree.map(pipelines, name).get("processors"));
     }
     assertEquals(4317, port("otel-collector", "otlp-grpc"));
     assertEquals(4318, port("otel-collector", "otlp-http"));
