@@ -109,7 +109,7 @@ final class Dialer {
       }
     }
     if (proxy.tunnels(origin.tls())) {
-      ProxyTunnel.open(proxy, origin, socket);
+      ProxyTunnel.open(proxy, origin.host(), origin.port(), socket);
     }
     return socket;
   }

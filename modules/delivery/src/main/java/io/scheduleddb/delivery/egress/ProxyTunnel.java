@@ -16,13 +16,13 @@ public final class ProxyTunnel {
   private ProxyTunnel() {}
 
   /// Opens a tunnel, after which `connection` leads to the receiver.
-  public static void open(ProxyServer proxy, Origin receiver, Socket connection)
+  public static void open(ProxyServer proxy, String host, int port, Socket connection)
       throws IOException {
     try {
       if (proxy.protocol() == ProxyServer.Protocol.SOCKS5) {
-        new SocksHandshake(proxy, connection).connect(receiver.host(), receiver.port());
+        new SocksHandshake(proxy, connection).connect(host, port);
       } else {
-        connect(proxy, receiver, connection);
+        connect(proxy, new Origin(true, host, port), connection);
       }
     } catch (EOFException e) {
       throw new IOException("the proxy " + proxy + " closed the connection", e);
