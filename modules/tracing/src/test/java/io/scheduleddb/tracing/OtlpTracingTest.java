@@ -232,7 +232,8 @@ class OtlpTracingTest {
   })
   void followsTheSampler(Kind kind, double ratio, boolean called, boolean begun) {
     try (OtlpTracing sampled = TracingSamples.tracing(collector.url(), kind, ratio)) {
-      Tracing.Request request = sampled.request("GET", "/jobs", "/jobs", TracingSamples.UNSAMPLED);
+      Tracing.Request request =
+          sampled.request("GET", "/jobs", "/jobs", false, TracingSamples.UNSAMPLED);
       assertEquals(called, Objects.requireNonNull(request.context()).isSampled());
       Tracing.Granting granting = sampled.granting(1, 1);
       assertEquals(begun, Objects.requireNonNull(granting.context()).isSampled());
