@@ -15,6 +15,7 @@ import io.scheduleddb.api.log.JobCommand;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.WaitingClient;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.testkit.cluster.Await;
@@ -150,6 +151,21 @@ class ReplicationTest {
               .contains("UNAVAILABLE: this node has just started and has not found the leader yet"),
           write::getMessage);
       assertInstanceOf(ProblemException.class, read.getCause());
+    }
+  }
+
+  @Test
+  void noNodeLogsACommandWhoseClientHasGone() {
+    try (ThreeNodeCluster threeNodes = new ThreeNodeCluster(directory)) {
+      for (RatisReplicator replicator : threeNodes.replicators) {
+        var dropped =
+            ScopedValue.where(WaitingClient.CURRENT, () -> () -> true)
+                .call(() -> replicator.submit(delete(1)));
+        Exception refusal = assertThrows(CompletionException.class, dropped::join);
+        assertTrue(refusal.getMessage().contains("had no effect"), refusal::getMessage);
+      }
+      threeNodes.replicators.getFirst().submit(delete(2)).join();
+      assertEquals(1, threeNodes.machines.getFirst().deleted().size());
     }
   }
 

@@ -175,7 +175,7 @@ class SickMemberTest {
   }
 
   @Test
-  void aCommandThatArrivesAfterItsTimeoutIsDropped() {
+  void aCommandThatArrivesAfterItsRefusalIsDropped() {
     cluster.link.freeze(leader.self.httpAddress());
     CompletionException timeout =
         assertThrows(CompletionException.class, sick.replicator().submit(DELETION)::join);

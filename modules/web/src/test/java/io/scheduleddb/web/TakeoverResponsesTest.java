@@ -7,13 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.WaitingClient;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.web.http.Endpoint;
+import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -111,6 +117,36 @@ final class TakeoverResponsesTest {
     String token = leases.replaceAll(".*\"token\":\"([^\"]+)\".*", "$1");
     assertEquals(200, send("POST", "/leases/" + token + "/complete", "{}").statusCode());
     assertEquals(List.of(), server.spy.invocations(CHECK));
+  }
+
+  @Test
+  void aChangeLearnsThatItsClientHasGoneAlsoInABulkAction() throws Exception {
+    send("PUT", "/jobs/a", WEBHOOK);
+    BlockingQueue<BooleanSupplier> watches = new LinkedBlockingQueue<>();
+    Semaphore checked = new Semaphore(0);
+    server.spy.intercept(
+        "delete",
+        _ -> {
+          watches.add(WaitingClient.watchCurrent());
+          checked.acquire();
+          return null;
+        });
+    String bulk = "{\"action\":\"delete\",\"ids\":[\"a\"]}";
+    for (String request : List.of("DELETE /jobs/a", "POST /jobs/bulk")) {
+      String body = request.startsWith("POST") ? bulk : "";
+      BooleanSupplier hasGone;
+      try (Socket client = RawHttp.connect(server.rest.port())) {
+        RawHttp.send(
+            client,
+            "%s HTTP/1.1\r\nHost: h\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
+                .formatted(request, body.length(), body));
+        hasGone = watches.take();
+        assertFalse(hasGone.getAsBoolean());
+      }
+      Await.SHORT.until("the server notices", hasGone::getAsBoolean);
+      checked.release();
+      Await.SHORT.until("the slot is free", () -> server.get("/jobs/a").statusCode() == 200);
+    }
   }
 
   @Test

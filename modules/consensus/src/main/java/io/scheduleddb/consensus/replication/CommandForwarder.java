@@ -282,8 +282,8 @@ public final class CommandForwarder implements AutoCloseable {
           out,
           request.number(),
           request.command(),
-          routes.deadlines().forLeader(term, request.deadline()));
-      if (!request.sent(term)) {
+          routes.deadlines().forLeader(term, request.newCopyDeadline()));
+      if (!requests.send(request, term)) {
         out.truncate(before);
       }
     } catch (RuntimeException e) {
@@ -365,7 +365,7 @@ public final class CommandForwarder implements AutoCloseable {
     public boolean sent(long term) {
       this.term = term;
       // After a pause of the process, this can run before the request is expired.
-      return !request.isLate(System.nanoTime()) && request.sent(term);
+      return !request.isLate(System.nanoTime()) && requests.send(request, term);
     }
 
     @Override

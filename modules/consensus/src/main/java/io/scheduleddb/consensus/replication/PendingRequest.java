@@ -2,14 +2,21 @@ package io.scheduleddb.consensus.replication;
 
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.log.WaitingClient;
 import io.scheduleddb.api.telemetry.Tracing;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /// A command whose result a caller on this node is waiting for. Thread-safe.
 public final class PendingRequest {
   private static final long UNSENT = -1;
   private static final long WITHDRAWN = -2;
+
+  /// How long a forwarded copy may take to reach the leader's log. The network can deliver one
+  /// after a partition, when its client has been refused and has moved on.
+  private static final Duration COPY_LIFETIME = Duration.ofSeconds(2);
 
   private final long number;
   private final Command command;
@@ -19,6 +26,10 @@ public final class PendingRequest {
   private final long deadline;
   private final CompletableFuture<Reply> response = new CompletableFuture<>();
   private final AtomicLong sentIn = new AtomicLong(UNSENT);
+  private final BooleanSupplier hasClientGone = WaitingClient.watchCurrent();
+
+  /// The `System.nanoTime` until which the leader accepts the latest forwarded copy.
+  private volatile long copyDeadline = System.nanoTime();
 
   /// @param deadline a `System.nanoTime` value
   PendingRequest(
@@ -60,9 +71,22 @@ public final class PendingRequest {
     return command.isFromClient();
   }
 
-  /// Returns the `System.nanoTime` at which it times out.
-  long deadline() {
-    return deadline;
+  /// Returns the `System.nanoTime` at which a copy that is forwarded now expires.
+  long newCopyDeadline() {
+    long now = System.nanoTime();
+    long expiry = now + Math.min(deadline - now, COPY_LIFETIME.toNanos());
+    copyDeadline = expiry;
+    return expiry;
+  }
+
+  /// Returns whether a forwarded copy can still reach the leader in time.
+  boolean hasCopyInTransit(long now) {
+    return mayBeLogged() && now - copyDeadline < 0;
+  }
+
+  /// Withdraws the command if its [WaitingClient] has gone, and returns whether it did.
+  boolean withdrawIfAbandoned() {
+    return hasClientGone.getAsBoolean() && withdraw();
   }
 
   boolean isLate(long now) {

@@ -138,12 +138,30 @@ public final class PendingRequests {
             + " s; it may or may not take effect";
   }
 
-  /// Fails all requests, because this node has lost its leader for the given reason.
+  /// Fails the requests, because this node has lost its leader for the given reason. One that could
+  /// still enter the log after its client's next request stays until a later call.
   public void giveUp(String reason) {
+    long now = System.nanoTime();
     for (PendingRequest request : open.values()) {
-      String effect = request.withdraw() ? "had no effect" : "may or may not take effect";
-      refuse(request, Problem.of(Problem.Kind.UNAVAILABLE, reason + "; the request " + effect));
+      boolean isWithdrawn = request.withdraw();
+      if (isWithdrawn || !request.hasCopyInTransit(now)) {
+        String effect = isWithdrawn ? "had no effect" : "may or may not take effect";
+        refuse(request, Problem.of(Problem.Kind.UNAVAILABLE, reason + "; the request " + effect));
+      }
     }
+  }
+
+  /// Records that a request is being sent to the leader of `term`. Returns false if it must not be,
+  /// and fails it if that is because its client has gone.
+  boolean send(PendingRequest request, long term) {
+    if (request.withdrawIfAbandoned()) {
+      refuse(
+          request,
+          Problem.of(
+              Problem.Kind.UNAVAILABLE,
+              "the client closed its side of the connection; the request had no effect"));
+    }
+    return request.sent(term);
   }
 
   /// Fails all requests because this node is shutting down.

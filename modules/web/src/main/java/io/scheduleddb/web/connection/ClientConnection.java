@@ -7,6 +7,7 @@ import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.http1.Http1Config;
 import io.helidon.webserver.spi.ServerConnection;
 import io.helidon.webserver.spi.ServerConnectionSelector;
+import io.scheduleddb.api.log.WaitingClient;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 
@@ -123,6 +124,12 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
   public static boolean isDisconnected() {
     ClientConnection connection = CURRENT.get();
     return connection != null && connection.source.isDisconnected();
+  }
+
+  /// Returns the current thread's client, for the threads that work on its request.
+  public static WaitingClient waitingClient() {
+    ClientConnection connection = CURRENT.get();
+    return () -> connection == null ? () -> false : connection.source.watch();
   }
 
   private void skipBlankLines() {

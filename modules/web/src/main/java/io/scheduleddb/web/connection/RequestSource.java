@@ -174,6 +174,13 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     return pending.isCompletedExceptionally();
   }
 
+  /// Returns a test for whether the client has disconnected, which is current when it is returned.
+  /// Several threads may call this while the connection's own thread waits for them.
+  synchronized BooleanSupplier watch() {
+    var _ = isDisconnected();
+    return readAhead()::isCompletedExceptionally;
+  }
+
   private byte[] next() {
     byte[] bytes = memory.awaitClient(this::receive);
     head.add(bytes);

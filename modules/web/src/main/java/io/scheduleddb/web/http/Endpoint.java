@@ -43,7 +43,7 @@ public record Endpoint(
     /// It can't prevent or alter a call: it reads, adds work, or reports on work.
     KEEPS_WORK,
     /// It may cancel, pause, change or delete work, so its response waits at the [TakeoverBarrier].
-    /// This is the default for every method but `GET`.
+    /// It is dropped if its client has gone. This is the default for every method but `GET`.
     MAY_STOP_WORK
   }
 

@@ -9,6 +9,7 @@ import io.scheduleddb.api.delivery.Notification;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.WaitingClient;
 import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.SelectedJob;
@@ -243,7 +244,10 @@ public final class BulkEndpoints {
       Map<JobId, Problem> refusals) {
     Semaphore permits = new Semaphore(MAX_CONCURRENT_JOBS);
 
-    Consumer<JobId> apply = inheriting(Tracing.REQUEST, inheriting(AuditedRequest.CURRENT, change));
+    Consumer<JobId> apply =
+        inheriting(
+            Tracing.REQUEST,
+            inheriting(AuditedRequest.CURRENT, inheriting(WaitingClient.CURRENT, change)));
     SharedWorkMeter work = new SharedWorkMeter(WorkMeter.current());
     try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (JobId id : ids) {
