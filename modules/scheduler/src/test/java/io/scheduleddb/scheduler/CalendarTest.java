@@ -316,6 +316,19 @@ class CalendarTest {
   }
 
   @Test
+  void aNewLeaderDoesNotCallAnUncertainExecutionThatWasExcludedBeforeItsTime() {
+    put(closed());
+    create("a", 0);
+    simulation.advance(Duration.ofMillis(8_999));
+    simulation.post(new CalendarCommand.PutCalendar(NAME, closed(10, 15), null));
+    simulation.applyLog();
+    simulation.sleep(Duration.ofMillis(10));
+    simulation.crash();
+    assertEquals(List.of(in(20)), arrivalsAfter(25));
+    assertEquals(List.of(Outcome.UNKNOWN, Outcome.COMPLETED), simulation.outcomes("a"));
+  }
+
+  @Test
   void anUncertainExecutionIsRedeliveredEvenAfterBeingRequeued() {
     put(closed());
     create("a", 0);

@@ -195,12 +195,12 @@ public final class DispatchRules {
     if (deadline != null && now.isAfter(deadline.at())) {
       return skip(job, entry, deadline.outcome(), deadline.reason());
     }
-    String exclusion = uncertain ? null : exclusion(entry, job);
+    String exclusion = uncertain && !followsCalendars(entry, job) ? null : exclusion(entry, job);
     if (exclusion != null && !wasTried(entry, job)) {
       return skip(
           job,
           entry,
-          Outcome.SKIPPED,
+          uncertain && makesCalls(job, reader) ? Outcome.UNKNOWN : Outcome.SKIPPED,
           StoredReason.EXCLUDED.text() + exclusion + " after it was scheduled");
     }
     if (ticket != null
@@ -233,6 +233,17 @@ public final class DispatchRules {
     return decision instanceof DispatchDecision.Deliver && behind
         ? new DispatchDecision.CatchUp()
         : decision;
+  }
+
+  /// Returns whether a job has calendars, and none has changed since an execution became due. An
+  /// uncertain call counts as started, so a later exclusion doesn't stop it. But one that was
+  /// already excluded can only have been made by a deposed leader, and must not be repeated.
+  private boolean followsCalendars(SlotEntry entry, Job job) {
+    List<String> names = job.spec().exclude().calendars();
+    return !names.isEmpty()
+        && names.stream()
+            .map(reader.calendars()::calendar)
+            .allMatch(calendar -> calendar == null || calendar.updatedAt().isBefore(entry.due()));
   }
 
   private boolean hasLimitedKey(Job job) {

@@ -86,7 +86,8 @@ final class AtLeastOnce extends Promise {
               && history.calls().arrivals(due).stream().allMatch(history.calls()::isLost);
       case UNKNOWN ->
           policies.delivery() == Guarantee.AT_MOST_ONCE
-              || history.exemptions().covers(due, Exemption.JOB_CANCELLED);
+              || history.exemptions().covers(due, Exemption.JOB_CANCELLED)
+              || (history.mayBeExcluded(due) && isExcluded(execution));
       case CANCELLED ->
           (policies.overlap() == Overlap.REPLACE && !hadRetriesEnded(execution, history))
               || history.wasCancelled(due)
@@ -97,6 +98,11 @@ final class AtLeastOnce extends Promise {
               || wasSuperseded(execution, history)
               || (hadDefaultRetries(execution, history) && yieldedToRequest(execution, history));
     };
+  }
+
+  private static boolean isExcluded(Execution execution) {
+    String reason = execution.reason();
+    return reason != null && reason.startsWith(StoredReason.EXCLUDED.text());
   }
 
   private static boolean hadDefaultRetries(Execution execution, JobHistory history) {

@@ -14,14 +14,17 @@ import java.util.List;
 
 /// No call starts for a due time that is excluded by a calendar, as stored on the calling node. The
 /// exceptions are calls that a user requested, and calls that an earlier leader may already have
-/// made.
+/// made before the job's calendars last changed.
 final class NothingExcludedStarts extends Promise {
   @Override
   void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
     JobStore.Reader reader = node.reader();
     Job job = reader.job(history.id());
     boolean tried = call.attempt() > 1 || history.calls().hasStarted(call.due());
-    if (job == null || tried || mayHaveStarted(reader, job, call) || isTried(reader, job, call)) {
+    if (job == null || tried || isTried(reader, job, call)) {
+      return;
+    }
+    if (mayHaveStarted(reader, job, call) && hasCalendarChangedSince(reader, job, call)) {
       return;
     }
     boolean planned =
@@ -42,6 +45,12 @@ final class NothingExcludedStarts extends Promise {
         reader.queues().standing(job.spec().placement(), job.number(), call.due()).ticket();
     return (ticket != null && ticket.tried())
         || reader.notes().note(job.number(), call.due(), ExecutionNote.TRIED) != null;
+  }
+
+  private static boolean hasCalendarChangedSince(JobStore.Reader reader, Job job, SeenCall call) {
+    return job.spec().exclude().calendars().stream()
+        .map(reader.calendars()::calendar)
+        .anyMatch(calendar -> calendar != null && !calendar.updatedAt().isBefore(call.due()));
   }
 
   private static boolean mayHaveStarted(JobStore.Reader reader, Job job, SeenCall call) {
