@@ -4,8 +4,8 @@ import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Member;
 import io.scheduleddb.api.log.ClusterView.Role;
 import io.scheduleddb.api.log.MemberStatus;
+import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.consensus.codec.PeerMessages;
-import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.KnownCommitIndex;
 import io.scheduleddb.consensus.leadership.KnownMemberStatuses;
 import io.scheduleddb.consensus.leadership.LeaderContact;
@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Describes the cluster as this node sees it, from Ratis' in-memory state. Thread-safe.
 public final class ClusterViews {
-  private final String node;
   private final RaftNode raft;
   private final LogApplier applier;
   private final NodeTrouble nodeTrouble;
@@ -36,7 +35,6 @@ public final class ClusterViews {
   private final KnownMemberStatuses statuses;
 
   public ClusterViews(
-      ConsensusOptions options,
       RaftNode raft,
       LogApplier applier,
       KnownCommitIndex committed,
@@ -47,7 +45,6 @@ public final class ClusterViews {
       KnownMemberStatuses statuses) {
     this.statuses = statuses;
     this.contact = contact;
-    this.node = options.self().node();
     this.raft = raft;
     this.applier = applier;
     this.committed = committed;
@@ -71,7 +68,7 @@ public final class ClusterViews {
     // A listener has no election timeout, so Ratis remembers a dead leader.
     RaftPeerId leader = info.isListener() && noContact != null ? null : info.getLeaderId();
     return new ClusterView(
-        node,
+        Peer.nodeOf(division.getId().toString()),
         division.getId().toString(),
         isMember(division) ? role(info.getCurrentRole()) : Role.NONE,
         leader == null ? null : leader.toString(),
