@@ -4,7 +4,7 @@ import * as sdk from '../src/index.js';
 import { ScheduledDb } from '../src/index.js';
 import { TestNode } from '../src/testing.js';
 import { SDK_OPERATIONS } from './support/schema-types.js';
-import { closedUrl, firstOnly, proxy, receiver, START, suiteNode, unknown } from './support/servers.js';
+import { closedUrl, firstOnly, proxy, receiver, START, suiteNode } from './support/servers.js';
 
 const LATER = { delay: '1h' };
 const WORK = { queue: 'mail', handler: 'send' };
@@ -292,23 +292,6 @@ describe('ScheduledDb', () => {
     await assert.rejects(jobs.get('b'), { code: 'job_not_found' });
     await assert.rejects(jobs.create({ id: 'a', delay: '2h' }), { code: 'job_exists' });
     await assert.rejects(jobs.create({ delay: 'soon' }), { code: 'invalid_request' });
-  });
-
-  it('the wording decides the code only if the server sends none', () => {
-    const problem = { type: '/problems/not-found', title: '', status: 404, detail: 'there is no job "a"' };
-    assert.equal(new sdk.ApiError(problem).code, 'job_not_found');
-    assert.equal(new sdk.ApiError({ ...problem, code: 'not_found' }).code, 'not_found');
-    assert.equal(new sdk.ApiError({ ...problem, detail: 'there is no queue "a"' }).code, 'not_found');
-    assert.equal(new sdk.ApiError({ ...problem, type: 'about:blank', detail: 'status 404' }).code, '');
-  });
-
-  it('creates are sent one by one to a server that rejects separate keys', async (t) => {
-    const refusal = unknown('?separate');
-    const { url, exchanges } = await proxy(t, node().url, ({ url }) => (url.includes('batch') ? refusal : undefined));
-    const { jobs } = new ScheduledDb(url);
-    await Promise.all([jobs.create(LATER), jobs.create(LATER)]);
-    await Promise.all([jobs.create(LATER), jobs.create(LATER)]);
-    assert.deepEqual([exchanges.length, await stored()], [5, 4]);
   });
 
   it('a test node advances its clock, also through an outage', async (t) => {

@@ -10,7 +10,7 @@ import {
   ResultTooLargeError,
   ScheduledDb,
 } from '../src/index.js';
-import { closedUrl, firstOnly, proxy, START, suiteNode, unknown } from './support/servers.js';
+import { closedUrl, firstOnly, proxy, START, suiteNode } from './support/servers.js';
 import { until } from './support/until.js';
 
 const ONCE = { retry: { max_attempts: 1 } };
@@ -449,18 +449,5 @@ describe('resumable jobs', () => {
     await node().advance('1s');
     await worker.stop();
     assert.equal((await db.executions.get({ job_id: 'a', scheduled_at: START })).result, 7);
-  });
-
-  it('a worker keeps working with a node that has no steps', async (t) => {
-    const { url } = await proxy(t, node().url, ({ body }) =>
-      body.includes('resumable') ? unknown('/resumable') : undefined,
-    );
-    const errors: unknown[] = [];
-    const worker = new ScheduledDb(url).work('q', { run: () => 7 }, { onError: (error) => errors.push(error) });
-    await worker.ready;
-    await create('a');
-    await node().advance('1s');
-    await worker.stop();
-    assert.deepEqual([(await execution('a')).result, errors], [7, []]);
   });
 });

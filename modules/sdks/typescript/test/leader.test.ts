@@ -73,7 +73,7 @@ it('probes each URL once if none reaches the leader', async (t) => {
   assert.deepEqual([own.probes, first.probes, second.probes], [0, 1, 1]);
 });
 
-it('probes nothing while its node has release 1.4', async (t) => {
+it('probes nothing unless a response states whether its node leads', async (t) => {
   const { own, first, second, staysOn } = await fakeCluster(t);
   [own.claim, first.claim] = [undefined, 'true'];
   await staysOn(own);

@@ -202,11 +202,6 @@ describe('a suspension', () => {
     assert.deepEqual([effects, warnings, execution.passes], [['ask', 'timeout'], [], 3]);
   });
 
-  it('warns about a late call if the server has no marks', async () => {
-    const { warnings } = await simulate(late, { lacksMarks: () => true });
-    assert.match(warnings.join(), /reached step\("ask"\) after it was suspended/);
-  });
-
   it('leaves the steps that follow concurrent sleeps in parallel', async () => {
     const names = Array.from({ length: 100 }, (_, index) => String(index));
     const done = await simulate((job, { act }) =>

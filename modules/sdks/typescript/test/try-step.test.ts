@@ -230,12 +230,6 @@ describe('tries', () => {
     assert.deepEqual(effects, ['call']);
     assert.match(warnings.join(), /keeps calling steps after its pass has ended/);
   });
-
-  it('need no marks, which release 1.3 lacks', async () => {
-    const { effects, call } = services({ call: 2 });
-    await simulate((job) => job.tryStep('call', call('call')), { lacksMarks: () => true });
-    assert.deepEqual(effects, ['call']);
-  });
 });
 
 describe('a failure that nothing awaits', () => {

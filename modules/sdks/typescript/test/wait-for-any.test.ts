@@ -253,14 +253,6 @@ describe('the lifetime of an execution', () => {
   });
 });
 
-it('an attempt fails until a 1.3 cluster is upgraded', async () => {
-  const { errors, execution } = await simulate(answer, { lacksMarks: (pass) => pass === 1 });
-  assert.deepEqual(
-    [errors, execution.state],
-    [['waitForAny needs release 1.4 on all nodes of the cluster'], 'completed'],
-  );
-});
-
 it('a call that is never awaited delays the completion only until it has a winner', async () => {
   const { execution } = await simulate((job) => void answer(job), { answers: { paid: HOUR } });
   assert.deepEqual([execution.state, execution.passes], ['completed', 2]);

@@ -1,7 +1,6 @@
 import { inspect, types } from 'node:util';
 import type { Problem, ProblemError } from '../api/schemas.js';
 import { identify } from './error-identity.js';
-import { inferredCode } from './older-problems.js';
 
 /** The base class of the errors that this package defines. */
 export class ScheduledDbError extends Error {
@@ -24,10 +23,7 @@ export class ApiError extends ScheduledDbError {
   readonly status: number;
   /** The kind of problem, such as `/problems/invalid-request`. */
   readonly type: Problem['type'];
-  /**
-   * What distinguishes the problem from others of its type, such as `job_not_found`. Servers before 1.3 send no code,
-   * so theirs is inferred from the message.
-   */
+  /** What distinguishes the problem from others of its type, such as `job_not_found`. Empty if a proxy has responded. */
   readonly code: NonNullable<Problem['code']>;
   /** The invalid fields, each with its JSON Pointer. */
   readonly errors: ProblemError[];
@@ -43,7 +39,7 @@ export class ApiError extends ScheduledDbError {
     super(problem.detail);
     this.status = problem.status;
     this.type = problem.type;
-    this.code = problem.code ?? inferredCode(problem);
+    this.code = problem.code ?? '';
     this.errors = problem.errors ?? [];
   }
 }
@@ -100,11 +96,6 @@ const BY_STATUS: Record<number, typeof ApiError> = {
   412: PreconditionFailedError,
   429: QuotaError,
 };
-
-/** Returns whether the server rejected the field or query parameter at `pointer`. */
-export function rejects(error: unknown, pointer: string): boolean {
-  return error instanceof InvalidRequestError && error.errors.some((each) => each.pointer === pointer);
-}
 
 export function apiError(problem: Problem, mayHaveBeenApplied = false): ApiError {
   return new (BY_STATUS[problem.status] ?? ApiError)(problem, mayHaveBeenApplied);

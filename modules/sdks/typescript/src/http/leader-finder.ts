@@ -90,7 +90,7 @@ export class LeaderFinder {
   }
 }
 
-/** Releases before 1.5 make no claim. */
+/** The response of a proxy makes no claim. */
 function claimOf(result: HttpResult): unknown {
   return result.kind === 'response' ? result.headers['scheduled-db-leader'] : undefined;
 }

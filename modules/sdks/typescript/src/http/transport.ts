@@ -18,13 +18,13 @@ export interface TransportRequest extends ApiRequest {
   /** The body, if it is already encoded. */
   json?: string;
   contentType?: string;
-  /** Lets the response omit the created jobs. Release 1.1 includes them anyway. */
+  /** Lets the response omit the created jobs. */
   minimal?: boolean;
   /** Marks with a 0 or 1 per job the IDs that only this request's retries can repeat. */
   generatedIds?: string;
-  /** The span of each job of a batch. Release 1.2 ignores them. */
+  /** The span of each job of a batch. */
   traceparents?: (string | undefined)[] | undefined;
-  /** How many leases a poll accepts beyond its `max`. Releases before 1.4 ignore it. */
+  /** How many leases a poll accepts beyond its `max`. */
   prefetch?: number;
   /** How long the server may hold the request before it responds. That time doesn't count toward the limit. */
   waitMs?: number;

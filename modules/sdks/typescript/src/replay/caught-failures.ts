@@ -33,7 +33,7 @@ export class CaughtFailures {
   /** Stores the failures that have led to a new call. Its work must await the returned promise, if any. */
   storeBefore(call: Call): Promise<unknown> | undefined {
     const { journal, names, size } = this.pass;
-    for (const [name, state] of journal.isOrdered && this.pass.host.budget.hasFailure ? names.failing() : []) {
+    for (const [name, state] of this.pass.host.budget.hasFailure ? names.failing() : []) {
       const { use, failed, pending } = state;
       const last = failed.at(-1) as Call;
       if (state === call.state || isUnhandled(last) || (last.outer !== undefined && last.outer !== call.outer)) {
@@ -62,13 +62,13 @@ export class CaughtFailures {
 
   /** Stores the failed tries of a step whose work has now succeeded. */
   async storeTries(call: Call): Promise<void> {
-    const { journal, names, size } = this.pass;
+    const { names, size } = this.pass;
     await this.#storing;
     const { use, failed } = call.state;
     call.state.failed = [];
     // A later pass must fail as often as this one did. Otherwise it would skip the `catch` blocks, and number the later
     // steps differently. The record takes a step, so it is omitted near the limit if no numbers depend on it.
-    if (failed.length > 0 && journal.isOrdered && (size < MAX_STEPS / 2 || names.hasRepeats)) {
+    if (failed.length > 0 && (size < MAX_STEPS / 2 || names.hasRepeats)) {
       advance(call.state);
       call.use = call.state.use;
       await this.requests.store(call.name, use, storedFailure(failed), true);

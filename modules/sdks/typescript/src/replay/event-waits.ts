@@ -28,7 +28,6 @@ export class EventWaits {
   ) {}
 
   waitForEvent(name: string, options: EventOptions): Promise<unknown> {
-    this.pass.requireOrdered('waitForEvent');
     if (options?.timeout === undefined) {
       throw this.pass.reject(`waitForEvent("${name}") has no timeout; expected options such as { timeout: '3d' }`);
     }
@@ -49,9 +48,6 @@ export class EventWaits {
   waitForAny(name: string, options: AnyEventOptions): Promise<unknown> {
     const { pass } = this;
     const subject = `waitForAny("${name}")`;
-    if (!pass.marks.isSupported) {
-      throw pass.reject('waitForAny needs release 1.4 on all nodes of the cluster', false);
-    }
     pass.requireOutsideStep(subject);
     if (options?.timeout == null) {
       throw pass.reject(`${subject} has no timeout; expected options such as { events: ['paid'], timeout: '3d' }`);

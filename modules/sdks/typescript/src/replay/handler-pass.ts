@@ -129,12 +129,6 @@ export class HandlerPass extends PassState {
           'another value, or waitForAny to race or await the same event again',
       );
     }
-    if (kind === 'event' && state.use > 1 && !this.marks.isSupported) {
-      throw this.reject(
-        `repeating the wait for the event "${name}" needs release 1.4 on all nodes of the cluster`,
-        false,
-      );
-    }
     if (state.pending?.kind === 'step' || state.pending?.promise.hasLost === false) {
       throw this.reject(`the step name "${name}" is used twice at the same time; add an ID to the name`);
     }
@@ -149,9 +143,6 @@ export class HandlerPass extends PassState {
       throw this.reject(
         `the step "${name}" is inside the step "${outer}", and one of the names is used twice; add an ID to both names`,
       );
-    }
-    if (state.use > 1) {
-      this.requireOrdered(`the step name "${name}" is used twice, which`);
     }
     const stored = this.journal.find(name, state.use);
     if (stored?.kind === 'event' && kind === 'step') {

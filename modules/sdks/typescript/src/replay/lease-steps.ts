@@ -2,7 +2,7 @@ import type * as Api from '../api/schemas.js';
 import { summaryOf } from '../errors/error-text.js';
 import { messageOf } from '../errors/errors.js';
 import { decode, encode } from '../json/json.js';
-import { JobFailure, StepFailedError } from '../tasks/leased-job.js';
+import { StepFailedError } from '../tasks/leased-job.js';
 import type { ChildGroup, ChildrenOptions, StepContext } from '../tasks/resumable.js';
 import { isUnread, setSuspended, watchSuspended } from '../tasks/suspended-flag.js';
 import type { UntypedTask } from '../tasks/task.js';
@@ -42,9 +42,6 @@ export class LeaseSteps {
 
   constructor(private readonly host: StepHost) {
     const { lease } = host;
-    if (!lease.steps) {
-      throw new JobFailure('steps and waits need a release later than 1.1 on all nodes of the cluster');
-    }
     this.pass = new HandlerPass(host, {
       onWaiting: (calls) => this.#waits.watch(calls),
       onSuspended: (suspended) => this.#onSuspended(suspended),
@@ -147,7 +144,7 @@ export class LeaseSteps {
   async #storeNesting(step: string): Promise<void> {
     const { journal, size } = this.pass;
     const inside = [...new Set(this.#inside.get(step))];
-    if (inside.length > 0 && journal.isOrdered && journal.notes.hasRoomForNesting && size < MAX_STEPS - MAX_NOTES) {
+    if (inside.length > 0 && journal.notes.hasRoomForNesting && size < MAX_STEPS - MAX_NOTES) {
       await this.#requests.store(NESTED_NOTE, journal.notes.nextUse(NESTED_NOTE), { step, inside });
     }
   }

@@ -69,14 +69,11 @@ export function idOf({ name, use = 1 }: { name: string; use?: number }): string 
 
 /** What the passes of an execution record about concurrent calls. New marks are sent with the next report. */
 export class Marks {
-  /** False before release 1.4. Marks then last for one pass. */
-  readonly isSupported: boolean;
   readonly #words = new Map<string, Map<string, string[]>>();
   readonly #unsent = new Set<string>();
   #count: number;
 
   constructor({ marks }: Api.GrantedLease) {
-    this.isSupported = marks !== undefined;
     this.#count = marks?.length ?? 0;
     for (const mark of marks?.filter((each) => each.startsWith(PREFIX)) ?? []) {
       const [word = '', key = '', ...values] = mark.slice(PREFIX.length).split(' ');
@@ -104,7 +101,7 @@ export class Marks {
 
   /** Returns whether the next pass will get a new mark. */
   add(word: Word, key = NO_KEY, ...values: (string | number)[]): boolean {
-    const isStored = this.#set(word, key, values.map(String)) && this.isSupported && this.#count < LIMITS[word];
+    const isStored = this.#set(word, key, values.map(String)) && this.#count < LIMITS[word];
     if (isStored) {
       this.#count++;
       this.#unsent.add([PREFIX + word, key, ...values].join(' '));

@@ -1,7 +1,7 @@
 import type * as Api from '../api/schemas.js';
 import { startTimer } from '../http/timing.js';
 import type { HandlerPass } from './handler-pass.js';
-import { type Call, describe } from './pending-call.js';
+import type { Call } from './pending-call.js';
 import { keyOf } from './step-journal.js';
 import type { StepRequests } from './step-requests.js';
 
@@ -25,7 +25,7 @@ export class OpenWaits {
     const waiting = calls.filter((call) => call.wait);
     const added = waiting.filter((call) => !this.#begun.has(call));
     const isNeeded = added.length > 0 || (this.#isDue && waiting.length > 0);
-    if (isNeeded && this.pass.journal.isOrdered && !this.#isSending && !this.#isClosed) {
+    if (isNeeded && !this.#isSending && !this.#isClosed) {
       added.forEach((call) => this.#begun.add(call));
       this.pass.queue.track(this.#send(waitsOf(added, waiting)).catch((error: unknown) => this.pass.fail(error)));
     }
@@ -53,17 +53,8 @@ export class OpenWaits {
   suspension(calls: Call[]): Partial<Api.LeaseReport> {
     const isImmediate = this.pass.suspender.isWoken;
     const delay = isImmediate ? '0s' : calls.find((call) => call.delay !== undefined)?.delay;
-    if (this.pass.journal.isOrdered) {
-      const waits = waitsOf(calls);
-      return { waits: waits.length > 0 || isImmediate ? waits : undefined, delay, marks: this.pass.marks.unsent() };
-    }
-    // A 1.2 server has one wait at a time. Groups can take turns, but a sleep would end late.
-    const needed = calls.filter(({ hasLost }) => !hasLost);
-    const sleep = needed.find(({ kind }) => kind === 'sleep');
-    if (sleep && needed.length > 1) {
-      this.pass.requireOrdered(`${describe(sleep)} is concurrent with another wait, which`);
-    }
-    return needed[0]?.wait ?? { delay: needed[0]?.delay };
+    const waits = waitsOf(calls);
+    return { waits: waits.length > 0 || isImmediate ? waits : undefined, delay, marks: this.pass.marks.unsent() };
   }
 }
 

@@ -85,13 +85,6 @@ export abstract class PassState {
     }
   }
 
-  /** Fails the attempt if the server is too old. A retry can succeed after the upgrade. */
-  requireOrdered(subject: string): void {
-    if (!this.journal.isOrdered) {
-      throw this.reject(`${subject} needs release 1.3 on all nodes of the cluster`, false);
-    }
-  }
-
   throwIfFailed(): void {
     if (this.failure) {
       throw this.failure.error;

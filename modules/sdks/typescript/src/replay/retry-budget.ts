@@ -111,9 +111,9 @@ export class RetryBudget {
     return final === true || this.#finalErrors.has(error);
   }
 
-  /** Names the innermost step that has failed, unless the server is release 1.2, which would reject that. */
+  /** Names the innermost step that has failed. */
   failureFields(error: unknown): Partial<Api.LeaseReport> {
-    let source = this.origin.lease.last_order === undefined ? undefined : this.sourceOf(error);
+    let source = this.sourceOf(error);
     for (const { call, error: inner } of this.#failures.toReversed()) {
       source = source && call.outer === source.name && chainOf(source.failure?.error).includes(inner) ? call : source;
     }

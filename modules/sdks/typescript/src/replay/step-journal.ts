@@ -6,8 +6,6 @@ export type Entry = Pick<Api.Step, 'name' | 'kind' | 'done'> & Partial<Api.Step>
 
 /** The steps of an execution that the server has stored, with the order in which they finished. */
 export class StepJournal {
-  /** False before release 1.3, whose servers have no orders, repeated names, events or concurrent waits. */
-  readonly isOrdered: boolean;
   readonly notes: WorkerNotes;
   /** The number of failures that earlier leases have stored. */
   readonly failures: number;
@@ -18,10 +16,9 @@ export class StepJournal {
   readonly #beforeWait = new WeakSet<Entry>();
   #cursor: number;
 
-  constructor({ steps = [], last_order, attempt, failures = 0 }: Api.GrantedLease) {
+  constructor({ steps = [], last_order = 0, attempt, failures = 0 }: Api.GrantedLease) {
     this.notes = new WorkerNotes(attempt - failures);
-    this.isOrdered = last_order !== undefined;
-    this.#cursor = last_order ?? steps.length;
+    this.#cursor = last_order;
     this.failures = steps.filter(({ kind }) => kind === 'failure').length;
     let hasLaterWait = false;
     for (const [index, step] of [...steps.entries()].reverse()) {

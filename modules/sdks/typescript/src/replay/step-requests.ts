@@ -8,7 +8,6 @@ import { isLeaseLost, isPermanent, isTemporary, type Report, type ReportResult }
 import type { Page } from '../resources/resource.js';
 import type { HandlerPass } from './handler-pass.js';
 import { guard } from './rejection-guard.js';
-import { isWait } from './step-journal.js';
 
 const NAMESPACE_FULL = ['max_jobs_reached', 'max_bytes_reached'];
 const MAX_CHUNK_JOBS = 500;
@@ -73,17 +72,14 @@ export class StepRequests {
 
   async #deliver(subject: string, fields: Partial<Report>): Promise<ReportResult> {
     const { journal } = this.pass;
-    const after = journal.isOrdered ? journal.cursor : undefined;
     try {
-      const response = await this.pass.host.deliver(Object.assign(fields, { after }), (error) =>
+      const response = await this.pass.host.deliver(Object.assign(fields, { after: journal.cursor }), (error) =>
         this.#showObstacle(subject, error),
       );
       const { steps = [], budget_reset } = response;
       this.pass.marks.acknowledge(fields.marks);
       steps.forEach((ended) => journal.add(ended));
-      // With a 1.3 server, any progress resets the budget.
-      const isProgress = (fields.action === 'step' && !fields.failure) || steps.some(isWait);
-      if (budget_reset ?? (journal.isOrdered && isProgress)) {
+      if (budget_reset) {
         this.pass.host.budget.onReset();
       }
       return response;
@@ -176,7 +172,7 @@ export class StepRequests {
   }
 }
 
-/** A 1.2 server rejects the field. */
+/** Omits the default. */
 function wireUse(use: number): number | undefined {
   return use > 1 ? use : undefined;
 }

@@ -51,7 +51,6 @@ export class TriedSteps {
   /** Throws if the call is refused. */
   run(steps: Steps, name: string, work: Work, options: TryStepOptions | undefined): Promise<unknown> {
     const { pass } = this;
-    pass.requireOrdered('tryStep');
     pass.checkName('name of tryStep', name, BACKOFF_SUFFIX);
     pass.requireOutsideStep(`tryStep("${name}")`);
     if (typeof work !== 'function') {

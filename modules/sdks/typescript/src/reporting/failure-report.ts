@@ -30,14 +30,6 @@ export function failureFields(error: unknown, isShuttingDown: boolean, hasShutdo
 
 /** Reduces a rejected report to one that the server may accept, or returns undefined if nothing is left to drop. */
 export function reduced(report: Report): Report | undefined {
-  if (report.whole_queue) {
-    // A 1.2 server rejects only this field.
-    return { ...report, whole_queue: undefined };
-  }
-  if (report.rate_limited) {
-    // A 1.1 server rejects only this field.
-    return { ...report, rate_limited: undefined };
-  }
   if (encode(report.result).length > MAX_MESSAGE_CHARACTERS) {
     // The server, or a proxy, may accept only small requests.
     return { ...report, result: undefined, result_truncated: true };

@@ -83,9 +83,11 @@ export class LeaseReporter {
     if (report.log === undefined && report.stack_trace === undefined) {
       return sent;
     }
-    // A 1.1 server rejects these fields, and the call of a callback job doesn't reveal the server's release.
+    // The server, or a proxy, may accept only small requests.
     return sent.catch((error: unknown) =>
-      isInvalid(error) ? this.send({ ...report, log: undefined, stack_trace: undefined }) : Promise.reject(error),
+      error instanceof ApiError && error.status === 413
+        ? this.send({ ...report, log: undefined, stack_trace: undefined })
+        : Promise.reject(error),
     );
   }
 

@@ -132,14 +132,13 @@ function guarded(execution: Api.ExecutionDetails): Api.ExecutionDetails {
   return guardResult(execution);
 }
 
-/** Returns the route by job, which servers before 1.3 also have. */
 function routeOf(id: ExecutionId | string): string {
   if (typeof id !== 'string') {
     return path`/jobs/${id.job_id}/executions/${id.scheduled_at}`;
   }
-  const job = /^(?:.*%2F)?(.+)@-?\d+$/.exec(id)?.[1];
-  if (job === undefined) {
+  // Another text could name a route such as /executions/stats.
+  if (!/.@-?\d+$/.test(id)) {
     throw new TypeError(`"${id}" is not an execution ID, such as nightly@1767323046006`);
   }
-  return path`/jobs/${job.replaceAll('%2E', '.')}/executions/${id}`;
+  return path`/executions/${id}`;
 }

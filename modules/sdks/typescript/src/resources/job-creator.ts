@@ -1,9 +1,8 @@
-import { performance } from 'node:perf_hooks';
 import { inspect } from 'node:util';
 import { hasSchedule, type JobInput, withTextDelay } from '../api/job-input.js';
 import { type IdempotentOptions, once, type RequestOptions } from '../api/request.js';
 import type { BatchResult, Job, JobReceipt, JobResult } from '../api/schemas.js';
-import { ApiError, rejects, UnavailableError } from '../errors/errors.js';
+import { ApiError, UnavailableError } from '../errors/errors.js';
 import { Batcher, MAX_CHARACTERS, MAX_ITEMS, sizeOf } from '../http/batcher.js';
 import { abortable } from '../http/timing.js';
 import type { Answer, Transport } from '../http/transport.js';
@@ -12,8 +11,6 @@ import { type CallerSpan, currentSpan, inSpan } from '../runtime/trace-context.j
 import { CreateOrder, keyOf, keysOf } from './create-order.js';
 import { nextJobId } from './job-ids.js';
 
-/** How long to send creates one by one after a node has refused a batch, as release 1.0 does. */
-const REFUSAL_PAUSE_MS = 60_000;
 /** This many creates start as two batches, so that the server reads one while it stores the other. */
 const MIN_SPLIT_CREATES = 32;
 /** After this time, a finished job may be purged, and its ID no longer identifies a retry. */
@@ -61,7 +58,6 @@ export class JobCreator {
   readonly #batcher = new Batcher<PendingCreate>((creates) => this.#send(creates), MIN_SPLIT_CREATES);
   readonly #order = new CreateOrder();
   readonly #openGroups = new Map<string, Group>();
-  #refusedAt = -Infinity;
 
   constructor(transport: Transport) {
     this.#transport = transport;
@@ -89,8 +85,7 @@ export class JobCreator {
   #submit(job: JobInput, options: IdempotentOptions, minimal: boolean): Promise<Answer<JobReceipt>> {
     const json = encodeJob(job);
     const { idempotencyKey, signal, timeoutMs } = options;
-    const isRefused = performance.now() - this.#refusedAt < REFUSAL_PAUSE_MS;
-    if (isRefused || timeoutMs !== undefined || (idempotencyKey !== undefined && !PLAIN_KEY.test(idempotencyKey))) {
+    if (timeoutMs !== undefined || (idempotencyKey !== undefined && !PLAIN_KEY.test(idempotencyKey))) {
       return this.inOrder([job], options, () =>
         this.#transport.exchange<JobReceipt>('POST', '/jobs', {
           json,
@@ -196,9 +191,6 @@ export class JobCreator {
     } catch (error) {
       if (!(error instanceof ApiError)) {
         throw error;
-      }
-      if (error.status === 403 || rejects(error, '?separate')) {
-        this.#refusedAt = performance.now();
       }
       return creates;
     }

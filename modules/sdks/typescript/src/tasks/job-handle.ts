@@ -133,7 +133,7 @@ export class JobHandle<Result = unknown> {
    * @throws ConflictError if the job isn't due yet or has ended, or if the wait has timed out
    */
   async sendEvent(name: string, value?: unknown, options?: RequestOptions): Promise<EventReceipt> {
-    await this.#requireOwnJob(options);
+    this.#requireOwnJob();
     return onceRelayed(this, options, () => this.#jobs.sendEvent(this.id, name, value, options));
   }
 
@@ -146,7 +146,7 @@ export class JobHandle<Result = unknown> {
    */
   async cancel(reason?: string, options?: RequestOptions): Promise<boolean> {
     try {
-      await this.#requireOwnJob(options);
+      this.#requireOwnJob();
       await onceRelayed(this, options, () => this.#jobs.cancel(this.id, { reason }, options));
       return true;
     } catch (error) {
@@ -162,19 +162,10 @@ export class JobHandle<Result = unknown> {
     return isMissing(error) && !handleRows.get(this);
   }
 
-  async #requireOwnJob(options: RequestOptions = {}): Promise<void> {
+  #requireOwnJob(): void {
     const { name, queue } = this.#task;
-    const isOwn = (job?: { queue?: string; handler?: string }) => job?.handler === name && job.queue === queue;
-    const receipt = holders.get(this);
-    if (!receipt || isOwn(receipt)) {
-      return;
-    }
-    const { signal, timeoutMs } = options;
-    // The receipts of release 1.2 have no queue or handler.
-    const holder = await this.#jobs
-      .get(this.id, { signal, timeoutMs })
-      .catch((error) => (error instanceof ApiError && error.status === 403 ? undefined : Promise.reject(error)));
-    if (!isOwn(holder)) {
+    const holder = holders.get(this);
+    if (holder && (holder.handler !== name || holder.queue !== queue)) {
       throw new TypeError(
         `The job "${this.id}" holds the unique key, but has another queue or handler; expected a job of the task "${name}"`,
       );

@@ -32,15 +32,14 @@ export interface LeasedJob<Data = unknown, Checkpoint = unknown> {
   /**
    * Whether the retry policy allows no further attempt, also after a redelivery. `retry.max_age` or a recurring job's
    * next execution can end the retries without this notice. If it is true when the handler catches an error,
-   * rethrowing that error is final. It becomes false when the retry budget is reset. Always false for a callback, and
-   * with a 1.1 server.
+   * rethrowing that error is final. It becomes false when the retry budget is reset. Always false for a callback.
    */
   readonly isLastAttempt: boolean;
   /** Is higher for each later attempt. Store it with your writes, and reject lower ones. */
   readonly fence: number;
-  /** The job's priority, which its children inherit. Undefined for a callback, and with a server before 1.3. */
+  /** The job's priority, which its children inherit. Undefined for a callback. */
   readonly priority?: number | undefined;
-  /** The job's own or inherited concurrency key. Undefined for a callback, and with a server before 1.3. */
+  /** The job's own or inherited concurrency key. Undefined for a callback. */
   readonly concurrencyKey?: string | undefined;
   /** The job's payload. */
   readonly data: Data;

@@ -56,7 +56,6 @@ export class CallbackRunner {
       workTimeoutMs: Infinity,
       stopTimeoutMs: stopTimeoutOf(options),
       hasShutdownReturns: false,
-      sendsDetails: true,
       middleware: middlewareOf(options),
       reporter: this.#reporter,
       heartbeatIntervalMs: inRange('heartbeatIntervalMs', heartbeatIntervalMs, 1, MAX_TIMEOUT_MS),

@@ -12,8 +12,6 @@ export interface AttemptContext extends DeliveryContext {
   stopTimeoutMs: number;
   /** Whether the server takes the execution back after a shutdown without counting the attempt. */
   hasShutdownReturns: boolean;
-  /** Whether to send logs and stack traces. */
-  sendsDetails: boolean;
   middleware: readonly Middleware[];
   origin?: LeaseOrigin;
   onAbandon?(): void;

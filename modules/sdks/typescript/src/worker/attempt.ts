@@ -41,7 +41,7 @@ const RUNNING = new Map<string, Map<string, Attempt>>();
 export class Attempt {
   readonly #context: AttemptContext;
   readonly #job: LeasedJob;
-  readonly #log: AttemptLog | undefined;
+  readonly #log = new AttemptLog();
   readonly #timeout: WorkTimeout;
   readonly #heartbeats: Heartbeats;
   readonly #checkpoints: Checkpoints;
@@ -59,7 +59,6 @@ export class Attempt {
   /** Starts the heartbeats and the work timeout. The caller must then call `run` or `release`. */
   constructor(token: string, facts: JobFacts, context: AttemptContext) {
     this.#context = context;
-    this.#log = context.sendsDetails ? new AttemptLog() : undefined;
     this.#job = withSignal(
       Object.assign(
         facts,
@@ -67,7 +66,7 @@ export class Attempt {
         {
           progress: (fraction: number, message?: string) => this.#heartbeats.progress(fraction, message),
           log: (...values: unknown[]) => {
-            this.#log?.add(format(...values));
+            this.#log.add(format(...values));
             this.#heartbeats.statusChanged();
           },
           saveCheckpoint: (checkpoint: unknown) => this.#observed(this.#checkpoints.save(checkpoint)),
@@ -152,7 +151,7 @@ export class Attempt {
 
   /** Sends the log of an abandoned handler once its lease has ended. Any earlier, the report would start a retry. */
   #reportHang(): void {
-    if (this.#isLost && this.abandonedForMs >= 0 && !this.#hasEnded && this.#log?.brief()) {
+    if (this.#isLost && this.abandonedForMs >= 0 && !this.#hasEnded && this.#log.brief()) {
       this.#context.reporter.send(this.#failure(this.#stopError)).catch(() => {});
     }
   }
@@ -235,20 +234,17 @@ export class Attempt {
       const value = await this.#call.run(handler);
       const suspension = this.#call.steps && (await this.#call.steps.suspension());
       if (suspension) {
-        return [
-          { ...suspension, token: this.#heartbeats.token, action: 'suspend', log: this.#log?.brief() },
-          undefined,
-        ];
+        return [{ ...suspension, token: this.#heartbeats.token, action: 'suspend', log: this.#log.brief() }, undefined];
       }
       this.#call.budget?.onCompletion();
       return [
-        { token: this.#heartbeats.token, action: 'complete', result: this.#result(value), log: this.#log?.brief() },
+        { token: this.#heartbeats.token, action: 'complete', result: this.#result(value), log: this.#log.brief() },
         value,
       ];
     } catch (error) {
       if (this.#call.steps?.needsAnotherPass) {
         return [
-          { token: this.#heartbeats.token, action: 'suspend', waits: [], delay: '0s', log: this.#log?.brief() },
+          { token: this.#heartbeats.token, action: 'suspend', waits: [], delay: '0s', log: this.#log.brief() },
           undefined,
         ];
       }
@@ -267,7 +263,7 @@ export class Attempt {
       ...failureFields(error, this.#stopError?.reason === 'shutdown', this.#context.hasShutdownReturns),
       ...(this.#call.steps && this.#call.budget?.failureFields(error)),
       // The stack of the stop signal shows only this worker's timer.
-      ...this.#log?.details(error === this.#stopError ? undefined : error),
+      ...this.#log.details(error === this.#stopError ? undefined : error),
       result: error instanceof JobFailure ? this.#result(error.options.result) : undefined,
     };
   }
@@ -278,7 +274,7 @@ export class Attempt {
       return shortenedResult(value);
     } catch (cause) {
       const error = new TypeError(`The result was not stored: ${messageOf(cause)}`, { cause });
-      this.#log?.add(error.message);
+      this.#log.add(error.message);
       this.#context.onError(error, this.#job);
       return undefined;
     }

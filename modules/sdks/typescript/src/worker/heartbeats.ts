@@ -20,7 +20,7 @@ export class Heartbeats {
   #token: string;
   #fence: number;
   readonly #context: AttemptContext;
-  readonly #log: AttemptLog | undefined;
+  readonly #log: AttemptLog;
   readonly #listener: HeartbeatListener;
   #status: Pick<Report, 'progress' | 'message'> = {};
   #hasNewStatus = false;
@@ -29,13 +29,7 @@ export class Heartbeats {
   #isOver = false;
 
   /** Schedules the first heartbeat. */
-  constructor(
-    token: string,
-    fence: number,
-    context: AttemptContext,
-    log: AttemptLog | undefined,
-    listener: HeartbeatListener,
-  ) {
+  constructor(token: string, fence: number, context: AttemptContext, log: AttemptLog, listener: HeartbeatListener) {
     this.#token = token;
     this.#fence = fence;
     this.#context = context;
@@ -102,7 +96,7 @@ export class Heartbeats {
     this.#hasNewStatus = false;
     let isUrgent = false;
     try {
-      const log = this.#log?.brief();
+      const log = this.#log.brief();
       await this.beat({ ...this.#status, log: log === this.#sentLog ? undefined : log }, (report) =>
         reporter.send(report),
       );

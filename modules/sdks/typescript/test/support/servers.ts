@@ -61,11 +61,6 @@ export interface Exchange {
 /** What a proxy does with a request instead of passing it on. `lose` passes it on and drops the response. */
 export type Fault = 'lose' | 'hang' | { send: string } | Omit<Problem, 'type' | 'title'> | undefined;
 
-/** Returns an older node's rejection of a field or parameter that it doesn't know. */
-export function unknown(pointer: string): Fault {
-  return { status: 400, detail: 'invalid', errors: [{ pointer, detail: 'is unknown' }] };
-}
-
 /** Starts a proxy that records requests, injects faults, and checks every response against openapi.yaml. */
 export async function proxy(test: TestContext, target: string, fault: (exchange: Exchange) => Fault = () => undefined) {
   const exchanges: Exchange[] = [];

@@ -32,7 +32,7 @@ export interface SimulationOptions {
   latencyMs?(): number;
   /** How long the execution waits for a worker. */
   queuedMs?(): number;
-  /** Whether a lease is like those of release 1.3. */
+  /** Whether a pass leaves no marks, like those of the executions that release 1.3 stored. */
   lacksMarks?(pass: number): boolean;
   /** The state of a worker that has run other jobs. */
   worker?: HandlerState;
@@ -78,7 +78,6 @@ export class Simulation {
     const lease = { ...execution.lease(), shutdown_returns: 1 };
     const [pass, start, stopping] = [execution.passes, clock.now, new AbortController()];
     const isOpen = () => execution.passes === pass && execution.state === 'leased';
-    lease.marks = options.lacksMarks?.(pass) ? undefined : lease.marks;
     let isAlive = true;
     let [busyUntil, stallMs] = [start, 0];
     const read = (ms: number) => {
@@ -105,7 +104,8 @@ export class Simulation {
       }
       await clock.pause(options.latencyMs?.() ?? 0);
       assert.ok(survives(), 'killed');
-      const response = structuredClone(execution.apply(JSON.parse(JSON.stringify(report))));
+      const stored = options.lacksMarks?.(pass) ? { ...report, marks: undefined } : report;
+      const response = structuredClone(execution.apply(JSON.parse(JSON.stringify(stored))));
       await clock.pause(options.latencyMs?.() ?? 0);
       assert.ok(survives(), 'killed');
       return response;
@@ -118,7 +118,6 @@ export class Simulation {
       workTimeoutMs: options.workTimeoutMs ?? HOUR,
       stopTimeoutMs: HOUR,
       hasShutdownReturns: true,
-      sendsDetails: true,
       middleware: [],
       giveUp: new AbortController().signal,
       onError() {},

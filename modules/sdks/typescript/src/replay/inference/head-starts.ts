@@ -85,7 +85,7 @@ export class HeadStarts {
   /** A branch that never ends would cause this delay in every pass, so it runs out only once. */
   #hasWaitedOnce(ms: number): boolean {
     const { idle, marks } = this.pass;
-    if (ms > idle.readLimitMs && marks.isSupported && !marks.get('idle')) {
+    if (ms > idle.readLimitMs && !marks.get('idle')) {
       if (!idle.hasWaited(Math.min(ms, LONG_DELAY_MS))) {
         return false;
       }

@@ -67,7 +67,7 @@ export class IdleTimer {
   /** Returns whether no branch is working, or has had this much time. Each call pays the whole period only once. */
   hasWaitedForBranches(call: Call, ms = PERIOD_MS): boolean {
     const { marks, working, host } = this.pass;
-    const limitMs = Math.min(ms, marks.isSupported && !marks.get('idle', idOf(call)) ? PERIOD_MS : GRACE_MS);
+    const limitMs = Math.min(ms, marks.get('idle', idOf(call)) ? GRACE_MS : PERIOD_MS);
     const hasExpired = working > 0 && this.hasWaited(limitMs);
     if (hasExpired && limitMs === PERIOD_MS && marks.add('idle', idOf(call))) {
       host.job.log('The worker stopped waiting for a branch that is blocked on something other than a step');

@@ -65,12 +65,12 @@ export class Pacer {
 
   /** Returns the result that may overtake the calls that are missing for the first one. */
   #overtaking(first: Call, finished: Call[], missing: Interval[]): Call | undefined {
-    const { order, working, host, marks } = this.pass;
+    const { order, working, host } = this.pass;
     const displaced = order.displaced(missing);
     const ready = finished.find((call) => displaced.has(call) && isAddedStep(call));
     const mayLeadOn = host.branches.joined.size === 0 && [...displaced].some((each) => each.isRunning);
-    // Release 1.3 stores no marks, so a limiter can have reordered its calls without a trace.
-    const isUnknown = !marks.isSupported || (working !== 0 && !missing[0]?.isMarked);
+    // Without a mark, a limiter can have reordered its calls without a trace.
+    const isUnknown = working !== 0 && !missing[0]?.isMarked;
     const hasEvidence = isUnknown || displaced.size > 0 || missing.every(({ isLoose }) => isLoose);
     return ready ?? (hasEvidence && !mayLeadOn ? first : undefined);
   }

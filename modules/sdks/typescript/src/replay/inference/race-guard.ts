@@ -53,7 +53,7 @@ export class RaceGuard {
   onRaceEnd(end: RaceEnd): void {
     const { marks, suspension } = this.pass;
     const { winner, origin } = end;
-    if (suspension || !marks.isSupported) {
+    if (suspension) {
       return;
     }
     const thrown = end.failed.find((last) => this.#shouldWin(last, origin));

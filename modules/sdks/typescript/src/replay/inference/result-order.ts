@@ -35,7 +35,7 @@ export class ResultOrder {
 
   constructor(private readonly pass: PassState & { races: { isConfirmed: boolean } }) {
     const { marks, journal, host } = pass;
-    const steps = (journal.isOrdered && host.lease.steps) || [];
+    const steps = host.lease.steps ?? [];
     const nested = new Set(steps.flatMap(({ name }) => journal.notes.inside(name)));
     for (const [index, entry] of steps.entries()) {
       const id = host.lease.marks?.length ? idOf(entry) : '';
@@ -187,10 +187,10 @@ export class ResultOrder {
 
   /** Returns whether a call may follow from the outcome of a race, which only marks would preserve. */
   mustFlush({ turn, outer, isAdded, cause }: Call): boolean {
-    const { queue, marks } = this.pass;
+    const { queue } = this.pass;
     const [oldest] = queue.pending;
     const hasRival = (oldest && oldest.turn < turn) || (queue.settled > 0 && this.pass.host.branches.count > 1);
-    return outer === undefined && marks.isSupported && (isAdded || hasRival || Boolean(cause?.isConcurrent));
+    return outer === undefined && (isAdded || hasRival || Boolean(cause?.isConcurrent));
   }
 
   /** Stops waiting for a call, and returns its ID. */

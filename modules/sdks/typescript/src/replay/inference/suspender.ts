@@ -43,7 +43,7 @@ export class Suspender {
 
   /** Returns whether the handler can't continue without one of its waits. */
   maySuspend(): boolean {
-    const { queue, marks, journal, idle } = this.pass;
+    const { queue, marks, idle } = this.pass;
     const { branches, stopping } = this.pass.host;
     const awaited = queue.blocked.filter(({ promise }) => promise.isObserved && !promise.hasLost);
     if (awaited.length === 0) {
@@ -56,7 +56,7 @@ export class Suspender {
     const [wasSeen] = marks.get('late', this.#place) ?? [];
     const ms = Math.max(isUnsure ? GRACE_MS : 0, isUnsure || wasSeen === '0' ? this.#lateMs : 0);
     this.#delayMs = ms;
-    if (stopping.aborted && journal.isOrdered && ms > 0) {
+    if (stopping.aborted && ms > 0) {
       this.wake();
     }
     return this.isWoken || ms === 0 || idle.hasWaited(ms);
@@ -85,7 +85,7 @@ export class Suspender {
     // A pass that has a mark is observed from its start.
     const mustObserve = () => branches.isIncomplete && marks.add('late', this.#place, 1, 0);
     const isUnsure = () => branches.pending.work > 0 && !this.isWoken;
-    if (isUnsure() && marks.isSupported && (stopping.aborted || mustObserve())) {
+    if (isUnsure() && (stopping.aborted || mustObserve())) {
       this.wake();
     }
     // A test clock would jump to the end of the wait before a wake-up arrives.
@@ -133,7 +133,7 @@ export class Suspender {
   /** Makes the next pass wait twice as long as the handler has needed to get this far. */
   onProgress(description?: string): void {
     const { branches, handler } = this.pass.host;
-    const { marks, idle, journal, suspension } = this.pass;
+    const { marks, idle, suspension } = this.pass;
     this.#hasContinued ||= !branches.isUnwinding;
     if (branches.isUnwinding || this.isWoken || (!description && this.#working <= 0)) {
       return;
@@ -142,7 +142,7 @@ export class Suspender {
       PERIOD_MS,
       Math.max(GRACE_MS, 2 * Math.ceil(idle.elapsedMs), 2 * this.#delayMs, this.#lateMs + 1),
     );
-    const willBeObserved = !branches.isFromStart && journal.isOrdered && suspension?.some(({ wait }) => wait);
+    const willBeObserved = !branches.isFromStart && suspension?.some(({ wait }) => wait);
     if (marks.add('late', this.#place, Number(this.#working > 0), ms) || willBeObserved) {
       this.wake();
     } else if (description) {
