@@ -70,13 +70,12 @@ class Execution:
         faults=(),
         outage=(0, 0),
         max_attempts=50,
-        has_marks=True,
         work_timeout=HOUR,
         seed=0,
         queued=lambda: 0,
     ):
         self.events, self.faults, self.outage = dict(events), dict(faults), outage
-        self.max_attempts, self.has_marks, self.work_timeout = max_attempts, has_marks, work_timeout
+        self.max_attempts, self.work_timeout = max_attempts, work_timeout
         self.random, self.queued = Random(seed), queued
         self.steps, self.marks, self.times = {}, set(), {}
         self.effects, self.requests, self.log, self.errors = [], [], [], []
@@ -167,7 +166,7 @@ class Execution:
             work_timeout=f"PT{self.work_timeout}S",
             steps=list(self.steps.values()),
             last_order=self.order,
-            marks=sorted(self.marks) if self.has_marks else None,
+            marks=sorted(self.marks),
             failed_step=self.failed_step,
         )
         self.lease = Lease(json.loads(dumps(granted)), app, self)
@@ -214,7 +213,7 @@ class Execution:
         waits = (each for each in self.steps.values() if each["kind"] in ("sleep", "event"))
         result["steps"] = [dict(each) for each in waits if each.get("order", 0) > report["after"]]
         self._point()
-        return {"results": [result | present(budget_reset=not self.failures if self.has_marks else None)]}
+        return {"results": [result | present(budget_reset=not self.failures)]}
 
     def _entry(self, name, use, kind):
         new = {"name": name, "use": use, "kind": kind, "done": False, "attempt": self.attempt}
@@ -245,7 +244,7 @@ class Execution:
     def _begin_waits(self, report):
         """Also store the marks. Return whether each wait has ended."""
         self.marks.update(report.get("marks", ()))
-        assert len(self.marks) <= 4000 * self.has_marks and all(len(each) <= 64 for each in report.get("marks", ()))
+        assert len(self.marks) <= 4000 and all(len(each) <= 64 for each in report.get("marks", ()))
         return [self._begin(wait)["done"] for wait in report.get("waits", ())]
 
     def _begin(self, wait):

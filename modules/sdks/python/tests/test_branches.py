@@ -59,13 +59,11 @@ def test_a_race_keeps_its_winner_on_a_node(app, scheduled_db, effect, paid_after
     assert (handle.result(), effect) == (None, [decision])
 
 
-@pytest.mark.parametrize("has_marks", [True, False])
 @pytest.mark.parametrize("change", [{"before": 6}, {"before": 59}, {"after": 59}, {"added": 1}, {"added": 600}])
-def test_a_race_keeps_its_winner_in_a_slower_pass(change, has_marks):
+def test_a_race_keeps_its_winner_in_a_slower_pass(change):
     execution = simulate(
         lambda job, world: checkout(job, world.effect, **change if world.effects else {}),
         events={"paid": HOUR},
-        has_marks=has_marks,
     )
     assert (execution.outcome, execution.effects, execution.errors) == ("completed", ["ship"], [])
 

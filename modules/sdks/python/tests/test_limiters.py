@@ -21,7 +21,7 @@ def test_a_generated_limiter_runs_each_step_without_a_stall(seed):
     limiter, size, items = LIMITERS[seed % len(LIMITERS)], random.randint(1, 3), range(random.randint(3, 7))
     sleeps, adds, background = random.random() < 0.5, random.random() < 0.3, random.choice([None] * 4 + BACKGROUND)
     faults = {random.randrange(60): "crash" for _ in range(random.choice([0, 2]))}
-    execution = Execution(faults=faults, has_marks=random.random() < 0.8, seed=seed)
+    execution = Execution(faults=faults, seed=seed)
 
     async def read():
         if random.random() < 0.7:
@@ -50,9 +50,7 @@ def test_a_generated_limiter_runs_each_step_without_a_stall(seed):
     execution.run(handler)
     assert (execution.outcome, execution.errors, execution.log) == ("completed", [], [])
     assert len(execution.times) == len(items) * (2 + adds) + adds
-    # Without marks, a task that never ends costs five seconds in each replay and at each suspension, as in 1.3.
-    is_left = background or (sleeps and limiter in (concurrency.with_tokens, concurrency.with_consumers))
-    assert execution.leased_seconds < (10.5 if is_left and not execution.has_marks else 2.5) * execution.passes
+    assert execution.leased_seconds < 2.5 * execution.passes
 
 
 @pytest.mark.parametrize("background", BACKGROUND)

@@ -139,11 +139,6 @@ def test_a_wait_that_timed_out_can_be_repeated(app, scheduled_db, effect):
     assert (handle.result(), len(effect)) == ("yes", 2)
 
 
-def test_a_repeated_wait_names_the_release_that_it_needs(effect):
-    execution = Execution(has_marks=False, max_attempts=2).run(lambda job: remind(job, effect))
-    assert ["needs release 1.4" in each for each in execution.errors] == [True, True]
-
-
 def test_a_rollback_can_read_arguments_and_steps_with_an_added_field(app, scheduled_db):
     added = [("note", str, ""), ("tags", list[str], field(default_factory=list))]
 

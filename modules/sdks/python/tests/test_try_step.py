@@ -252,11 +252,6 @@ def test_several_uncaught_errors_in_a_task_group_are_final(app, scheduled_db):
     assert len(execution_of(app, handle)["attempts"]) == 1
 
 
-def test_it_needs_no_marks(kind, effect):
-    execution = Execution(has_marks=False)
-    assert execution.run(as_handler(kind, lambda job: job.atry_step("a", partial(effect, "a", 2)))).result == "a"
-
-
 def test_the_warning_about_an_undo_after_a_plain_step_names_it(kind, effect):
     async def flow(job):
         try:

@@ -6,8 +6,7 @@ from datetime import date, timedelta
 from typing import Any
 
 import pytest
-from simulation import Execution
-from support import as_handler, execution_of
+from support import execution_of
 
 from scheduled_db import AnyEvent, JobFailedError, WaitTimeoutError
 
@@ -269,9 +268,3 @@ def test_a_step_with_the_name_of_an_event_can_be_renamed(start, scheduled_db, ap
 def test_it_is_refused_inside_a_step(run):
     with pytest.raises(JobFailedError, match='the wait "answer" is inside the step "outer"'):
         run(lambda job: job.step("outer", job.wait_for_any, "answer", ["paid"], timeout="1d"))
-
-
-def test_it_names_the_release_that_it_needs(kind):
-    execution = Execution(has_marks=False, max_attempts=2)
-    execution.run(as_handler(kind, lambda job: job.await_for_any("answer", ["paid"], timeout="1d")))
-    assert execution.errors == ["wait_for_any needs release 1.4 on all nodes of the cluster"] * 2

@@ -8,7 +8,6 @@ from ._channel import Request, Response
 from ._clock import monotonic
 from ._connections import Connections
 
-# Releases before 1.5 don't send it.
 _HEADER = "Scheduled-Db-Leader"
 # A client that sends fewer requests gains nothing from a search.
 _RESPONSES_PER_SEARCH = 10

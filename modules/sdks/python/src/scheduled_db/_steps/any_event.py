@@ -66,7 +66,6 @@ class AnyEventWait(Wait):
 
     def begin(self, handler_pass: HandlerPass, call: Call) -> None:
         """Set the call's `decision`, or else its waits. This is repeated whenever another wait may have ended."""
-        handler_pass.require_marks("wait_for_any")
         deadline = self._claim((self._deadline_name, call.key[1]), "sleep")
         entries = {key: self._claim(key, "event") for key in map(self._key_of, self._hints)}
         # An event can be late although it precedes the deadline's order, if no worker had begun this call.

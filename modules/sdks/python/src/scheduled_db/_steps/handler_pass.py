@@ -123,14 +123,8 @@ class HandlerPass:
             self.fail(JobStopped(self.lease.stop_reason))
             self.lease.raise_if_stopped()
 
-    def require_marks(self, subject: str) -> None:
-        if not self.journal.marks.are_supported:
-            raise self.fail(JobFailure(f"{subject} needs release 1.4 on all nodes of the cluster"))
-
     def _check(self, kind: str, name: str, outer: Call | None) -> None:
         self.require_active()
-        if "last_order" not in self.lease.granted:
-            raise self.fail(JobFailure("steps and waits need release 1.3 on all nodes of the cluster"))
         if self.lease.granted.get("at_most_once"):
             raise self.reject("a job with delivery at_most_once can't use steps or waits, because they repeat its code")
         if not isinstance(name, str) or not name or "\0" in name:
@@ -185,8 +179,6 @@ class HandlerPass:
             scope.uses[name] = key[1]
         elif key[1] > 1 and not self.journal.entries.get((name, 1), {}).get("timed_out"):
             key = (name, 1)
-        elif key[1] > 1:
-            self.require_marks(f'repeating the wait for "{name}"')
         self.claim(key, "step" if kind == "wait" else kind, scope.uses[name])
         scope.pending.add(name)
         return key
@@ -330,7 +322,6 @@ class HandlerPass:
     def store(self, call: Call, data: object) -> None:
         self.store_entry(call, data, "step")
         self.has_progress = True
-        self._is_budget_reset |= not self.journal.marks.are_supported
 
     def store_decision(self, call: Call) -> None:
         self.store_failures(self.unstored)
@@ -391,7 +382,7 @@ class HandlerPass:
     def _send(self, fields: Json, marks: set[str]) -> Json:
         response = self.lease.report(fields | present(after=self.journal.cursor, marks=sorted(marks) or None))
         self.journal.marks.unsent -= marks
-        self._is_budget_reset |= response.get("budget_reset", bool(response.get("steps")))
+        self._is_budget_reset |= response.get("budget_reset", False)
         for entry in response.get("steps", ()):
             self.journal.add(entry)
         return response

@@ -55,7 +55,6 @@ def id_of(name: str, use: object) -> str:
 
 class Marks:
     def __init__(self, granted: Json) -> None:
-        self.are_supported = "marks" in granted
         self.unsent: set[str] = set()
         self._count = len(granted.get("marks", ()))
         self._values: defaultdict[str, dict[str, str]] = defaultdict(dict)
@@ -70,12 +69,12 @@ class Marks:
 
     @property
     def have_room(self) -> bool:
-        return self.are_supported and self._count < _MAX_MARKS
+        return self._count < _MAX_MARKS
 
     def add(self, word: Word, subject: str, value: object = "", *, into: set[str] | None = None) -> None:
         """Send a mark with the next report, or with the one that takes `into`. Without room, it lasts for this pass."""
         if subject not in self._values[word]:
             self._values[word][subject] = str(value)
-            if self.are_supported and self._count < _MAX_MARKS_BY_WORD.get(word, _MAX_MARKS):
+            if self._count < _MAX_MARKS_BY_WORD.get(word, _MAX_MARKS):
                 self._count += 1
                 (self.unsent if into is None else into).add(f"{_PREFIX}{word} {subject} {value}".rstrip())

@@ -18,7 +18,7 @@ from .order import Record
 from .states import State, is_variable
 
 PERIOD_SECONDS = 60
-# What release 1.3 gave every task. It also replaces the period in a pass that can't record the delay.
+# The wait for a task that seems to lead to no call. It also replaces the period in a pass that can't record the delay.
 _SHORT_SECONDS = 5
 # How long other jobs get to return a permit, while a waiting branch has another.
 _PERMIT_SECONDS = 10
