@@ -155,7 +155,7 @@ class Execution:
     async def _run_pass(self, app):
         self.passes += 1
         assert self.passes < 500, "the execution never ends"
-        granted = dict.fromkeys(["job_id", "webhook_id", "handler", "queue"], "flow") | present(
+        granted = dict.fromkeys(["job_id", "execution_id", "handler", "queue"], "flow") | present(
             token=str(self.passes),
             fence=self.passes,
             attempt=self.attempt,

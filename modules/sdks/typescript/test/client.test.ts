@@ -62,7 +62,7 @@ describe('ScheduledDb', () => {
     assert.equal((await outcome).attempts.length, 2);
     assert.equal((await db.jobs.executions('a').toArray())[0]?.outcome, 'failed');
     assert.equal((await db.executions.list({ job: 'a', from: new Date(START) }).toArray()).length, 1);
-    assert.equal((await db.executions.redeliver(run.execution_id)).webhook_id, run.webhook_id);
+    assert.equal((await db.executions.redeliver(run.execution_id)).execution_id, run.execution_id);
     await assert.rejects(db.executions.get('a'), /not an execution ID/);
     await node().advance('1s');
     assert.equal((await db.executions.cancel(run)).outcome, 'cancelled');

@@ -415,7 +415,7 @@ describe('resumable jobs', () => {
       await create('a');
       await node().advance('1m');
       const parent = await execution('a');
-      assert.equal((await node().client.jobs.list({ parent: parent.webhook_id }).toArray()).length, 600);
+      assert.equal((await node().client.jobs.list({ parent: parent.execution_id }).toArray()).length, 600);
       await node().client.executions.redeliver(parent, { failed_children: true });
       await node().advance('1m');
     } finally {

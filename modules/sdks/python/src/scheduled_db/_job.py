@@ -62,7 +62,7 @@ class Job:
     def __init__(self, lease: Lease) -> None:
         granted = lease.granted
         self.id: str = granted["job_id"]
-        self.execution_id: str = granted["webhook_id"]
+        self.execution_id: str = granted["execution_id"]
         self.handler: str = granted["handler"]
         self.queue: str = granted["queue"]
         self.attempt: int = granted["attempt"]

@@ -126,7 +126,7 @@ class Jobs(Resource):
 
     def trigger(self, job_id: str) -> str:
         """Run a job now, and return the execution's ID."""
-        return str(self._send("POST", self._route(job_id, "trigger"), {}, once=True)["webhook_id"])
+        return str(self._send("POST", self._route(job_id, "trigger"), {}, once=True)["execution_id"])
 
     def send_event(self, job_id: str, name: str, value: object = None) -> bool:
         """Send an event to a one-time job. Return False if the name already has a value."""

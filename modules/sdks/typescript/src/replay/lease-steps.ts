@@ -117,7 +117,7 @@ export class LeaseSteps {
     if (job.signal.aborted) {
       throw this.pass.fail(job.signal.reason);
     }
-    const identity = `${lease.webhook_id}\n${lease.restarts ?? 0}\n${keyOf(name, state.successes + 1)}`;
+    const identity = `${lease.execution_id}\n${lease.restarts ?? 0}\n${keyOf(name, state.successes + 1)}`;
     const idempotencyKey = sha256(identity).slice(0, 32);
     this.host.budget.onStart(name);
     try {

@@ -7,9 +7,8 @@ export function factsOf(lease: Api.GrantedLease): JobFacts {
   return {
     id: lease.job_id,
     handler: lease.handler,
-    // Servers before 1.3 send only `webhook_id`.
-    executionId: lease.webhook_id,
-    webhookId: lease.webhook_id,
+    executionId: lease.execution_id,
+    webhookId: lease.execution_id,
     scheduledAt: new Date(lease.scheduled_at),
     attempt: lease.attempt,
     isLastAttempt: lease.last_attempt === true,

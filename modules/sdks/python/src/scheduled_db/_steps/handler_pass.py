@@ -83,7 +83,7 @@ class HandlerPass:
 
     def idempotency_key(self, identity: str) -> str:
         granted = self.lease.granted
-        return hashlib.sha256(dumps([granted["webhook_id"], granted.get("restarts", 0), identity])).hexdigest()[:32]
+        return hashlib.sha256(dumps([granted["execution_id"], granted.get("restarts", 0), identity])).hexdigest()[:32]
 
     def fail(self, error: E) -> E:
         """Fail the attempt, even if the handler catches the returned error."""

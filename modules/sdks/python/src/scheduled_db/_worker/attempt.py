@@ -29,7 +29,7 @@ class Attempt:
         self.holds_key = "concurrency_key" in lease and not was_held
         self.token: str = lease["token"]
         self.job_id: str = lease["job_id"]
-        self.execution_id: str = lease["webhook_id"]
+        self.execution_id: str = lease["execution_id"]
         self.started_at = monotonic()
         self.deadline = self.started_at + _seconds(lease["work_timeout"])
         self.heartbeat_interval = min(_HEARTBEAT_SECONDS, _seconds(lease.get("heartbeat_timeout", "PT1M")) / 3)

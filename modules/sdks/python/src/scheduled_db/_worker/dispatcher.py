@@ -150,7 +150,7 @@ class Dispatcher:
             self._runner.start(attempt)
 
     def _decline(self, lease: Json, report: Json) -> None:
-        self._reporter.deliver(report | {"token": lease["token"]}, lease["webhook_id"], self._on_confirmed)
+        self._reporter.deliver(report | {"token": lease["token"]}, lease["execution_id"], self._on_confirmed)
 
     def _refusal(self, attempt: Attempt) -> Json | None:
         if self.abandoned:

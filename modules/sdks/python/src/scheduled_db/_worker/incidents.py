@@ -26,7 +26,7 @@ class Incident(NamedTuple):
         # Sentry groups records by their template, so that has no IDs.
         start, end = (each.replace("%", "%%") for each in (f"{job['handler']} {predicate}", detail and f": {detail}"))
         text = f"The handler {start} in attempt %(attempt)s of %(execution_id)s{end}"
-        return cls(text, lease["token"], job | {"execution_id": lease["webhook_id"]}, stop_reason)
+        return cls(text, lease["token"], job | {"execution_id": lease["execution_id"]}, stop_reason)
 
     def log(self, error: BaseException | None = None) -> None:
         _logs.log(logging.ERROR, self.text, error, self.job)

@@ -133,7 +133,7 @@ class Schedules:
             self._change("POST", job, "/pause", {"misfire_policy": "skip", "reason": _DISABLED})
             info(f'Paused the job "{job["id"]}", because {_DISABLED}')
             for each in self._read("/executions", job=job["id"], status="waiting,retrying").get("executions", ()):
-                self._transport.send("POST", route("executions", each["webhook_id"], "cancel"), {"reason": _DISABLED})
+                self._transport.send("POST", route("executions", each["execution_id"], "cancel"), {"reason": _DISABLED})
 
     def _confirm(self, job: Json) -> bool:
         """Require two rounds in a row, because a node that has just started knows no workers yet."""

@@ -189,7 +189,7 @@ class Backend(BaseTaskBackend):
                 result.errors.append(TaskError(exception_class_path="scheduled_db.ApiError", traceback=row.problem))
             return result
         history = app.request("GET", route("jobs", result_id, "executions"), query={"limit": 1})["executions"]
-        execution = app.executions.get(history[0]["webhook_id"]) if history else {}
+        execution = app.executions.get(history[0]["execution_id"]) if history else {}
         attempts = list(execution.get("attempts", ()))
         if job["status"] == "completed" and execution.get("outcome") == "completed":
             _update(result, status=TaskResultStatus.SUCCESSFUL, _return_value=_return_value(execution))
