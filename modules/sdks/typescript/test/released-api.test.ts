@@ -5,12 +5,23 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { it } from 'node:test';
+import type * as Api from '../src/api/schemas.js';
+import type * as sdk from '../src/index.js';
 import { listApi } from './support/api-listing.js';
 import { PACKAGE } from './support/openapi.js';
 
 const RELEASED = `${PACKAGE}test/released`;
 /** The worker constructs this type, so it can gain methods. It was recorded as an input, because middleware receives it. */
 const NOT_AN_INPUT = 'LeasedJob requires ';
+/** Signatures of 1.5 that another one of the same release covers: it accepts the same calls, and returns a subtype. */
+const COVERED = [
+  /^Jobs has (create|preview)\(JobRequest\b/,
+  /^Jobs has createMany\(readonly JobRequest\[]/,
+  /^Jobs has put\(string, JobRequest\b/,
+  /^Jobs has update\(string, JobPatch\b/,
+  /^Jobs has executions\(.*\): Listing<Execution>$/,
+  /^Executions has redeliver\(ExecutionId, ReasonRequest\b/,
+];
 
 function currentApi(): string[] {
   const output = `${PACKAGE}target/declarations`;
@@ -32,9 +43,35 @@ it('nothing released is removed or changed', () => {
   for (const release of readdirSync(RELEASED)) {
     const facts = readFileSync(`${RELEASED}/${release}`, 'utf8').trimEnd().split('\n');
     assert.ok(facts.length > 400, `recorded facts: ${facts.length}`);
-    const missing = facts.filter((fact) => !current.includes(fact) && !fact.startsWith(NOT_AN_INPUT));
+    const isExempt = (fact: string) => fact.startsWith(NOT_AN_INPUT) || COVERED.some((each) => each.test(fact));
+    const missing = facts.filter((fact) => !current.includes(fact) && !isExempt(fact));
     assert.ok(missing.length === 0, `removed or changed since ${release}:\n${missing.join('\n')}`);
   }
+});
+
+it('the covered signatures still compile', () => {
+  type Covered = {
+    jobs: {
+      create: (job: Api.JobRequest, options?: sdk.IdempotentOptions) => Promise<Api.Job>;
+      createMany: (jobs: readonly Api.JobRequest[], options?: sdk.BatchOptions) => Promise<Api.BatchResult>;
+      preview: (job: Api.JobRequest, options?: sdk.RequestOptions) => Promise<Api.Preview>;
+      put: (id: string, job: Api.JobRequest, options?: sdk.ReplaceOptions) => Promise<Api.Job>;
+      update: (id: string, patch: sdk.JobPatch, options?: sdk.ReplaceOptions) => Promise<Api.Job>;
+      executions: (
+        id: string,
+        query?: Api.ListExecutionsQuery,
+        options?: sdk.RequestOptions,
+      ) => sdk.Listing<Api.Execution>;
+    };
+    executions: {
+      redeliver: (
+        id: sdk.ExecutionId,
+        body?: Api.ReasonRequest,
+        options?: sdk.IdempotentOptions,
+      ) => Promise<Api.Placed>;
+    };
+  };
+  true satisfies sdk.ScheduledDb extends Covered ? true : false;
 });
 
 const SAMPLE = `export declare class Jobs extends Base {

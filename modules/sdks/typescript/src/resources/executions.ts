@@ -92,8 +92,6 @@ export class Executions extends Resource {
 
   /** Runs the finished execution with this `execution_id` again. */
   redeliver(executionId: string, body?: Api.RedeliveryRequest, options?: IdempotentOptions): Promise<Api.Placed>;
-  /** Runs a finished execution again. */
-  redeliver(id: ExecutionId, body?: Api.ReasonRequest, options?: IdempotentOptions): Promise<Api.Placed>;
   /** Runs a finished execution again, with options for its checkpoint, steps, children and dependents. */
   redeliver(id: ExecutionId, body?: Api.RedeliveryRequest, options?: IdempotentOptions): Promise<Api.Placed>;
   async redeliver(

@@ -38,13 +38,11 @@ export interface CreatedJob extends Api.Job {
   readonly created?: boolean;
 }
 
-/** The operations on jobs. The last overload of a method is its released signature. */
+/** The operations on jobs. */
 export class Jobs extends Resource {
   readonly #creator = sharedByCalls(() => new JobCreator(this.transport));
 
   /** Creates a job exactly once, however often the request is retried. Concurrent calls share requests. */
-  create(job: JobInput, options?: IdempotentOptions): Promise<CreatedJob>;
-  create(job: Api.JobRequest, options?: IdempotentOptions): Promise<Api.Job>;
   async create(job: JobInput, options?: IdempotentOptions): Promise<CreatedJob> {
     const { body, status } = await this.#creator().create(job, options);
     return Object.defineProperty(body, 'created', { value: status === 201 });
@@ -65,8 +63,6 @@ export class Jobs extends Resource {
   }
 
   /** Creates up to 10,000 jobs in one request. Unless it is `atomic`, check `refused` in the result. */
-  createMany(jobs: readonly JobInput[], options?: BatchOptions): Promise<Api.BatchResult>;
-  createMany(jobs: readonly Api.JobRequest[], options?: BatchOptions): Promise<Api.BatchResult>;
   async createMany(jobs: readonly JobInput[], options: BatchOptions = {}): Promise<Api.BatchResult> {
     if (jobs.length === 0) {
       return { results: [], created: 0, existing: 0, refused: 0 };
@@ -89,8 +85,6 @@ export class Jobs extends Resource {
   }
 
   /** Validates a job and returns its first scheduled times, without storing it. */
-  preview(job: JobInput, options?: RequestOptions): Promise<Api.Preview>;
-  preview(job: Api.JobRequest, options?: RequestOptions): Promise<Api.Preview>;
   async preview(job: JobInput, options?: RequestOptions): Promise<Api.Preview> {
     return this.act('/jobs?dry_run=true', withTextDelay(job), options);
   }
@@ -116,8 +110,6 @@ export class Jobs extends Resource {
   }
 
   /** Creates the job with this ID, or replaces it. */
-  put(id: string, job: JobInput, options?: ReplaceOptions): Promise<Api.Job>;
-  put(id: string, job: Api.JobRequest, options?: ReplaceOptions): Promise<Api.Job>;
   async put(id: string, job: JobInput, options?: ReplaceOptions): Promise<Api.Job> {
     const route = path`/jobs/${id}`;
     const request = { ...once(options, this.transport.timeoutMs), json: encodeJob(job) };
@@ -125,8 +117,6 @@ export class Jobs extends Resource {
   }
 
   /** Changes only the given fields. */
-  update(id: string, patch: PatchInput, options?: ReplaceOptions): Promise<Api.Job>;
-  update(id: string, patch: JobPatch, options?: ReplaceOptions): Promise<Api.Job>;
   async update(id: string, patch: PatchInput, options?: ReplaceOptions): Promise<Api.Job> {
     return this.transport.send('PATCH', path`/jobs/${id}`, {
       ...once(options, this.transport.timeoutMs),
@@ -203,9 +193,7 @@ export class Jobs extends Resource {
     id: string,
     query?: Api.ListExecutionsQuery,
     options?: RequestOptions,
-  ): Listing<Api.Execution & ExecutionId>;
-  executions(id: string, query?: Api.ListExecutionsQuery, options?: RequestOptions): Listing<Api.Execution>;
-  executions(id: string, query?: Api.ListExecutionsQuery, options?: RequestOptions): Listing<Api.Execution> {
+  ): Listing<Api.Execution & ExecutionId> {
     const history = this.paged<Api.Execution>(path`/jobs/${id}/executions`, 'executions', query, options);
     return new Listing(async (cursor) => {
       const page = await history.page(cursor);
