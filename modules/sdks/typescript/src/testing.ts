@@ -154,6 +154,11 @@ export class TestNode {
     await this.#stop();
   }
 
+  /** Calls `stop` at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
+  }
+
   async #stopWorkers(): Promise<void> {
     await Promise.all(this.#workers.splice(0).map((worker) => worker.stop()));
   }

@@ -29,6 +29,15 @@ it('random values survive a round trip, including large integers and strings tha
   }
 });
 
+it('a large integer is exact at any position, and other long numbers stay numbers', () => {
+  const large = -(2n ** 53n) - 1n;
+  assert.equal(decode(String(large)), large);
+  assert.deepEqual(decode(`{"a":\n${-large}, "b": [0.12345678901234567,${large},12345678901234567e0]}`), {
+    a: -large,
+    b: [0.12345678901234566, large, 12345678901234568],
+  });
+});
+
 it('values that JSON would change are rejected by path', () => {
   assert.throws(() => encode({ payload: { total: Number.NaN } }), /\/payload\/total is NaN/);
   assert.throws(() => encode({ timestamp: new Date('soon') }), /\/timestamp is an invalid Date/);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { it } from 'node:test';
 import { findJava } from '../src/test-node/java-finder.js';
 import { TestNode } from '../src/testing.js';
+import { Worker } from '../src/worker/worker.js';
 
 it('connects to a running test node, resets it, and leaves it running', async (t) => {
   const owner = await TestNode.start({ now: '2030-01-01T00:00:00Z' });
@@ -18,6 +19,19 @@ it('connects to a running test node, resets it, and leaves it running', async (t
   await node.stop();
   assert.deepEqual(await owner.now(), now);
   await assert.rejects(TestNode.start({ program: owner.url, settings: { 'log-level': 'info' } }), /pass --log-level/);
+});
+
+it('await using stops a worker and a test node at the end of their block', async (t) => {
+  const stops = [Worker, TestNode].map(({ prototype }) => t.mock.method(prototype, 'stop').mock);
+  {
+    await using node = await TestNode.start();
+    await using worker = node.client.work('q', { run() {} });
+    await worker.ready;
+  }
+  assert.deepEqual(
+    stops.map((stop) => stop.callCount()),
+    [1, 1],
+  );
 });
 
 it('finds a recent JDK in the layouts of macOS and Windows', (t) => {

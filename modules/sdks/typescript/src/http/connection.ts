@@ -126,10 +126,7 @@ export class Connection {
   send(own: HttpRequest, timeoutMs: number, silence?: SilenceListener): OpenAttempt {
     const { urgent, countsQueueTime } = own;
     const request = this.#create(own);
-    let resolve: (result: HttpResult & { queuedMs: number }) => void;
-    const result: OpenAttempt['result'] = new Promise((settle) => {
-      resolve = settle;
-    });
+    const { promise: result, resolve } = Promise.withResolvers<HttpResult & { queuedMs: number }>();
     // The requests of workerd have no socket that shows when they are sent.
     let mayHaveArrived = IS_WORKERD;
     let isOver = false;

@@ -1,4 +1,4 @@
-import crypto from 'node:crypto';
+import { hash } from 'node:crypto';
 import type * as Api from '../api/schemas.js';
 
 /** Other SDKs have other prefixes. Their marks are ignored. */
@@ -58,9 +58,8 @@ type Word = keyof typeof LIMITS;
 
 export const NO_KEY = '-';
 
-/** `crypto.hash` is faster, but needs Node.js 20.12. */
 export function sha256(text: string): string {
-  return crypto.hash?.('sha256', text) ?? crypto.createHash('sha256').update(text).digest('hex');
+  return hash('sha256', text);
 }
 
 export function idOf({ name, use = 1 }: { name: string; use?: number }): string {

@@ -1,7 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 
 const TYPE = 'scheduled-db';
-/** The properties in which Node.js keeps the stores of a resource, before and since release 24. */
+/** The properties in which Node.js keeps the stores of a resource, with and without --no-async-context-frame. */
 const STORE_KEYS = ['kResourceStore', 'context_frame'];
 
 /** Has the context in which this module was loaded, which is normally empty. */

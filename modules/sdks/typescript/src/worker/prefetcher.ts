@@ -16,8 +16,7 @@ export class Prefetcher {
   #held: GrantedLease[] = [];
   #receivedAt = 0;
   #timer: NodeJS.Timeout | undefined;
-  #roundEnded: Promise<void> | undefined;
-  #resolveRound = () => {};
+  #roundEnd: PromiseWithResolvers<void> | undefined;
 
   constructor(release: (lease: GrantedLease) => void) {
     this.#release = release;
@@ -32,9 +31,7 @@ export class Prefetcher {
   hold(leases: GrantedLease[], receivedAt: number): void {
     [this.#ofRound, this.#held, this.#receivedAt] = [leases, [...leases], receivedAt];
     this.#timer = setTimeout(() => this.endRound(), MAX_HOLD_MS);
-    this.#roundEnded = new Promise((resolve) => {
-      this.#resolveRound = resolve;
-    });
+    this.#roundEnd = Promise.withResolvers();
   }
 
   /** Returns the lease for a free slot, or else ends the round. */
@@ -52,14 +49,14 @@ export class Prefetcher {
     this.#forecast.onEnd(receivedAt, performance.now());
     // A crash would fail an unreported last attempt, and a key may have a limit unless its job was leased ahead.
     const isUrgent = lease.last_attempt || (lease.concurrency_key !== undefined && !this.#ofRound.includes(lease));
-    return isUrgent ? undefined : this.#roundEnded;
+    return isUrgent ? undefined : this.#roundEnd?.promise;
   }
 
   /** Releases the held leases, and lets the outcomes be sent. */
   endRound(): void {
     clearTimeout(this.#timer);
-    this.#resolveRound();
-    [this.#ofRound, this.#roundEnded] = [[], undefined];
+    this.#roundEnd?.resolve();
+    [this.#ofRound, this.#roundEnd] = [[], undefined];
     this.#forecast.onRelease(this.#held.length);
     this.#held.splice(0).forEach(this.#release);
   }
