@@ -6,7 +6,6 @@ import { llmsText, readContents, sidebar } from './contents';
 import { RESTORE_SCRIPT } from './languages';
 import { markdownOptions } from './markdown';
 import { findFiles, ROOT, read, stage } from './pages';
-import { headingRedirects, writeRedirects } from './redirects';
 import { searchOptions } from './search';
 
 const SUMMARY = 'A replicated scheduler and job queue for work that must start on time and must never be lost.';
@@ -51,9 +50,7 @@ export default defineConfig({
     outline: [2, 3],
     search: { provider: 'local', options: searchOptions(contents, base) },
   },
-  transformHead: ({ page }) => headingRedirects(page),
   buildEnd({ outDir }) {
-    writeRedirects(files, outDir);
     writeFileSync(`${outDir}/llms.txt`, llmsText(contents, SUMMARY, siteUrl));
     const licenses = LIBRARIES.map(
       (name) => `${name}\n\n${read(`site/node_modules/${name}/LICENSE${name === 'minisearch' ? '.txt' : ''}`)}`,

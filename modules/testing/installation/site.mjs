@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { before, it } from 'node:test';
-import { runInNewContext } from 'node:vm';
 import { openSearch, TASKS } from './site-search.mjs';
 import { directory, RELEASE, ROOT, read, run, staged, VERSION } from './support.mjs';
 
@@ -59,19 +58,5 @@ export function siteTests() {
       .map(([phrase, guide]) => ({ phrase, guide, results: search(phrase).slice(0, 3) }))
       .filter(({ guide, results }) => !results.some((link) => link.startsWith(`/docs/${guide}.html`)));
     assert.deepEqual(missed, []);
-  });
-
-  it('leads from each removed page and heading to one that exists', () => {
-    for (const [old, replacement] of Object.entries(JSON.parse(read(`${ROOT}/site/moved-pages.json`)))) {
-      const [page, anchor] = htmlPath(old).split('#');
-      const html = read(`${site}/${page}`);
-      const script = captures(html, /<script id="redirects">(.*?)<\/script>/gs).join('');
-      let followed;
-      runInNewContext(script, { location: { hash: anchor ? `#${anchor}` : '', replace: (link) => (followed = link) } });
-      const { pathname, hash } = new URL(followed ?? '', `${ORIGIN}/${page}`);
-      assert.equal(pathname + hash, `/${htmlPath(replacement)}`, old);
-      assert.ok(read(site + pathname).includes(hash && ` id="${hash.slice(1)}"`), `${replacement} doesn't exist`);
-      assert.ok(!anchor || !html.includes(` id="${anchor}"`), `${old} still exists`);
-    }
   });
 }

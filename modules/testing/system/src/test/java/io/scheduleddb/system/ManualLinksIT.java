@@ -22,13 +22,7 @@ class ManualLinksIT {
   private static final Path TOP = Path.of("../../..").toAbsolutePath().normalize();
   private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)#?([^)\\s]*)\\)");
   private static final List<Path> RELEASED_PATHS =
-      Stream.of(
-              "alerts.md",
-              "disk.md",
-              "integrity.md",
-              "metrics.md",
-              "typescript.md",
-              "reference/typescript-replay.md")
+      Stream.of("alerts.md", "disk.md", "integrity.md", "metrics.md", "typescript.md")
           .map(Path::of)
           .toList();
 
