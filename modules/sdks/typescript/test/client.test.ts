@@ -62,7 +62,7 @@ describe('ScheduledDb', () => {
     assert.equal((await outcome).attempts.length, 2);
     assert.equal((await db.jobs.executions('a').toArray())[0]?.outcome, 'failed');
     assert.equal((await db.executions.list({ job: 'a', from: new Date(START) }).toArray()).length, 1);
-    assert.equal((await db.executions.redeliver(run.execution_id)).execution_id, run.execution_id);
+    assert.equal((await db.executions.redeliver(run)).execution_id, run.execution_id);
     await assert.rejects(db.executions.get('a'), /not an execution ID/);
     await node().advance('1s');
     assert.equal((await db.executions.cancel(run)).outcome, 'cancelled');
@@ -79,6 +79,19 @@ describe('ScheduledDb', () => {
     assert.deepEqual((await db.signingKeys()).keys, []);
 
     assert.deepEqual(new Set(exchanges.map(({ operationId }) => operationId)), new Set(SDK_OPERATIONS));
+  });
+
+  it('an execution is addressed by its ID, also with a namespace and a dot', async () => {
+    await node().client.request('PUT', '/namespaces/team', { body: {} });
+    const { jobs, executions } = new ScheduledDb({ url: node().url, namespace: 'team' });
+    await jobs.create({ id: 'a.b', manual: true, queue: 'q', handler: 'run' });
+    const id = (await jobs.trigger('a.b')).execution_id;
+    await node().advance('1s');
+    assert.equal((await executions.get(id)).job_id, 'a.b');
+    assert.deepEqual(await executions.steps(id), []);
+    assert.equal((await executions.sendEvent(id, 'paid')).applied, true);
+    assert.equal((await executions.cancel(id)).outcome, 'cancelled');
+    assert.equal((await executions.redeliver(id)).execution_id, id);
   });
 
   it('a listing follows the cursors, and fetches a page only when it is needed', async (t) => {
