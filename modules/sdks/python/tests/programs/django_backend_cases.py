@@ -30,6 +30,20 @@ def test_a_deferred_task_has_a_result(scheduled_db):
     assert (result.return_value, result.attempts, result.finished_at) == (2, 1, scheduled_db.now)
 
 
+def total(a, b):
+    return a + b
+
+
+total_task = tasks.task(total)
+
+
+def test_a_task_need_not_have_the_name_of_its_function(scheduled_db):
+    result = total_task.enqueue(1, 2)
+    scheduled_db.advance()
+    result.refresh()
+    assert result.return_value == 3
+
+
 def test_an_exception_is_final_unless_the_backend_retries(scheduled_db):
     failed, retried = divide.enqueue(1, 0), second_attempt.enqueue()
     scheduled_db.advance("1h", raise_errors=False)

@@ -1,11 +1,11 @@
 """Stores the options of a `django.tasks` call in its job, and reads them back.
 
-What a job's fields can't hold is in labels, because workers of release 1.3 reject further fields in the payload.
+What a job's fields can't hold is in labels, because a worker rejects unknown fields in the payload.
 """
 
-import copy
 from collections.abc import Mapping
 from contextlib import suppress
+from dataclasses import fields
 from datetime import datetime
 from typing import Any
 
@@ -42,9 +42,10 @@ def task_of(declared: Any, job: Json, backend: str) -> Any:
         run_after = datetime.fromisoformat(labels[_RUN_AFTER_LABEL])
     if _job_priority(priority) != level:
         priority = (level - _DEFAULT_PRIORITY) * (20 if level < _DEFAULT_PRIORITY else 25)
-    # `using` would reject a queue that the settings no longer list.
-    task = copy.copy(declared)
+    # `using` would reject a queue that the settings no longer list, and `copy` would import the task by its name.
+    task = object.__new__(type(declared))
+    state = {field.name: getattr(declared, field.name) for field in fields(declared)}
     options = {"priority": priority, "queue_name": job["queue"], "run_after": run_after, "backend": backend}
-    for name, value in options.items():
+    for name, value in (getattr(declared, "__dict__", {}) | state | options).items():
         object.__setattr__(task, name, value)
     return task
