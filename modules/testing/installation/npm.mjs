@@ -11,6 +11,11 @@ const BOTH_WAYS = `import { JobFailure } from 'scheduled-db';
   import required from './required.cjs';
   console.log(JobFailure === required.JobFailure, TestNode === required.TestNode);`;
 
+const REQUIRED = `it('loads', () => {
+  expect(require('scheduled-db').ScheduledDb).toBeDefined();
+  expect(require('scheduled-db/testing').TestNode).toBeDefined();
+});`;
+
 const TYPED = `import { defineTask, ScheduledDb, type Job } from 'scheduled-db';
   import { TestNode } from 'scheduled-db/testing';
   export const client: Promise<ScheduledDb> = TestNode.start().then((node) => node.client);
@@ -27,8 +32,8 @@ async function assertLoadsBothWays(project) {
     `${project}/required.cjs`,
     "module.exports = { ...require('scheduled-db'), ...require('scheduled-db/testing') };",
   );
-  const asOnOldVersions = process.features.require_module ? ['--no-experimental-require-module'] : [];
-  assert.equal(await run(project, ['node', ...asOnOldVersions, 'both.mjs']), 'true true\n');
+  // Like Jest, this lets `require` load only CommonJS.
+  assert.equal(await run(project, ['node', '--no-require-module', 'both.mjs']), 'true true\n');
 }
 
 export function npmTests() {
@@ -42,11 +47,18 @@ export function npmTests() {
   });
 
   it('lets a new NestJS project pass its tests with Jest', async () => {
-    assert.match(await tool('jest', '--cacheDirectory', directory('jest')), /Tests: +2 passed, 2 total/);
+    const command = ['npm', 'test', '--', '--cacheDirectory', directory('jest')];
+    assert.match(await run(project, command, { SCHEDULED_DB: JAR }), /Tests: +2 passed, 2 total/);
+  });
+
+  it('loads in Jest without the flag for ES modules, which NestJS needs', async () => {
+    writeFileSync(`${project}/plain.test.js`, REQUIRED);
+    const config = JSON.stringify({ testMatch: ['<rootDir>/plain.test.js'], transform: {} });
+    assert.match(await tool('jest', '--config', config, '--no-cache'), /Tests: +1 passed, 1 total/);
   });
 
   it('lets the same tests pass with Vitest', async () => {
-    assert.match(await tool('vitest', 'run', '--globals'), /Tests +2 passed \(2\)/);
+    assert.match(await tool('vitest', 'run', '--globals', 'src'), /Tests +2 passed \(2\)/);
   });
 
   it('gives import and require the same classes, also in a bundle', async () => {
@@ -82,7 +94,7 @@ export function npmTests() {
       const [module, moduleResolution] = mode.split('/');
       const json = { module, moduleResolution, strict: true, target: 'es2021', lib: ['es2021'], types: ['node'] };
       const { options, errors } = ts.convertCompilerOptionsFromJson(
-        { ...json, typeRoots: ['node_modules/@types'] },
+        { ...json, typeRoots: ['node_modules/@types'], ignoreDeprecations: '6.0' },
         project,
       );
       const program = ts.createProgram(files, options, host);
