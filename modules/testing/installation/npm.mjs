@@ -117,7 +117,7 @@ export function npmTests() {
     await run(repository, ['sh', '-c', commit], { GIT_CONFIG_GLOBAL: '/dev/null' });
     const user = directory('from-git');
     writeFileSync(`${user}/package.json`, '{}');
-    await run(user, ['npm', 'install', ...QUIET, `git+file://${repository}`]);
+    await run(user, ['npm', 'install', ...QUIET, '--allow-git=root', `git+file://${repository}`]);
     await assertLoadsBothWays(user);
 
     const contents = (installed, prefix) => {
