@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.cluster.PeerStatus;
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.cluster.node.ClusterOptions;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.cluster.node.MembershipStateStore;
 import io.scheduleddb.cluster.node.NodeIdentity;
+import io.scheduleddb.cluster.node.OutdatedMemberException;
 import io.scheduleddb.cluster.node.SettingConflictException;
 import io.scheduleddb.cluster.peer.PeerScanner;
 import java.time.Duration;
@@ -116,6 +119,46 @@ class ClusterFormationTest {
     assertEquals(
         "SLOT_GAP: \"PT10S\" conflicts with cluster \"test\", whose member n2:8080 has \"PT30S\"",
         conflict.getMessage());
+  }
+
+  @Test
+  void aNodeDoesNotJoinAClusterWithAMemberBeforeRelease15() {
+    network.add(FoundingNodes.status("n2~b", member(ID)));
+    network.add(ofRelease14("n3~c", member(ID)));
+    MemoryStore store = new MemoryStore(MembershipState.NEW);
+    String message =
+        assertThrows(OutdatedMemberException.class, formation("n1~a", 1, store)::run).getMessage();
+    assertTrue(String.valueOf(message).startsWith("member n3 runs a release before 1.5"), message);
+    assertEquals(MembershipState.NEW, store.standing());
+  }
+
+  @Test
+  void onlyARespondingMemberBeforeRelease15PreventsAMigration() throws InterruptedException {
+    OutdatedMemberSearch search = new OutdatedMemberSearch(ID, network, ClusterOptions.DEFAULT);
+    List<String> addresses = List.of("n2:8080", "n3:8080", "n4:8080", "n5:8080");
+    network.add(FoundingNodes.status("n2~b", member(ID)));
+    network.add(ofRelease14("n3~c", member(new UUID(2, 2))));
+    network.add(ofRelease14("n4~d", member(ID).asRemoved()));
+    search.requireNone(addresses);
+
+    network.add(ofRelease14("n5~e", member(ID)));
+    assertThrows(OutdatedMemberException.class, () -> search.requireNone(addresses));
+  }
+
+  private static PeerStatus ofRelease14(String id, MembershipState state) {
+    PeerStatus status = FoundingNodes.status(id, state);
+    return new PeerStatus(
+        status.peer(),
+        status.clusterName(),
+        status.cluster(),
+        status.slotGap(),
+        status.stage(),
+        null,
+        null,
+        Set.of(),
+        status.time(),
+        LogFormat.VERSION_1_4,
+        Set.of());
   }
 
   @Test

@@ -81,10 +81,6 @@ public final class DirectLink implements PeerLink {
     old.add(address);
   }
 
-  void upgrade(String address) {
-    old.remove(address);
-  }
-
   private byte[] asked(Topic topic, byte[] message) {
     boolean omitsFormats =
         topic == Topic.PULSE && old.contains(PeerMessages.readPulse(message).address());

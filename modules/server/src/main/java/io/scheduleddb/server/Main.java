@@ -4,6 +4,7 @@ import io.scheduleddb.api.Event;
 import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.cli.CommandLineClient;
 import io.scheduleddb.cli.ProgressLine;
+import io.scheduleddb.cluster.node.OutdatedMemberException;
 import io.scheduleddb.server.command.AuditCommand;
 import io.scheduleddb.server.command.BackupCommand;
 import io.scheduleddb.server.command.CommandArguments;
@@ -214,6 +215,8 @@ public final class Main {
     } catch (InvalidSettingException e) {
       // Halts, because components that have already started may keep the process alive.
       ProcessHalt.halt(WRONG_SETTING, String.valueOf(e.getMessage()));
+    } catch (OutdatedMemberException e) {
+      ProcessHalt.halt(ProcessHalt.EXIT_CODE, String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) {
       failStop.fail("could not start", e);
     }

@@ -17,6 +17,7 @@ import io.scheduleddb.cluster.ClusterFormation;
 import io.scheduleddb.cluster.MemberClusterService;
 import io.scheduleddb.cluster.node.ClusterOptions;
 import io.scheduleddb.cluster.node.MembershipState;
+import io.scheduleddb.cluster.node.OutdatedMemberException;
 import io.scheduleddb.cluster.node.SettingConflictException;
 import io.scheduleddb.consensus.LocatedLink;
 import io.scheduleddb.consensus.RatisReplicator;
@@ -249,6 +250,8 @@ final class Node implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (OutdatedMemberException e) {
+      ProcessHalt.halt(ProcessHalt.EXIT_CODE, String.valueOf(e.getMessage()));
     } catch (SettingConflictException e) {
       ProcessHalt.halt(Main.WRONG_SETTING, String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) {

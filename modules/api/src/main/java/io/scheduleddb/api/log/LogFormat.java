@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// compare with [#of], and every change to the effect of an existing command is a [LogFeature]. All
 /// changes between two releases share the newest format, which is frozen by the next release.
 public final class LogFormat {
-  /// The format that a leader writes until all members have reported theirs.
+  /// The format of a node that reports none.
   public static final int FIRST = 2;
 
   /// The format of release 0.1.
@@ -49,6 +49,10 @@ public final class LogFormat {
 
   /// The format of release 1.5.
   public static final int VERSION_1_5 = 22;
+
+  /// The lowest format that a leader writes, and that every member must be able to read. Older
+  /// formats are only read, from stored logs and archives.
+  public static final int OLDEST_WRITTEN = VERSION_1_5;
 
   /// The newest format that this version can read.
   public static final int NEWEST = VERSION_1_5;

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Logs the progress of a store's schema migration, and provides it to the health endpoints. One
@@ -14,6 +15,7 @@ public final class MigrationProgress {
 
   private volatile @Nullable Running running;
   private volatile boolean begun;
+  private volatile Runnable precondition = () -> {};
 
   /// @param step what is being migrated, or null outside of the steps that count their rows
   private record Running(int from, int to, @Nullable String step, long rows, long totalRows) {
@@ -29,9 +31,20 @@ public final class MigrationProgress {
 
   public MigrationProgress() {}
 
+  /// Runs `work`. If that needs a migration, runs `check` first, which can prevent it by throwing.
+  public <T> T withPrecondition(Runnable check, Supplier<T> work) {
+    precondition = check;
+    try {
+      return work.get();
+    } finally {
+      precondition = () -> {};
+    }
+  }
+
   /// Runs a migration between two schema versions. Another thread logs the progress, because a
   /// single statement can take minutes.
   public void track(int from, int to, Runnable migration) {
+    precondition.run();
     long start = System.nanoTime();
     Running first = new Running(from, to, null, 0, 0);
     running = first;

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toCollection;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.cluster.node.NodeIdentity;
+import io.scheduleddb.cluster.node.OutdatedMemberException;
 import io.scheduleddb.cluster.node.SettingConflictException;
 import io.scheduleddb.cluster.peer.PeerObservation;
 import java.util.List;
@@ -75,6 +76,7 @@ public class FoundingRules {
     if (clusters.size() > 1) {
       return new FormationStep.Wait(FormationMessages.twoClusters(self, view));
     }
+    view.members().forEach(each -> OutdatedMemberException.throwIfOutdated(each.status()));
     PeerObservation.Response member = view.members().getFirst();
     if (!member.status().slotGap().equals(self.slotGap())) {
       throw new SettingConflictException(FormationMessages.otherSlotGap(self, member));

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// Determines the [LogFormat] to write: the newest that all members can read.
 ///
 /// Members report the newest format that they can read in their poll responses. A member that
-/// reports no format runs a version that predates format negotiation. The log's format rises when
-/// the last member has been upgraded. It never falls, because every entry records it, so a member
-/// that goes down after the upgrade doesn't block new features.
+/// hasn't responded counts as reading [LogFormat#OLDEST_WRITTEN], below which the format never is.
+/// The log's format rises when the last member has been upgraded. It never falls, because every
+/// entry records it, so a member that goes down after the upgrade doesn't block new features.
 ///
 /// Thread-safe.
 public final class FormatNegotiation {
@@ -29,9 +29,9 @@ public final class FormatNegotiation {
   private final Supplier<Collection<String>> others;
   private final Map<String, Integer> reported = new ConcurrentHashMap<>();
   private final Map<String, Integer> joining = new LinkedHashMap<>();
-  private volatile int used = LogFormat.FIRST;
+  private volatile int used = LogFormat.OLDEST_WRITTEN;
   private volatile long termStartNanos = System.nanoTime();
-  private volatile Leader leader = new Leader(Leadership.NONE, LogFormat.FIRST);
+  private volatile Leader leader = new Leader(Leadership.NONE, LogFormat.OLDEST_WRITTEN);
 
   private record Leader(long term, int reads) {}
 
@@ -67,7 +67,7 @@ public final class FormatNegotiation {
       Collection<String> members = others.get();
       int least =
           members.stream()
-              .mapToInt(each -> reported.getOrDefault(each, LogFormat.FIRST))
+              .mapToInt(each -> reported.getOrDefault(each, LogFormat.OLDEST_WRITTEN))
               .reduce(LogFormat.NEWEST, Math::min);
       rise(members, least);
     }
@@ -112,7 +112,7 @@ public final class FormatNegotiation {
   /// Returns why this leader can't log `command` in `format`, or null if it can.
   public @Nullable Problem rejectionReason(Command command, int format) {
     // Every command fits the newest format, so skip computing the required format, which is slow.
-    int needed = format >= LogFormat.NEWEST ? LogFormat.FIRST : LogFormat.of(command);
+    int needed = format >= LogFormat.NEWEST ? LogFormat.OLDEST_WRITTEN : LogFormat.of(command);
     return needed <= format ? null : rejectionReason(needed);
   }
 
@@ -137,8 +137,8 @@ public final class FormatNegotiation {
   /// reported its format, the problem is of the kind `UNAVAILABLE`.
   public @Nullable Problem rejectionReason(Command command, long term, String node) {
     Leader known = leader;
-    int reads = known.term == term ? known.reads : LogFormat.FIRST;
-    int needed = reads >= LogFormat.NEWEST ? LogFormat.FIRST : LogFormat.of(command);
+    int reads = known.term == term ? known.reads : LogFormat.OLDEST_WRITTEN;
+    int needed = reads >= LogFormat.NEWEST ? LogFormat.OLDEST_WRITTEN : LogFormat.of(command);
     if (needed <= reads) {
       return null;
     }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.store.MigrationProgress;
 import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.cluster.OutdatedMemberSearch;
 import io.scheduleddb.cluster.RebuildSourceSearch;
 import io.scheduleddb.cluster.RebuildSourceSearch.Result;
 import io.scheduleddb.cluster.node.ClusterOptions;
@@ -23,7 +24,9 @@ import io.scheduleddb.storage.StorageOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -127,9 +130,11 @@ public final class ReplicaStartup {
 
   private Replica verified(DataDirectory directory) throws IOException {
     Quarantine quarantine = directory.quarantine();
+    StorageOptions storage = StorageOptions.of(directory.database());
     SqliteJobStore store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.database()), failStop, telemetry, migration);
+        migration.withPrecondition(
+            () -> requireNoOutdatedMember(directory),
+            () -> SqliteJobStore.open(storage, failStop, telemetry, migration));
     try {
       boolean now =
           quarantine.isDamaged() || store.reader().size().total() <= VERIFIED_BEFORE_START_BYTES;
@@ -184,16 +189,40 @@ public final class ReplicaStartup {
     return verified(directory.reopen(options.configuration()));
   }
 
+  private void requireNoOutdatedMember(DataDirectory directory) {
+    MembershipState state = directory.standing().standing();
+    UUID cluster = state.cluster();
+    if (cluster == null || state.removed()) {
+      return;
+    }
+    Peer self = self(directory);
+    try (Discovery discovery = options.discovery(self)) {
+      Set<String> addresses = new HashSet<>(voterAddresses(directory));
+      addresses.addAll(discovery.peers());
+      addresses.remove(self.httpAddress());
+      new OutdatedMemberSearch(cluster, link, ClusterOptions.DEFAULT).requireNone(addresses);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while asking the members for their release", e);
+    }
+  }
+
+  private Peer self(DataDirectory directory) {
+    return options.self(
+        directory.peer(), RaftPort.of(options.configuration(), directory), httpPort);
+  }
+
+  private static List<String> voterAddresses(DataDirectory directory) {
+    return voters(directory).stream().map(Peer::httpAddress).filter(it -> !it.isEmpty()).toList();
+  }
+
   private Result search(DataDirectory directory) {
-    Peer self =
-        options.self(directory.peer(), RaftPort.of(options.configuration(), directory), httpPort);
-    List<String> known =
-        voters(directory).stream().map(Peer::httpAddress).filter(each -> !each.isEmpty()).toList();
+    Peer self = self(directory);
     try (Discovery discovery = options.discovery(self)) {
       return new RebuildSourceSearch(
               options.identity(self),
               directory.standing().standing(),
-              known,
+              voterAddresses(directory),
               discovery,
               link,
               ClusterOptions.DEFAULT)
